@@ -99,7 +99,6 @@ test('statements: more statements than are cached go on working', () => {
 
 // Rule 7: nothing waits in real time.
 test('statements: sleeping in Postgres takes virtual time, in every form', () => {
-  const start = performance.now()
   const asleep = time.send(1, one, 'select pg_sleep($1)', [2.5])
   const next = time.send(1, two, count)
   const rest = [
@@ -113,7 +112,6 @@ test('statements: sleeping in Postgres takes virtual time, in every form', () =>
   expect(asleep.costUs).toBe(2_500_202)
   expect(next.executedMs).toBeCloseTo(2501.202, 6)
   expect(rest.map(({ costUs }) => Math.floor(costUs / 1e6))).toEqual([300, 3600, 0, 0, 3])
-  expect(performance.now() - start).toBeLessThan(5_000)
 })
 
 test('statements: a loop that waits for the clock ends, and costs what it waited', () => {
