@@ -15,21 +15,9 @@ export interface Table {
 
 /** All tables, and the mark of the catalogue they were read from. */
 export interface Catalogue {
-  readonly mark: string
+  readonly mark: number | undefined
   readonly tables: readonly Table[]
 }
-
-/**
- * Another text whenever a table, column, index or schema has changed. Each change writes rows that
- * a newer transaction made, or only takes some away. It costs a tenth of reading the tables.
- */
-export const markSql = `
-select concat_ws('/',
-  (select concat_ws(':', count(*), max(xmin::text::bigint)) from pg_class where oid >= 16384),
-  (select concat_ws(':', count(*), max(xmin::text::bigint)) from pg_attribute
-    where attrelid >= 16384),
-  (select concat_ws(':', count(*), max(xmin::text::bigint)) from pg_namespace where oid >= 16384)
-) as mark`
 
 /** Partitions are left out: their rows are those of the table they belong to. */
 const tablesSql = `
@@ -51,16 +39,14 @@ where t.relkind in ('r', 'p') and t.relpersistence <> 't' and not t.relispartiti
   and s.nspname !~ '^pg_' and s.nspname not in ('information_schema', '${ownSchema}')
 order by t.oid`
 
-const markOf = (connection: Connection): string =>
-  (connection.askAgain(markSql) as { mark: string }[])[0]!.mark
-
 /** The tables as they are now; `before` may spare the reading. */
 export function tablesOf(connection: Connection, before: Catalogue | null): readonly Table[] {
-  if (before !== null && markOf(connection) === before.mark) return before.tables
+  if (before?.mark !== undefined && connection.port.catalogueMark === before.mark)
+    return before.tables
   return connection.askAgain(tablesSql) as Table[]
 }
 
 /** The tables with their mark, for later. */
 export function readCatalogue(connection: Connection): Catalogue {
-  return { tables: tablesOf(connection, null), mark: markOf(connection) }
+  return { tables: tablesOf(connection, null), mark: connection.port.catalogueMark }
 }

@@ -49,6 +49,7 @@ export interface ConnectionState {
 /** The one connection to a database, and what is open there. */
 export class Connection {
   readonly answer: Answer
+  readonly port: PostgresPort
   readonly #line: Line
   readonly #options: ConnectionOptions
   readonly sessions: Sessions
@@ -57,6 +58,7 @@ export class Connection {
   #tablesChanged = false
 
   constructor(port: PostgresPort, options: ConnectionOptions) {
+    this.port = port
     this.#line = new Line(port, options.dates)
     this.#options = options
     this.answer = this.#line.answer

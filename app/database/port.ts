@@ -27,6 +27,8 @@ export interface PostgresPort {
   rewind(timeUs: number): boolean
   /** Virtual µs let pass since {@link clock} by statements that read the clock over and over. */
   readonly waitedUs: number
+  /** Another number after each committed change of the catalogue, where that can be told. */
+  readonly catalogueMark?: number
 }
 
 /**

@@ -21,6 +21,17 @@ export function watchWrites(
   MEMFS.stream_ops.write = watched
 }
 
+/** Calls `touch` with each node whose size or mode is about to be set. */
+export function watchAttributes({ MEMFS }: PostgresModule, touch: (node: FileNode) => void): void {
+  for (const { node: operations } of Object.values(MEMFS.ops_table)) {
+    const set = operations.setattr as unknown as (node: FileNode, attributes: object) => void
+    operations.setattr = (node: FileNode, attributes: object) => {
+      touch(node)
+      set(node, attributes)
+    }
+  }
+}
+
 /**
  * Has files double in size when they are full. By themselves large ones grow by an eighth, which
  * copies a table of 100 MB ten times over while it is filled: three quarters of the time it takes.

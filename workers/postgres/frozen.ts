@@ -6,8 +6,9 @@
  */
 import { allNodes } from './files.ts'
 import type { Instance, Started } from './glue.ts'
+import { constantsEnd, stackFloor } from './layout.ts'
+import { chunkBytes, holds, isEmpty, zeros } from './memory.ts'
 import type { FileNode, FileSystem, PostgresModule } from './module.ts'
-import { chunkBytes, zeros } from './states.ts'
 import type { Surroundings } from './virtual.ts'
 
 /** A file or a folder, behind the folder it lies in. */
@@ -148,7 +149,8 @@ function openStreams({ module, calls }: Instance, { streams, nextInode, path }: 
   for (const { fd, path: file, node, shared } of streams) {
     if (!FS.streams[fd]) {
       FS.nextInode = node
-      if (file.startsWith('pipe[')) calls.__syscall_pipe2(chunkBytes, 0)
+      // A pipe's descriptors go where the frozen variables are put afterwards.
+      if (file.startsWith('pipe[')) calls.__syscall_pipe2(constantsEnd, 0)
       else FS.open(file, shared.flags)
     }
     const stream = FS.streams[fd]
@@ -159,15 +161,14 @@ function openStreams({ module, calls }: Instance, { streams, nextInode, path }: 
   FS.currentPath = path
 }
 
-/** What has never been written costs no memory, and is left alone. */
-function putMemory({ module }: Instance, chunks: readonly Buffer[]): void {
-  const { HEAPU8 } = module
-  const memory = Buffer.from(HEAPU8.buffer)
-  let at = 0
-  for (const chunk of chunks) {
-    const end = at + chunk.length
-    const isEmpty = chunk.buffer === zeros.buffer
-    if (!isEmpty || memory.compare(chunk, 0, chunk.length, at, end) !== 0) HEAPU8.set(chunk, at)
-    at = end
+/** What has never been written costs no memory, and is left alone. Constants are there already. */
+function putMemory(instance: Instance, chunks: readonly Buffer[]): void {
+  const memory = Buffer.from(instance.module.HEAPU8.buffer)
+  const [stack, used] = [instance.module.stackSave() - 2 * chunkBytes, usedBytes(instance)]
+  for (const [i, chunk] of chunks.entries()) {
+    const at = i * chunkBytes
+    if (at > 0 && at < constantsEnd) continue
+    const isUnused = at >= used || (at >= stackFloor && at < stack)
+    if (!isEmpty(chunk) || !(isUnused || holds(memory, at, chunk))) memory.set(chunk, at)
   }
 }

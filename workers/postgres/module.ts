@@ -86,6 +86,8 @@ export interface PostgresModule {
   readonly HEAPU8: Uint8Array
   readonly FS: FileSystem
   readonly MEMFS: MemoryFiles
+  /** Address of a pointer into Postgres' shared memory. */
+  readonly _TransamVariables: number
   /** Is called for each of Postgres' own files. */
   FS_createDataFile: (path: string, name: null, bytes: Uint8Array) => void
   addFunction(callback: (pointer: number, length: number) => number, signature: string): number

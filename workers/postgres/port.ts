@@ -3,6 +3,7 @@
  */
 import type { PostgresPort } from '../../app/database/port.ts'
 import { Buffers } from './buffers.ts'
+import { catalogueMessages } from './layout.ts'
 import type { PostgresModule } from './module.ts'
 import type { Surroundings } from './virtual.ts'
 
@@ -58,6 +59,10 @@ export class PglitePort extends Buffers implements PostgresPort {
 
   get waitedUs(): number {
     return this.outside.waitedUs
+  }
+
+  get catalogueMark(): number {
+    return catalogueMessages(this.#module!)
   }
 
   clock(timeUs: number): void {

@@ -1,19 +1,15 @@
 /**
- * States of one Postgres to come back to, byte for byte, in about 2 ms: its WebAssembly memory and
+ * States of one Postgres to come back to, byte for byte, within ms: its WebAssembly memory and
  * its files in memory. A state shares with the others what has not changed, chunks of 64 KB of
  * memory and pages of 8 KB of a file. It rests on PGlite's internals, so the version is pinned and
  * `probe.test.ts` compares a restored database with fresh ones.
  *
- * Memory has no write barrier, so it is compared; more than half of it is zero and compared with
- * one chunk that stays in the processor's cache. Writes to files are watched.
+ * Memory is compared (`memory.ts`); what happens to files is watched.
  */
-import { allNodes, pageBits, watchFolders, watchWrites } from './files.ts'
+import { allNodes, pageBits, watchAttributes, watchFolders, watchWrites } from './files.ts'
+import { Memory, type MemoryState } from './memory.ts'
 import type { FileNode, FileStream, PostgresModule } from './module.ts'
 
-/** Memory is compared, kept and put back in pieces of 64 KB. */
-export const chunkBytes = 1 << 16
-/** An empty one. */
-export const zeros = Buffer.alloc(chunkBytes)
 const noPages: ReadonlyMap<number, Uint8Array> = new Map()
 
 /** The array a file lies in. What differs from `base` is in `pages`, but for pages just written. */
@@ -39,9 +35,8 @@ interface NodeState {
 
 /** A state; opaque to all but {@link States}. */
 export interface State {
-  readonly chunks: readonly Buffer[]
-  readonly stack: number
-  readonly nodes: readonly NodeState[]
+  readonly memory: MemoryState
+  readonly nodes: ReadonlyMap<FileNode, NodeState>
   readonly names: readonly (FileNode | null | undefined)[]
   readonly streams: readonly ({ stream: FileStream; fields: object; shared: object } | null)[]
   readonly nextInode: number
@@ -53,24 +48,22 @@ export interface State {
 /** Takes and restores states of one instance, between statements; one of these an instance. */
 export class States {
   readonly #module: PostgresModule
-  readonly #breakAt: number
+  readonly #memory: Memory
   readonly #contents = new WeakMap<Uint8Array, Content>()
   readonly #written = new Set<Content>()
   /** Entries of each folder as they lie in a state, for those not touched since. */
   readonly #entries = new WeakMap<FileNode, Record<string, FileNode>>()
-  /** The state the memory was last at. */
-  #chunks: readonly Buffer[]
+  /** The state it was last at, and the nodes that have been changed since. */
+  #last: State | null = null
+  readonly #touched = new Set<FileNode>()
   /** The state in which every node has its name and place; null after one of them has changed. */
   #placed: State | null = null
 
-  /**
-   * `breakAt` is the address of the word that says where the used memory ends. `like`: chunks of a
-   * state of another instance, to be shared where they are equal.
-   */
-  constructor(module: PostgresModule, breakAt: number, like: readonly Buffer[] = []) {
+  /** `breakAt` and `chunks` are those of {@link Memory}. */
+  constructor(module: PostgresModule, breakAt: number, chunks: readonly Buffer[]) {
     this.#module = module
-    this.#breakAt = breakAt
-    this.#chunks = like
+    this.#memory = new Memory(module, breakAt, chunks)
+    watchAttributes(module, (node) => this.#touched.add(node))
     watchWrites(module, (node, from, to) => this.#touch(node, from, to))
     watchFolders(module, (folder) => {
       this.#entries.delete(folder)
@@ -81,13 +74,12 @@ export class States {
   /** What there is now. */
   take(): State {
     const { FS } = this.#module
-    const [chunks, chunkedBytes] = this.#takeMemory()
+    const memory = this.#memory.take()
     const pagedBytes = this.#takePages()
-    const nodes: NodeState[] = []
-    for (const node of allNodes(this.#module)) nodes.push(this.#nodeState(node))
+    const nodes = new Map<FileNode, NodeState>()
+    for (const node of allNodes(this.#module)) nodes.set(node, this.#nodeState(node))
     const state: State = {
-      chunks,
-      stack: this.#module.stackSave(),
+      memory,
       nodes,
       names: FS.nameTable.slice(),
       streams: FS.streams.map((stream) =>
@@ -95,16 +87,23 @@ export class States {
       ),
       nextInode: FS.nextInode,
       path: FS.currentPath,
-      ownBytes: chunkedBytes + pagedBytes,
+      ownBytes: memory.ownBytes + pagedBytes,
     }
     this.#placed = state
+    this.#last = state
+    this.#touched.clear()
     return state
   }
 
   /** Puts everything back, byte for byte. */
   restore(state: State): void {
-    this.#restoreMemory(state)
-    for (const one of state.nodes) this.#restoreFile(one)
+    this.#memory.restore(state.memory)
+    for (const node of this.#last === state ? this.#touched : state.nodes.keys()) {
+      const saved = state.nodes.get(node)
+      if (saved !== undefined) this.#restoreFile(saved)
+    }
+    this.#last = state
+    this.#touched.clear()
     if (this.#placed !== state) this.#restorePlaces(state)
     const { FS } = this.#module
     FS.nextInode = state.nextInode
@@ -118,53 +117,6 @@ export class States {
       FS.streams[fd] = saved?.stream ?? null
     }
   }
-
-  // ---- memory ----------------------------------------------------------------------------
-
-  #usedBytes(): number {
-    return new DataView(this.#module.HEAPU8.buffer).getUint32(this.#breakAt, true)
-  }
-
-  #memory(bytes: number): Buffer {
-    return Buffer.from(this.#module.HEAPU8.buffer, 0, bytes)
-  }
-
-  #takeMemory(): [Buffer[], number] {
-    const memory = this.#memory(this.#usedBytes())
-    const chunks: Buffer[] = []
-    let ownBytes = 0
-    for (let at = 0; at < memory.length; at += chunkBytes) {
-      const chunk = memory.subarray(at, at + chunkBytes)
-      const last = this.#chunks[chunks.length]
-      if (last?.equals(chunk)) chunks.push(last)
-      else if (chunk.equals(zeros.subarray(0, chunk.length))) {
-        chunks.push(zeros.subarray(0, chunk.length))
-      } else {
-        chunks.push(Buffer.from(chunk))
-        ownBytes += chunk.length
-      }
-    }
-    this.#chunks = chunks
-    return [chunks, ownBytes]
-  }
-
-  #restoreMemory({ chunks, stack }: State): void {
-    // Read before it is put back with the rest.
-    const used = this.#usedBytes()
-    const bytes = chunks.reduce((sum, chunk) => sum + chunk.length, 0)
-    const memory = this.#memory(bytes)
-    let at = 0
-    for (const saved of chunks) {
-      const to = at + saved.length
-      if (memory.compare(saved, 0, saved.length, at, to) !== 0) memory.set(saved, at)
-      at = to
-    }
-    this.#module.HEAPU8.fill(0, bytes, Math.max(bytes, used))
-    this.#module.stackRestore(stack)
-    this.#chunks = chunks
-  }
-
-  // ---- files -----------------------------------------------------------------------------
 
   /** Moves what was written since the last state into the contents' pages. */
   #takePages(): number {
@@ -217,7 +169,7 @@ export class States {
   }
 
   #restorePlaces(state: State): void {
-    for (const { node, name, parent, next, entries } of state.nodes) {
+    for (const { node, name, parent, next, entries } of state.nodes.values()) {
       node.name = name
       node.parent = parent
       node.name_next = next
@@ -246,6 +198,7 @@ export class States {
 
   /** Notes pages about to be written. A file that grows gets a new array, which no state knows. */
   #touch(node: FileNode, from: number, to: number): void {
+    this.#touched.add(node)
     const content = this.#contents.get(node.contents as Uint8Array)
     if (content === undefined) return
     const { live, base, written } = content

@@ -86,6 +86,13 @@ export class CheckDatabase {
     this.#restore(this.#empty)
     const schemas = createTables(this.#database, tables, reader)
     command(this.#database.port, `set search_path to ${[whole, ...schemas].join(', ')}`)
+    const names = namesIn(queries.join('\n'))
+    const own = runTables
+      .filter(({ name }) => names.has(name))
+      .map(({ name }) => `${whole}.${name}`)
+    for (const place of [...own, ...tables.map(placeOf)]) {
+      copyIn(this.#database, place, new Uint8Array(0))
+    }
     // Asked of empty tables, a query costs little, and what it needs is at hand afterwards.
     this.#prepared.clear()
     for (const [i, sql] of queries.entries()) {

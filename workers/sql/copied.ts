@@ -1,5 +1,4 @@
 /** Tables taken from one Postgres to another, by files in memory and COPY. */
-import { markSql } from '../../app/database/catalogue.ts'
 import { ownSchema } from '../../app/database/installed.ts'
 import { quotedName, schemaOf } from '../../app/database/roles.ts'
 import { executeText, type TextAnswer } from '../../app/database/text-answer.ts'
@@ -44,22 +43,47 @@ order by t.oid`
 
 /** The tables of a database, and the mark of the catalogue they were read from. */
 export interface Listed {
-  readonly mark: string
+  readonly mark: number
   readonly rows: TextAnswer['rows']
 }
 
 /** Lists the tables for {@link copyEnded} after many runs, whose snapshot is to follow. */
-export function expectCopies({ port }: Database): Listed {
-  command(port, `prepare orrery_mark as ${markSql}`)
-  return { mark: markOf(port)!, rows: listTables(port) }
+export function expectCopies(database: Database): Listed {
+  clearCopyFile(database)
+  return { rows: listTables(database.port), mark: database.port.catalogueMark }
 }
 
-/** The catalogue's mark; null where a session has forgotten how it is found. */
-const markOf = (port: PglitePort): string | null =>
-  executeText(port, new Wire(port), '', limits, 'orrery_mark').rows[0]?.[0] ?? null
+/** Empties the file that rows go through. It stays: a folder that changed is slow to put back. */
+function clearCopyFile({ instance }: Database): void {
+  instance!.module.FS.writeFile(file, new Uint8Array(0))
+}
 
 const listTables = (port: PglitePort): TextAnswer['rows'] =>
   executeText(port, new Wire(port), tablesSql, limits).rows
+
+/** A table that is wanted, and where it lies. */
+type Wanted = Omit<CopiedTable, 'rows'> & { readonly place: string }
+
+function wantedOf(
+  rows: Listed['rows'],
+  { services, isShared }: Owners,
+  names: ReadonlySet<string>,
+): Wanted[] {
+  return rows.flatMap((row) => {
+    const [schema, table, columns] = row as [string, string, string | null]
+    const service = services.find((one) => schemaOf(one, isShared) === schema)
+    if (service === undefined || columns === null || !names.has(table)) return []
+    return { service, table, columns, place: `${quotedName(schema)}.${quotedName(table)}` }
+  })
+}
+
+function copied(database: Database, { service, table, columns, place }: Wanted): CopiedTable {
+  // A partitioned table has no rows of its own: only a query finds them.
+  command(database.port, `copy (select * from ${place}) to '${file}'`)
+  const rows = database.instance!.module.FS.readFile(file)
+  clearCopyFile(database)
+  return { service, table, columns, rows }
+}
 
 /**
  * The tables whose names are wanted, as they are for everybody. The session must be the owner's and
@@ -67,25 +91,10 @@ const listTables = (port: PglitePort): TextAnswer['rows'] =>
  */
 export function copyOut(
   database: Database,
-  { services, isShared }: Owners,
+  owners: Owners,
   names: ReadonlySet<string>,
-  listed?: Listed,
 ): CopiedTable[] {
-  const { port } = database
-  const { FS } = database.instance!.module
-  const copied: CopiedTable[] = []
-  const isKnown = listed !== undefined && listed.mark === markOf(port)
-  for (const row of isKnown ? listed.rows : listTables(port)) {
-    const [schema, table, columns] = row as [string, string, string | null]
-    const service = services.find((one) => schemaOf(one, isShared) === schema)
-    if (service === undefined || columns === null || !names.has(table)) continue
-    // A partitioned table has no rows of its own: only a query finds them.
-    const place = `${quotedName(schema)}.${quotedName(table)}`
-    command(port, `copy (select * from ${place}) to '${file}'`)
-    copied.push({ service, table, columns, rows: FS.readFile(file).slice() })
-    FS.unlink(file)
-  }
-  return copied
+  return wantedOf(listTables(database.port), owners, names).map((one) => copied(database, one))
 }
 
 /** The same of a database whose run has ended; `listed`: its tables when the run began. */
@@ -96,18 +105,19 @@ export function copyEnded(
   listed?: Listed,
 ): CopiedTable[] {
   if (names.size === 0 || database.fatal !== null) return []
+  const { port } = database
+  const known = listed?.mark === port.catalogueMark ? wantedOf(listed.rows, owners, names) : null
+  if (known?.length === 0) return []
   // Whatever transaction is open did not come to its end.
-  command(database.port, 'rollback')
-  command(database.port, 'reset role')
-  return copyOut(database, owners, names, listed)
+  command(port, 'rollback; reset role')
+  return known?.map((one) => copied(database, one)) ?? copyOut(database, owners, names)
 }
 
 /** Fills a table from COPY's text form. */
 export function copyIn(database: Database, place: string, rows: Uint8Array): void {
-  const { FS } = database.instance!.module
-  FS.writeFile(file, rows)
+  database.instance!.module.FS.writeFile(file, rows)
   command(database.port, `copy ${place} from '${file}'`)
-  FS.unlink(file)
+  clearCopyFile(database)
 }
 
 /** Where a service's table lies among those of a run. */
