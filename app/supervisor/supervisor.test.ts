@@ -157,7 +157,7 @@ describe('supervisor: giving work', () => {
     const { clock, processes, supervisor } = setUp()
     processes[0]!.report({ type: 'ready' })
     const first = supervisor.run(spec)
-    clock.pass(200)
+    clock.pass(3_000)
     expect(processes).toHaveLength(2)
     processes[1]!.report({ type: 'ready' })
     const error = { code: 'uncaught', message: 'TypeError: total is not a function' } as const
@@ -166,6 +166,19 @@ describe('supervisor: giving work', () => {
     expect(processes[0]!.sent).toHaveLength(2)
     supervisor.run(spec)
     expect(processes[1]!.sent).toHaveLength(1)
+  })
+
+  test('no spare starts beside a first run; beside later ones it does', () => {
+    const { clock, processes, supervisor } = setUp()
+    processes[0]!.report({ type: 'ready' })
+    const first = supervisor.run(spec)
+    clock.pass(2_000)
+    processes[0]!.report(done(first.id))
+    clock.pass(2_000)
+    expect(processes).toHaveLength(1)
+    supervisor.run(spec)
+    clock.pass(200)
+    expect(processes).toHaveLength(2)
   })
 
   test('a process that grew large or ended badly is not used again, and the last one stays for questions', () => {
@@ -434,7 +447,7 @@ describe('supervisor: taking work away', () => {
     const { clock, processes, supervisor } = setUp()
     processes[0]!.report({ type: 'ready' })
     supervisor.run(spec)
-    clock.pass(200)
+    clock.pass(3_000)
     processes[1]!.report({ type: 'ready' })
     processes[0]!.exit({ code: 1, signal: null, said: '' })
     const next = supervisor.run(spec)
@@ -549,7 +562,7 @@ describe('supervisor: stopping', () => {
     const { clock, processes, supervisor } = setUp()
     processes[0]!.report({ type: 'ready' })
     const work = supervisor.run(spec)
-    clock.pass(200)
+    clock.pass(3_000)
     supervisor.close()
     expect(processes.every((process) => process.killed)).toBe(true)
     expect((await work.done).result.error?.code).toBe('stopped')

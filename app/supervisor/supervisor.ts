@@ -17,6 +17,8 @@ import { tickMs, type Verdict } from './watch.ts'
 
 /** A spare is started this long after its predecessor was taken: the run goes first. */
 const spareDelayMs = 200
+/** The same for a process' first work, which needs the processor most. */
+const firstDelayMs = 3_000
 
 /** How many processes a supervisor keeps, and what it makes them with. */
 export interface SupervisorOptions {
@@ -144,7 +146,7 @@ class ProcessSupervisor implements Supervisor {
     seat.job = job
     if (seat.ready) this.#begin(seat, job)
     this.#tickLater(seat, job, this.#options.clock.now())
-    this.#sparesLater()
+    this.#sparesLater(seat.isUsed ? spareDelayMs : firstDelayMs)
   }
 
   /** The one used last: its code is warm. */
@@ -169,9 +171,9 @@ class ProcessSupervisor implements Supervisor {
     for (; missing > 0; missing--) this.#addSeat()
   }
 
-  #sparesLater(): void {
+  #sparesLater(delayMs = spareDelayMs): void {
     this.#cancelSpare()
-    this.#cancelSpare = this.#options.clock.after(spareDelayMs, () => {
+    this.#cancelSpare = this.#options.clock.after(delayMs, () => {
       if (!this.#closed) this.#addSpares()
     })
   }
