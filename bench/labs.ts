@@ -1,7 +1,6 @@
 /** Rows about whole labs: SQL in simulation, virtual speed, sweeps. */
 import type { LabFiles } from '../app/lab/run.ts'
 import type { SweepResult } from '../app/lab/sweep.ts'
-import type { PglitePort } from '../workers/postgres/port.ts'
 import { type Host, sha256 } from '../workers/simulation/host.ts'
 import { isProblem } from '../workers/simulation/lab.ts'
 import { sweep } from '../workers/simulation/sweep.ts'
@@ -15,6 +14,7 @@ import {
   runOf,
   timed,
 } from './measure.ts'
+import { statementsAlone } from './statements.ts'
 
 const rowsKept = 1_000_000
 
@@ -85,25 +85,6 @@ handle('buy', async ({ n }: { n: number }) => {
   },
 }
 
-/** The messages of a run, sent again by nobody but a loop. */
-async function straight(host: Host, port: PglitePort, messages: readonly Message[]) {
-  const prepared = await host.prepare({ ...spec(sqlLab, 'steady') })
-  if (isProblem(prepared)) throw new Error(prepared.message)
-  await host.pool.restore(prepared.databases, 1)
-  return cpuMs(async () => {
-    for (const { timeUs, bytes } of messages) {
-      port.clock(timeUs)
-      port.grow(bytes.length)
-      port.out.set(bytes)
-      port.exec(bytes.length)
-    }
-  })
-}
-interface Message {
-  readonly timeUs: number
-  readonly bytes: Uint8Array
-}
-
 const spec = (lab: LabFiles, scenario: string) => ({
   lab,
   variant: 'pattern',
@@ -115,14 +96,12 @@ const spec = (lab: LabFiles, scenario: string) => ({
 async function sqlFigures(host: Host): Promise<Figure[]> {
   const prepared = await host.prepare(spec(sqlLab, 'steady'))
   if (isProblem(prepared)) throw new Error(prepared.message)
-  const port = prepared.databases[0]!.port as PglitePort
-  const messages: Message[] = []
-  port.watch = (timeUs, bytes) => messages.push({ timeUs, bytes: bytes.slice() })
-  await runOf(host, sqlLab, 'steady', { rows: 0, hash: null })
-  port.watch = null
+  const straight = await statementsAlone(host, prepared, () =>
+    runOf(host, sqlLab, 'steady', { rows: 0, hash: null }),
+  )
   const rate = await interleaved({
     simulated: () => runOf(host, sqlLab, 'steady', { rows: rowsKept, hash: sha256() }),
-    straight: () => straight(host, port, messages),
+    straight,
   })
   const ratio = rate.ratio('straight', 'simulated')
   const statements = 2 * sqlRequests
@@ -188,6 +167,32 @@ async function sweepFigure(
   }
 }
 
+/** Beside what Postgres alone would allow: no engine, no restoring, no checks in SQL. */
+async function outboxFigure(host: Host): Promise<Figure> {
+  const [lab, seeds, least] = [outbox(), 40, 120]
+  const scenario = firstScenario(lab)
+  const prepared = await host.prepareMany(spec(lab, scenario))
+  if (isProblem(prepared)) throw new Error(prepared.message)
+  const straight = await statementsAlone(host, prepared, () => swept(host, lab, scenario, 1))
+  const ms = await interleaved({
+    swept: async () => 1_000 / (await swept(host, lab, scenario, seeds)),
+    straight: async () => {
+      let sum = 0
+      for (let i = 0; i < seeds; i++) sum += await straight()
+      return sum / seeds
+    },
+  })
+  const rate = 1_000 / ms.median('swept')
+  return {
+    what: 'sweep with SQL: transactional-outbox, 20 orders',
+    value: `${rate.toFixed(0)} schedules/s`,
+    baseline: `${(1_000 / ms.median('straight')).toFixed(0)}/s, its statements alone`,
+    ratio: ms.ratio('straight', 'swept'),
+    budget: `≥ ${least}/s`,
+    met: rate >= least,
+  }
+}
+
 /**
  * What a schedule without SQL costs: so much an event, and so much whatever happens in it. Found
  * from two sizes of one lab, warm.
@@ -242,12 +247,7 @@ export async function labFigures(): Promise<Figure[]> {
       // 1.2 M events a second, and 250 µs a schedule.
       least: Math.round(1e6 / (events / 1.2 + 250)),
     }),
-    await sweepFigure(host, 'sweep with SQL: transactional-outbox, 20 orders', {
-      lab: outbox(),
-      scenario: firstScenario(outbox()),
-      seeds: 40,
-      least: 120,
-    }),
+    await outboxFigure(host),
   ]
 }
 
