@@ -1,18 +1,27 @@
 /** What happens next: events ordered by (time, order of scheduling). */
 import { Deque } from './deque.ts'
-import { type Awaited, type DeadlineQueue, Event, queueFor } from './event.ts'
+import { type Awaited, Event, EventQueue, queueFor } from './event.ts'
+import { rise, sink } from './heap.ts'
+
+/** With so many events ahead, those that are put off equally long are worth a queue. */
+const crowded = 24
+/** 2⁴ such queues, chosen by a hash of the delay. */
+const delayBits = 4
 
 /**
  * A binary heap of pooled events, and beside it a plain queue for the present instant: most events
  * are due at once, and in a queue they keep exactly the (time, order) order without the heap.
+ * Events that come due in the order they were added wait in queues too, of which the heap holds the
+ * first: thousands of messages over links of one latency cost it no more than one.
  */
 export class Agenda {
   #heap: Event[] = []
   #instant = new Deque<Event>()
   #free: Event | null = null
   #order = 0
-  readonly #deadlines: DeadlineQueue[] = []
-  /** Deadlines behind the first of their queue. */
+  readonly #deadlines: EventQueue[] = []
+  readonly #delayed: (EventQueue | undefined)[] = []
+  /** Events behind the first of their queue. */
   #waiting = 0
   /** The present, virtual µs. */
   now = 0
@@ -38,7 +47,22 @@ export class Agenda {
   ): void {
     const event = this.#make(time, action, owner, subject, value, span, request)
     if (time === this.now) this.#instant.push(event)
-    else this.#rise(event)
+    else if (this.#heap.length + this.#waiting < crowded) rise(this.#heap, event)
+    else this.#addAmongMany(event)
+  }
+
+  #addAmongMany(event: Event): void {
+    const place = Math.imul(event.time - this.now, 0x9e3779b9) >>> (32 - delayBits)
+    this.#delayed[place] ??= new EventQueue()
+    const queue = this.#delayed[place]
+    if (queue.last !== null && queue.last.time > event.time) rise(this.#heap, event)
+    else this.#append(queue, event)
+  }
+
+  #append(queue: EventQueue, event: Event): void {
+    queue.append(event)
+    if (queue.first === event) rise(this.#heap, event)
+    else this.#waiting++
   }
 
   /** Schedules what happens if `subject` does not come within `us`: see {@link met}. */
@@ -56,9 +80,7 @@ export class Agenda {
       return
     }
     const event = this.#make(this.now + us, action, owner, subject, null, span, request)
-    queue.append(event)
-    if (queue.first === event) this.#rise(event)
-    else this.#waiting++
+    this.#append(queue, event)
     subject.deadline = event
     subject.deadlineOrder = event.order
   }
@@ -111,23 +133,21 @@ export class Agenda {
     const heap = this.#heap
     while (heap.length !== 0 && (this.#instant.length === 0 || heap[0]!.time === this.now)) {
       const event = heap[0]!
-      const last = heap.pop()!
-      if (heap.length !== 0) this.#sink(last)
-      if (event.queue === null) return event
-      this.#leave(event, event.queue)
+      const { queue } = event
+      queue?.remove(event)
+      // The next of its queue takes its place.
+      if (queue !== null && queue.first !== null) {
+        this.#waiting--
+        sink(heap, queue.first)
+      } else {
+        const last = heap.pop()!
+        if (heap.length !== 0) sink(heap, last)
+      }
       if (!event.isWithdrawn) return event
       event.isWithdrawn = false
       this.free(event)
     }
     return this.#instant.shift() ?? null
-  }
-
-  /** The first deadline of a queue is due; the next one takes its place in the heap. */
-  #leave(event: Event, queue: DeadlineQueue): void {
-    queue.remove(event)
-    if (queue.first === null) return
-    this.#waiting--
-    this.#rise(queue.first)
   }
 
   free(event: Event): void {
@@ -136,43 +156,5 @@ export class Agenda {
     event.value = null
     event.next = this.#free
     this.#free = event
-  }
-
-  #rise(event: Event): void {
-    const heap = this.#heap
-    const { time, order } = event
-    let at = heap.length
-    heap.push(event)
-    while (at > 0) {
-      const up = (at - 1) >> 1
-      const parent = heap[up]!
-      if (parent.time < time || (parent.time === time && parent.order < order)) break
-      heap[at] = parent
-      at = up
-    }
-    heap[at] = event
-  }
-
-  #sink(event: Event): void {
-    const heap = this.#heap
-    const size = heap.length
-    const { time, order } = event
-    let at = 0
-    for (;;) {
-      let child = 2 * at + 1
-      if (child >= size) break
-      let least = heap[child]!
-      if (child + 1 < size) {
-        const other = heap[child + 1]!
-        if (other.time < least.time || (other.time === least.time && other.order < least.order)) {
-          least = other
-          child++
-        }
-      }
-      if (time < least.time || (time === least.time && order < least.order)) break
-      heap[at] = least
-      at = child
-    }
-    heap[at] = event
   }
 }

@@ -11,14 +11,12 @@ import type { Call, Instance } from './instance.ts'
 import { leaveWhenDone } from './leaving.ts'
 import { brokenWhy } from './messages.ts'
 import { placed } from './placed.ts'
+import { wake } from './waking.ts'
 
 /** What becomes of the handlers of a run. */
 export const outcomesOf = (sim: CallRun): Outcomes<Call> => ({
   finish: (call, value) => finish(sim, call, value),
   fail: (call, error) => failCall(sim, call, error),
-  wake: (call) => {
-    sim.woken = call
-  },
 })
 
 /** The handler returned. */
@@ -79,8 +77,7 @@ function answer(
     }
   }
   if (handler !== null) {
-    handler.active--
-    const next = handler.waiting.shift()
+    const next = handler.active-- >= handler.concurrency ? handler.waiting.shift() : undefined
     if (next !== undefined) {
       handler.active++
       sim.agenda.add(sim.now, Act.begin, instance, next, null, next.span, next.request)
@@ -144,10 +141,10 @@ function settle(
   const to = call.to?.lane ?? 0
   sim.span = sim.record(kind, call.fromLane, to, call.name, 0, span, call.request, call.sentRow)
   sim.request = call.request
-  if (failure === null) call.resolve!(result)
+  if (failure === null) wake(sim, call.resolve!, result)
   else {
     sim.payload({ code: failure.code, message: failure.message })
-    call.reject!(call.errorOf(call, failure))
+    wake(sim, call.reject!, call.errorOf(call, failure), true)
   }
   sim.calls.release(call)
   return true

@@ -26,6 +26,4 @@ export interface Caller {
 export interface Outcomes<Call> {
   finish(call: Call, value: unknown): void
   fail(call: Call, error: unknown): void
-  /** One that is a coroutine goes on. */
-  wake(call: Call): void
 }

@@ -4,11 +4,11 @@ import { attempt } from './attempts.ts'
 import type { CallFailure, FailureCode } from './call.ts'
 import type { CallPool } from './call-pool.ts'
 import { copy } from './copy.ts'
-import type { CoroutineRun } from './coroutines.ts'
 import type { Call, Instance } from './instance.ts'
 import type { LateRequests } from './late-requests.ts'
 import type { MessageLog } from './messages.ts'
 import { givenUpAfterUs } from './transmission.ts'
+import type { CoroutineRun } from './waking.ts'
 
 /** A run with calls. */
 export interface CallRun extends CoroutineRun {

@@ -3,41 +3,32 @@
  * takes a promise, its closures and two turns of the microtasks for each wait. All happens in the
  * order that promises would have given it.
  */
+import { failCall, finish } from './answers.ts'
+import type { CallRun } from './calls.ts'
 import type { Call } from './instance.ts'
-import type { Run } from './run.ts'
-
-/** A run with coroutines. */
-export interface CoroutineRun extends Run {
-  /** The call whose handler runs, or ran last. */
-  handled: Call | null
-  /** The call whose handler goes on once the present event is over: no event wakes two. */
-  woken: Call | null
-  /** Awaits and `then`s of the present event. */
-  readonly awaits: number
-}
+import { wake } from './waking.ts'
 
 /** Each instance's generators have a prototype of their own, where looking this up is slow. */
 const { next } = Object.getPrototypeOf(function* () {}).prototype as Generator
 
 /** Runs the handler of a call to where it waits first. */
-export function begin(sim: CoroutineRun, call: Call, body: Generator): void {
-  const { coroutine } = call
+export function begin(sim: CallRun, call: Call, body: Generator): void {
   sim.handled = call
   try {
     const { done, value } = next.call(body)
-    if (done) coroutine.resolve(value)
-    else coroutine.body = body
+    if (done) wake(sim, call, value)
+    else call.body = body
   } catch (error) {
-    coroutine.reject(error)
+    wake(sim, call, error, true)
   }
 }
 
 /** The event that woke a handler is over: it goes on, before any microtask. */
-export function goOn(sim: CoroutineRun, call: Call): void {
-  const { coroutine } = call
-  const { body, given, isThrown } = coroutine
+export function goOn(sim: CallRun, call: Call): void {
+  const { body } = call
+  const { given, isThrown } = sim
   sim.woken = null
-  coroutine.given = undefined
+  sim.given = undefined
   if (body === null) {
     answer(sim, call, given, isThrown)
     return
@@ -47,20 +38,20 @@ export function goOn(sim: CoroutineRun, call: Call): void {
   try {
     turn = isThrown ? body.throw(given) : next.call(body, given)
   } catch (error) {
-    coroutine.body = null
+    call.body = null
     answer(sim, call, error, true)
     return
   }
   if (!turn.done) return
-  coroutine.body = null
+  call.body = null
   answer(sim, call, turn.value, false)
 }
 
 /** Its outcome is known at once, unless microtasks of this event may have to come before. */
-function answer(sim: CoroutineRun, call: Call, outcome: unknown, isError: boolean): void {
+function answer(sim: CallRun, call: Call, outcome: unknown, isError: boolean): void {
   if (sim.awaits === 0 && (isError || !isThenable(outcome))) {
-    if (isError) call.onError(outcome)
-    else call.onValue(outcome)
+    if (isError) failCall(sim, call, outcome)
+    else finish(sim, call, outcome)
     return
   }
   const promise = new Promise((resolve, reject) => (isError ? reject : resolve)(outcome))

@@ -17,8 +17,8 @@ export class Event {
   /** Request it is work for. */
   request = 0
   next: Event | null = null
-  /** A deadline's queue, and its neighbour there; null for everything else. */
-  queue: DeadlineQueue | null = null
+  /** The queue it waits in, and its neighbour there; null for none. */
+  queue: EventQueue | null = null
   previous: Event | null = null
   isWithdrawn = false
 }
@@ -43,13 +43,14 @@ export interface Awaited {
 /** Lengths with a queue of their own. Deadlines of further ones lie in the agenda like all else. */
 const mostQueues = 16
 
-/** Deadlines of one length: due in the order they were set, so the agenda waits for the first. */
-export class DeadlineQueue {
+/** Events that are due in the order they were added, so the agenda waits for the first. */
+export class EventQueue {
+  /** The length of its deadlines; 0 where it holds other events. */
   readonly us: number
   first: Event | null = null
   last: Event | null = null
 
-  constructor(us: number) {
+  constructor(us = 0) {
     this.us = us
   }
 
@@ -74,10 +75,10 @@ export class DeadlineQueue {
 }
 
 /** The queue for deadlines so many µs ahead, among `queues`; null when there are too many. */
-export function queueFor(queues: DeadlineQueue[], us: number): DeadlineQueue | null {
+export function queueFor(queues: EventQueue[], us: number): EventQueue | null {
   for (const queue of queues) if (queue.us === us) return queue
   if (queues.length >= mostQueues) return null
-  const queue = new DeadlineQueue(us)
+  const queue = new EventQueue(us)
   queues.push(queue)
   return queue
 }

@@ -51,7 +51,8 @@ export function onDispatch(sim: CallRun, event: Event): boolean {
 
 /** Finds the handler of a call that is at a ready instance. */
 function dispatch(sim: CallRun, call: Call, instance: Instance): boolean {
-  const handler = instance.handlers.get(call.method)
+  const last = instance.lastHandler
+  const handler = last?.method === call.method ? last : instance.handlers.get(call.method)
   if (handler === undefined) {
     const known = [...instance.handlers.keys()].join(', ') || 'none'
     const message = `${instance.service.name} has no handler '${call.method}' (it has: ${known})`
@@ -59,6 +60,7 @@ function dispatch(sim: CallRun, call: Call, instance: Instance): boolean {
     failCall(sim, call, placed({ name: 'TypeError', message }, from?.program ?? '', line))
     return false
   }
+  if (handler !== last) instance.lastHandler = handler
   call.handler = handler
   if (handler.active >= handler.concurrency) {
     handler.waiting.push(call)

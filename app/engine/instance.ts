@@ -1,7 +1,6 @@
 /** Who is in a run: services, their replicas, one life of a replica, and the calls it has. */
 import { programOf } from '../trace/named.ts'
 import type { Attempt, Caller, CallFailure, Outcomes } from './call.ts'
-import { Coroutine } from './coroutine.ts'
 import { Deque } from './deque.ts'
 import type { Awaited, Event, Held } from './event.ts'
 import type { Distribution } from './metrics.ts'
@@ -97,6 +96,8 @@ export class Instance {
   readonly program: string
   readonly random: Random
   readonly handlers = new Map<string, Handler>()
+  /** The one that was called last; null after they have changed. */
+  lastHandler: Handler | null = null
   /** Calls that came before the top level had finished. */
   readonly early = new Deque<Call>()
   /** Calls being handled or waiting here, as a linked list. */
@@ -118,7 +119,7 @@ export class Instance {
   readonly held: Held[] = []
   /** Factor on `work` and statements. */
   slowness = 1
-  readonly processor: Processor
+  readonly processor: Processor<Waiter>
   /** Line of the last await, for a boot that never ends. */
   line = 0
 
@@ -134,6 +135,9 @@ export class Instance {
     this.random = new Random(seed, streams.instance + replica.lane * 1000 + replica.lives)
   }
 }
+
+/** What settles a promise, or the call whose coroutine waits. */
+export type Waiter = ((given: unknown) => void) | Call
 
 const asItIs = (_: Call, failure: CallFailure): unknown => failure
 
@@ -159,8 +163,8 @@ export class Call implements Awaited {
   span = 0
   receivedAt = 0
   handler: Handler | null = null
-  resolve: ((value: unknown) => void) | null = null
-  reject: ((error: unknown) => void) | null = null
+  resolve: Waiter | null = null
+  reject: Waiter | null = null
   /** Makes the error its caller catches. */
   errorOf: (call: Call, failure: CallFailure) => unknown = asItIs
   /** The answer on its way back. */
@@ -185,12 +189,11 @@ export class Call implements Awaited {
   /** What its handler's promise settles. */
   readonly onValue: (value: unknown) => void
   readonly onError: (error: unknown) => void
-  /** Its handler, where that needs no promise. */
-  readonly coroutine: Coroutine
+  /** Its handler while that waits, where it needs no promise. */
+  body: Generator | null = null
 
-  constructor({ finish, fail, wake }: Outcomes<Call>) {
+  constructor({ finish, fail }: Outcomes<Call>) {
     this.onValue = (value) => finish(this, value)
     this.onError = (error) => fail(this, error)
-    this.coroutine = new Coroutine(() => wake(this))
   }
 }

@@ -56,18 +56,20 @@ export function addReplica(
     ...(place === '' ? {} : { place }),
     ...(database === null ? {} : { database }),
   })
-  const fresh = {
-    name,
+  // One literal, so that all of it lies in one place in memory.
+  const replica: Replica = {
+    instance: null as never,
     lane,
+    calls: 0,
+    name,
     service,
     place,
     version,
+    standing: 'starting',
     lives: 0,
-    calls: 0,
     askers: [],
     launchedBy: 0,
   }
-  const replica = { ...fresh, standing: 'starting' } as unknown as Replica
   replica.instance = new Instance(replica, sim.seed)
   made.push(replica)
   sim.deployment.replicas.set(name, replica)

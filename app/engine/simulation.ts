@@ -58,6 +58,8 @@ export class Simulation implements Run {
   request = 0
   handled: Call | null = null
   woken: Call | null = null
+  given: unknown = undefined
+  isThrown = false
   /** Spent by the present event. */
   awaits = 0
   turns = 0

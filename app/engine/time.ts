@@ -2,36 +2,34 @@
 import { Kind } from '../trace/format.ts'
 import { Act } from './actions.ts'
 import type { Event } from './event.ts'
-import type { Instance } from './instance.ts'
-import type { Job } from './processor.ts'
+import type { Instance, Waiter } from './instance.ts'
 import type { Run } from './run.ts'
-
-type Resolve = Job['resolve']
+import { type CoroutineRun, wake } from './waking.ts'
 
 /** Virtual µs of a time in ms a learner gave; negative and NaN count as 0, at least 0. */
 export function usOf(ms: number): number {
   return ms > 0 ? Math.round(ms * 1000) : 0
 }
 
-/** Wakes `resolve` after a time. */
+/** Wakes after a time. */
 export function sleep(
   sim: Run,
   instance: Instance,
   ms: number,
   line: number,
-  resolve: Resolve,
+  waiter: Waiter,
 ): void {
   const us = usOf(ms)
   const row = sim.record(Kind.sleep, instance.lane, 0, 0, line, sim.span, sim.request, us)
   if (us === Number.POSITIVE_INFINITY) return
-  sim.agenda.add(sim.now + us, Act.wake, instance, resolve, null, row, sim.request)
+  sim.agenda.add(sim.now + us, Act.wake, instance, waiter, null, row, sim.request)
 }
 
 /** Event: a sleep is over. */
-export function onWake(sim: Run, event: Event): boolean {
+export function onWake(sim: CoroutineRun, event: Event): boolean {
   const { lane } = event.owner as Instance
   sim.span = sim.record(Kind.wake, lane, 0, 0, 0, event.span, event.request, 0)
-  ;(event.subject as Resolve)(undefined)
+  wake(sim, event.subject as Waiter, undefined)
   return true
 }
 
@@ -39,39 +37,38 @@ export function onWake(sim: Run, event: Event): boolean {
 const longestWorkUs = 1e15
 
 /** Queues for a core of the instance, first come, first served. */
-export function work(
-  sim: Run,
-  instance: Instance,
-  ms: number,
-  line: number,
-  resolve: Resolve,
-): void {
+export function work(sim: Run, instance: Instance, ms: number, line: number, waiter: Waiter): void {
   const us = Math.min(usOf(ms), longestWorkUs)
   const { request } = sim
   const row = sim.record(Kind.work, instance.lane, 0, 0, line, sim.span, request, us)
-  const job = { us, resolve, row, request }
   const { processor } = instance
-  if (processor.working >= processor.cores) processor.backlog.push(job)
-  else begin(sim, instance, job)
+  if (processor.working < processor.cores) begin(sim, instance, us, waiter, row, request)
+  else processor.putOff({ us, waiter, row, request, next: null })
 }
 
 /** What a job costs is decided when it begins: a backlog is worked off at the speed of the day. */
-function begin(sim: Run, instance: Instance, job: Job): void {
-  const us = Math.round(job.us * instance.slowness)
-  const { processor } = instance
-  processor.begin(us, sim.now + us)
-  sim.agenda.add(sim.now + us, Act.worked, instance, job.resolve, null, job.row, job.request)
+function begin(
+  sim: Run,
+  instance: Instance,
+  fullSpeedUs: number,
+  waiter: Waiter,
+  row: number,
+  request: number,
+): void {
+  const us = Math.round(fullSpeedUs * instance.slowness)
+  instance.processor.begin(us, sim.now + us)
+  sim.agenda.add(sim.now + us, Act.worked, instance, waiter, null, row, request)
 }
 
 /** Event: work is done, and the next begins. */
-export function onWorked(sim: Run, event: Event): boolean {
+export function onWorked(sim: CoroutineRun, event: Event): boolean {
   const instance = event.owner as Instance
   const { lane, processor } = instance
   sim.span = sim.record(Kind.worked, lane, 0, 0, 0, event.span, event.request, 0)
   processor.finish()
-  const next = processor.backlog.shift()
-  if (next !== undefined) begin(sim, instance, next)
-  ;(event.subject as Resolve)(undefined)
+  const next = processor.takeUp()
+  if (next !== null) begin(sim, instance, next.us, next.waiter, next.row, next.request)
+  wake(sim, event.subject as Waiter, undefined)
   return true
 }
 

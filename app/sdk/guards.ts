@@ -15,7 +15,21 @@ const turnsAStep = 1 << 20
 
 const grouped = (count: number) => String(count).replace(/\B(?=(\d{3})+$)/g, ',')
 
-/** The guards of `app/lab/compiled.ts`, for one life of an instance. */
+/** The guards of `app/lab/compiled.ts` that keep a request: the same for all of a run. */
+export function requestGuards(sim: Simulation): Record<string, unknown> {
+  return {
+    $g: () => sim.request,
+    $r: (value: unknown, context: number) => {
+      sim.request = context
+      return value
+    },
+    $s: (context: number) => {
+      sim.request = context
+    },
+  }
+}
+
+/** The others, for one life of an instance. */
 export function guards(sim: Simulation, instance: Instance): Record<string, unknown> {
   const file = `${instance.service.name}.ts`
   let loops = 0
@@ -30,14 +44,6 @@ export function guards(sim: Simulation, instance: Instance): Record<string, unkn
     return Object.assign(new RangeError(message), { file, line })
   }
   return {
-    $g: () => sim.request,
-    $r: (value: unknown, context: number) => {
-      sim.request = context
-      return value
-    },
-    $s: (context: number) => {
-      sim.request = context
-    },
     $w: (awaited: unknown, line: number) => {
       instance.line = line
       if (!instance.alive) return new Promise(nothing)

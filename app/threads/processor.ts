@@ -1,11 +1,13 @@
 /** `work`: the thread's processor, used for real. */
 import { Deque } from '../engine/deque.ts'
 import type { Instance } from '../engine/instance.ts'
-import type { Job } from '../engine/processor.ts'
+import type { Job as AnyJob } from '../engine/processor.ts'
 import { usOf } from '../engine/time.ts'
 import { Kind } from '../trace/format.ts'
 import type { Levers } from './levers.ts'
 import type { StationRun } from './station-run.ts'
+
+type Job = Omit<AnyJob<(value: undefined) => void>, 'next'>
 
 /** Other turns of the instance come in between at least this often, µs. */
 const sliceUs = 1_000
@@ -35,13 +37,13 @@ export class Processor {
     { lane }: Instance,
     ms: number,
     line: number,
-    resolve: (value: undefined) => void,
+    waiter: Job['waiter'],
   ): void => {
     const station = this.#station
     const us = usOf(ms)
     const { request } = station
     const row = station.record(Kind.work, lane, 0, 0, line, station.span, request, us)
-    const job = { us, resolve, row, request }
+    const job = { us, waiter, row, request }
     if (this.#job === null) this.#begin(job)
     else this.#backlog.push(job)
   }
@@ -64,7 +66,7 @@ export class Processor {
       const next = this.#backlog.shift()
       if (next === undefined) this.#job = null
       else this.#begin(next)
-      job.resolve(undefined)
+      job.waiter(undefined)
     })
   }
 

@@ -190,6 +190,7 @@ export class Remote {
 
   handle(method: string, concurrency: number, line: number): void {
     const { hub, instance } = this
+    instance.lastHandler = null
     instance.handlers.set(method, {
       method,
       name: hub.recorder.nameOf(method),

@@ -4,17 +4,19 @@ import { copy } from '../engine/copy.ts'
 import type { Instance } from '../engine/instance.ts'
 import { placed } from '../engine/placed.ts'
 import { usOf } from '../engine/time.ts'
+import { tellSecond } from '../sdk/call-words.ts'
 import { contextWords } from '../sdk/context.ts'
 import { databaseWords } from '../sdk/database-words.ts'
 import { CallError, DatabaseError, Nack } from '../sdk/errors.ts'
-import { guards } from '../sdk/guards.ts'
+import { guards, requestGuards } from '../sdk/guards.ts'
 import { at0, never } from '../sdk/located.ts'
 import { messageWords, type Post } from '../sdk/message-words.ts'
 import { type PlatformDesk, platformWords } from '../sdk/platform-words.ts'
 import { promisedWords } from '../sdk/promised.ts'
 import { consoleWords, logWords, metricWord, type TakeNumber } from '../sdk/telling.ts'
+import { timeWords } from '../sdk/time-words.ts'
 import { timerWords } from '../sdk/timers.ts'
-import { identityWords, tellSecond, timeWords } from '../sdk/words.ts'
+import { identityWords } from '../sdk/words.ts'
 import { toHub } from './messages.ts'
 import type { Processor } from './processor.ts'
 import type { StationRun } from './station-run.ts'
@@ -42,6 +44,7 @@ export function stationWords(
     ...consoleWords(station, instance),
     ...platformWords(station, instance, deskOf(station)),
     ...databaseWords(station, instance),
+    ...requestGuards(station),
     ...guards(station, instance),
     ...identityWords(station, instance, { ...knobs }),
     metric: metricWord(station, instance, numbersTo(station)),
