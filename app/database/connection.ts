@@ -63,9 +63,9 @@ export class Connection {
     this.#options = options
     this.answer = this.#line.answer
     this.sessions = new Sessions({
-      ...options,
       command: (sql) => this.#line.commandOrEnd(sql),
       renamed: () => this.#statements.clear(),
+      ...options,
     })
   }
 

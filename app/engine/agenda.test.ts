@@ -85,6 +85,32 @@ test('agenda: a deadline comes like any event, unless it was met', () => {
   )
 })
 
+test('agenda: so do they among hundreds, of few delays and many, some of which block a queue', () => {
+  const delay = fc.oneof(fc.constantFrom(0, 5, 500, 500, 500), fc.nat(2_000), fc.constant(1e9))
+  fc.assert(
+    fc.property(fc.array(delay, { minLength: 400, maxLength: 600 }), (delays) => {
+      const agenda = new Agenda()
+      const added: (readonly [time: number, order: number])[] = []
+      const taken: unknown[] = []
+      const take = () => {
+        const event = agenda.take()!
+        agenda.now = event.time
+        taken.push([event.time, event.subject])
+        agenda.free(event)
+      }
+      for (const [order, us] of delays.entries()) {
+        agenda.add(agenda.now + us, 0, null, order, null, 0, 0)
+        added.push([agenda.now + us, order])
+        if (order > 100) take()
+      }
+      expect(agenda.size).toBe(101)
+      while (agenda.size > 0) take()
+      expect(taken).toEqual(added.sort((a, b) => a[0] - b[0] || a[1] - b[1]))
+    }),
+    { numRuns: 100, seed: 1 },
+  )
+})
+
 test('agenda: a taken event is used again, without what it pointed to', () => {
   const agenda = new Agenda()
   agenda.add(5, 1, {}, {}, {}, 1, 1)

@@ -4,7 +4,8 @@ import { Call, type Instance } from './instance.ts'
 
 /** Calls used again: a call and its two closures cost more than all it does. */
 export class CallPool {
-  readonly #free: Call[] = []
+  /** Linked by `next`. */
+  #free: Call | null = null
   /** Calls that are not over, for caller or callee. */
   open = 0
   readonly #outcomes: Outcomes<Call>
@@ -16,7 +17,10 @@ export class CallPool {
   /** A call nobody else knows. */
   take(): Call {
     this.open++
-    return this.#free.pop() ?? new Call(this.#outcomes)
+    const call = this.#free ?? new Call(this.#outcomes)
+    this.#free = call.next
+    call.next = null
+    return call
   }
 
   /** Takes a call back once nobody can touch it any more. */
@@ -38,7 +42,8 @@ export class CallPool {
     call.late = 0
     call.settled = false
     call.answered = false
-    this.#free.push(call)
+    call.next = this.#free
+    this.#free = call
     this.open--
   }
 }

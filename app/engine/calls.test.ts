@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest'
-import { once, run } from '../../tests/engine/harness.ts'
+import { once, readerOf, run } from '../../tests/engine/harness.ts'
 import { crash, drop, duplicate, pause } from '../../tests/engine/lab-words.ts'
+import { Kind } from '../trace/format.ts'
+import { Messages } from '../trace/messages.ts'
 
 const links = [{ from: '*', to: '*', latencyMs: 2 }]
 
@@ -311,4 +313,43 @@ test('calls: a statement with a parameter too few is a mistake, a constraint an 
     loads: [once('store', 'few'), once('store', 'taken')],
   })
   expect([...ran.sim.failures.problems.values()]).toMatchObject([{ handler: 'few' }])
+})
+
+test('calls: a handler that takes the place of one that was called gets the next call', async () => {
+  const ran = await run({
+    services: {
+      web: ({ handle, call, log }) => {
+        handle('all', async () => log(await call('store', 'get'), await call('store', 'get')))
+      },
+      store: ({ handle }) => {
+        handle('get', () => {
+          handle('get', () => 'second')
+          return 'first'
+        })
+      },
+    },
+    loads: [once('web', 'all')],
+  })
+  expect(ran.text()).toMatch(/log .*first.*second/)
+})
+
+test('calls: thousands of messages are all in the log, each with its number on its link', async () => {
+  const ran = await run({
+    services: {
+      web: ({ handle, call }) => {
+        handle('all', async () => {
+          for (let i = 0; i < 2_000; i++) await call('store', 'get')
+        })
+      },
+      store: ({ handle }) => handle('get', () => 1),
+    },
+    loads: [once('web', 'all')],
+  })
+  const trace = readerOf(ran.sim)
+  const messages = new Messages(trace, ran.sim.messageLog!.bytes())
+  const rows = Array.from({ length: trace.count }, (_, i) => i + 1)
+  const numbers = rows.flatMap((row) =>
+    trace.kind(row) === Kind.send ? messages.at(row)?.nth : [],
+  )
+  expect(numbers).toEqual(Array.from({ length: 2_000 }, (_, i) => i + 1))
 })

@@ -6,11 +6,17 @@
 
 const octaves = 48
 const firstOctaves = 12
+/** Above all there are. */
+const noBucket = 1 << 20
 const powers = new Float64Array(octaves + 2)
 for (let i = 0, power = 1; i < powers.length; i++, power *= 2) powers[i] = power
 
 function bucketOf(value: number): number {
   if (value < 256) return value | 0
+  if (value <= 0x7fffffff) {
+    const octave = 24 - Math.clz32(value)
+    return 128 * octave + (value >> octave)
+  }
   let high = value
   let shift = 0
   if (value >= 4294967296) {
@@ -31,7 +37,7 @@ function lowestOf(bucket: number): number {
 export class Histogram {
   /** Grows with the largest value: most never see more than half a second of µs. */
   #counts = new Uint32Array(128 * firstOctaves)
-  #low = Number.POSITIVE_INFINITY
+  #low = noBucket
   #high = -1
   count = 0
   sum = 0
@@ -80,7 +86,7 @@ export class Histogram {
     if (this.max > total.max) total.max = this.max
     total.count += this.count
     total.sum += this.sum
-    this.#low = Number.POSITIVE_INFINITY
+    this.#low = noBucket
     this.#high = -1
     this.count = 0
     this.sum = 0

@@ -32,7 +32,7 @@ export interface Service {
   readonly hasOwnDisks?: boolean
   /** Time from a crash to the platform's restart, µs; −1: it stays down. */
   readonly restartAfterUs: number
-  readonly cores?: number
+  readonly cores: number
   /** Time the platform takes to start an instance, µs. */
   readonly startUs: number
   /** Where its instances are, in turn; none: nowhere in particular. */
@@ -125,7 +125,7 @@ export class Instance {
 
   constructor(replica: Replica, seed: number) {
     this.replica = replica
-    this.processor = new Processor(replica.service.cores ?? 1)
+    this.processor = new Processor(replica.service.cores)
     this.service = replica.service
     this.lane = replica.lane
     this.name = replica.name

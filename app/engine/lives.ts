@@ -14,9 +14,23 @@ import type { ServicePlan } from './plan.ts'
 
 /** Makes a service and its replicas; their code is loaded by the events of {@link startLife}. */
 export function declare(sim: CrashRun, plan: ServicePlan): void {
-  const { replicas, ...rest } = plan
-  const own = { replicas: [], made: [], turn: 0, declared: replicas }
-  const service: Service = { ...rest, ...own }
+  const { replicas } = plan
+  // Spread out of its plan, each would be of a shape of its own to V8, and slow to read.
+  const service: Service = {
+    name: plan.name,
+    database: plan.database,
+    hasOwnDisks: plan.hasOwnDisks ?? false,
+    restartAfterUs: plan.restartAfterUs,
+    cores: plan.cores ?? 1,
+    startUs: plan.startUs,
+    places: plan.places,
+    versions: plan.versions,
+    boot: plan.boot,
+    replicas: [],
+    made: [],
+    turn: 0,
+    declared: replicas,
+  }
   sim.deployment.services.set(service.name, service)
   for (let i = 0; i < replicas; i++) {
     const replica = addReplica(sim, service, placeOf(service, i), service.versions[0]!)

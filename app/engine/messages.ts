@@ -8,41 +8,43 @@ import { Act } from './actions.ts'
 import type { Event } from './event.ts'
 import type { Run } from './run.ts'
 
-const firstMessages = 1_024
+/** Messages on the log's first page, and on its largest: each has twice the room of the last. */
+const firstMessages = 256
+const mostMessages = 32_768
 
 /** The messages of a run, in the order they were sent. */
 export class MessageLog {
-  readonly #sim: Pick<Run, 'recorder' | 'network'>
+  readonly #recorder: Run['recorder']
+  readonly #network: Run['network']
+  /** Full pages, which are never copied while the run goes on. */
+  readonly #full: Uint32Array[] = []
   #numbers = new Uint32Array(firstMessages * messageFields)
   #length = 0
 
-  constructor(sim: Pick<Run, 'recorder' | 'network'>) {
-    this.#sim = sim
+  constructor({ recorder, network }: Pick<Run, 'recorder' | 'network'>) {
+    this.#recorder = recorder
+    this.#network = network
   }
 
   /** Notes the message that a link has just decided about; `span` is the row it was sent by. */
   sent(span: number, from: number, to: number, isConfirmation: boolean): void {
-    this.#add(span, from, to, this.#sim.recorder.count, isConfirmation)
+    this.#add(span, from, to, this.#recorder.count, isConfirmation)
   }
 
   /** Notes one that needed no decision; its row is the last, or the next where `ahead` is 1. */
   inline(from: number, to: number, ahead: 0 | 1): void {
-    const { count } = this.#sim.recorder
+    const { count } = this.#recorder
     this.#add(count + ahead, from, to, count, false)
   }
 
   #add(span: number, from: number, to: number, rows: number, isConfirmation: boolean): void {
-    const { recorder, network } = this.#sim
+    const network = this.#network
     // A message of a row that is not shown can't be pointed at.
-    if (recorder.count !== recorder.shown) {
+    if (rows !== this.#recorder.shown) {
       network.stopCounting()
       return
     }
-    if (this.#length === this.#numbers.length) {
-      const larger = new Uint32Array(this.#numbers.length * 2)
-      larger.set(this.#numbers)
-      this.#numbers = larger
-    }
+    if (this.#length === this.#numbers.length) this.#turnPage()
     const at = this.#length
     const numbers = this.#numbers
     numbers[at] = span
@@ -53,9 +55,22 @@ export class MessageLog {
     this.#length += messageFields
   }
 
+  #turnPage(): void {
+    this.#full.push(this.#numbers)
+    this.#numbers = new Uint32Array(Math.min(2 * this.#length, mostMessages * messageFields))
+    this.#length = 0
+  }
+
   /** The log as bytes, for a message to another thread. */
   bytes(): Uint8Array {
-    return new Uint8Array(this.#numbers.slice(0, this.#length).buffer)
+    const pages = [...this.#full, this.#numbers.subarray(0, this.#length)]
+    const all = new Uint32Array(pages.reduce((sum, { length }) => sum + length, 0))
+    let at = 0
+    for (const page of pages) {
+      all.set(page, at)
+      at += page.length
+    }
+    return new Uint8Array(all.buffer)
   }
 }
 

@@ -1,7 +1,7 @@
 /** Writes the trace: rows into columns, payloads into an arena, both into the fingerprint. */
 import { type Chunk, chunkBytes, chunkOf, chunkRows, type Lane } from '../trace/format.ts'
 import { PayloadWriter } from '../trace/payload.ts'
-import { hashedBytes, layHashed } from './hashed.ts'
+import { hashRows } from './hashed.ts'
 import { Payloads } from './payloads.ts'
 import type { RecorderOptions, RecorderPorts } from './recording.ts'
 
@@ -31,7 +31,6 @@ export class Recorder {
   readonly #options: RecorderOptions
   readonly #ports: RecorderPorts
   readonly #numbers = new Map<string, number>()
-  readonly #scratch: Uint8Array
   #chunk: Chunk
   #keeping: boolean
   #showing = false
@@ -40,7 +39,6 @@ export class Recorder {
 
   constructor(options: RecorderOptions, ports: RecorderPorts) {
     this.#options = options
-    this.#scratch = new Uint8Array(options.hash === null ? 0 : hashedBytes * batchRows)
     this.#ports = ports
     this.#keeping = options.rows > 0
     this.#chunk = this.#newChunk()
@@ -148,8 +146,7 @@ export class Recorder {
 
   /** Hashes the rows after `from` up to the present one; they lie in the present chunk. */
   #hashRows(from: number): void {
-    const end = layHashed(this.#chunk, from & rowMask, this.count - from, this.#scratch)
-    this.#options.hash!.update(this.#scratch.subarray(0, end))
+    hashRows(this.#options.hash!, this.#chunk, from & rowMask, this.count - from)
     this.payloads.hashNew()
   }
 

@@ -81,14 +81,14 @@ export class Simulation implements Run {
     this.#header = ports.header
     this.crashPoints = new CrashPoints(this)
     this.crashRows = new CrashRows(this)
-    this.messageLog = plan.isCharted ? new MessageLog(this) : null
-    this.carry = carrier(this, this.messageLog)
     this.failures = new Failures(this, ports.locate)
     this.orders = ordersOf(this, plan.faults)
     this.calls = new CallPool(outcomesOf(this))
     this.metrics = new Metrics(plan.isCharted ? stepFor(plan.endMs) : Number.POSITIVE_INFINITY)
     this.metrics.sample = () => sampleLevels(this)
     this.network = networkOf(plan, this.recorder.lanes)
+    this.messageLog = plan.isCharted ? new MessageLog(this) : null
+    this.carry = carrier(this, this.messageLog)
     const lanes = lanesOfLoads(this.recorder, plan.loads)
     this.databases = ports.databases === null ? null : ports.databases(this)
     for (const service of plan.services) declare(this, service)

@@ -38,6 +38,18 @@ export interface Post {
   declare(asked: Declaration, line: number): Promise<unknown>
 }
 
+/** Field by field: spread out of its options, each message would be of a shape of its own to V8. */
+function sendingOf(
+  name: string,
+  queue: boolean,
+  payload: unknown,
+  line: number,
+  options?: PublishSettings,
+): Sending {
+  const { key, headers, mandatory, persistent, id, timeoutMs } = options ?? {}
+  return { name, queue, payload, line, key, headers, mandatory, persistent, id, timeoutMs }
+}
+
 /** The words, over a way to the broker. */
 export function messageWords(
   sim: Simulation,
@@ -50,7 +62,7 @@ export function messageWords(
       if (!instance.alive) return never()
       const side = sim.crashPoints.pass(instance, word, name, line)
       if (side === 1) return never()
-      const sent = post.send({ ...options, name, payload, line, queue: word === 'enqueue' })
+      const sent = post.send(sendingOf(name, word === 'enqueue', payload, line, options))
       if (side === 2) sim.crashPoints.die(instance)
       return sent
     }

@@ -83,6 +83,7 @@ export class Station extends WallSimulation implements StationRun {
         database: null,
         restartAfterUs: -1,
         startUs: 0,
+        cores: 1,
         replicas: [],
         made: [],
         turn: 0,
