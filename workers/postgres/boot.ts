@@ -5,6 +5,7 @@
 import { Answer } from '../../app/database/answer.ts'
 import { Wire } from '../../app/database/wire.ts'
 import { unpackExtension } from './extensions.ts'
+import { copyOnWrite } from './files.ts'
 import { thaw } from './frozen.ts'
 import { bareInstance, type Instance } from './glue.ts'
 import { PglitePort } from './port.ts'
@@ -39,6 +40,14 @@ export async function bootPostgres(image: Uint8Array): Promise<Database> {
   return new Database(image, await bareInstance(outside), outside)
 }
 
+/** Databases share what they have in common with the image, memory and files. */
+function thawed(image: Uint8Array, bare: Instance, outside: Surroundings): States {
+  const states = new States(bare.module, bare.breakAt, thaw(image, bare, outside))
+  // Last, so that it comes first: states must not take the image's bytes for changed.
+  copyOnWrite(bare.module, image.buffer)
+  return states
+}
+
 /** One database. Everything but the start and {@link rebuild} happens at once. */
 export class Database {
   readonly port: PglitePort
@@ -60,12 +69,10 @@ export class Database {
     this.#image = image
     this.#outside = outside
     this.#instance = bare
-    // Databases share what they have in common with the image.
-    const memory = thaw(image, bare, outside)
+    this.#states = thawed(image, bare, outside)
     this.port = new PglitePort(bare.module, outside)
     this.port.rewind = (timeUs) => this.#rewind(timeUs)
-    this.#states = new States(bare.module, bare.breakAt, memory)
-    this.#fresh = this.#take()
+    this.#fresh = this.#take(this.#states.first)
     this.#record()
   }
 
@@ -160,10 +167,9 @@ export class Database {
     this.#expectsSeeds = false
     const bare = await bareInstance(this.#outside)
     this.#instance = bare
-    const memory = thaw(this.#image, bare, this.#outside)
+    this.#states = thawed(this.#image, bare, this.#outside)
     this.port.attach(bare.module)
-    this.#states = new States(bare.module, bare.breakAt, memory)
-    this.#fresh = this.#take()
+    this.#fresh = this.#take(this.#states.first)
     this.#repeat(this.#steps)
     this.#snapshot = this.#takeSeeded()
   }
@@ -210,10 +216,10 @@ export class Database {
     this.#snapshot = null
   }
 
-  #take(): Moment {
+  #take(state = this.#states.take()): Moment {
     const { timeUs, libraries } = this.#outside
     const random = this.#outside.takeRandom()
-    return { state: this.#states.take(), random, timeUs, libraries: libraries.length }
+    return { state, random, timeUs, libraries: libraries.length }
   }
 
   #goTo({ state, random, timeUs, libraries }: Moment): boolean {

@@ -21,6 +21,14 @@ export function watchWrites(
   MEMFS.stream_ops.write = watched
 }
 
+/** Has a file that lies in `shared` get bytes of its own before it is written to: few ever are. */
+export function copyOnWrite(module: PostgresModule, shared: ArrayBufferLike): void {
+  watchWrites(module, (node) => {
+    const contents = node.contents as Uint8Array
+    if (contents.buffer === shared) node.contents = contents.slice()
+  })
+}
+
 /** Calls `touch` with each node whose size or mode is about to be set. */
 export function watchAttributes({ MEMFS }: PostgresModule, touch: (node: FileNode) => void): void {
   for (const { node: operations } of Object.values(MEMFS.ops_table)) {

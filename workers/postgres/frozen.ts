@@ -101,8 +101,8 @@ function* below(files: FileSystem, folder: FileNode): Generator<FileNode> {
 }
 
 /**
- * Has a bare instance be the Postgres that was frozen. Answers its memory in chunks, which lie in
- * the bytes given.
+ * Has a bare instance be the Postgres that was frozen. Answers its memory in chunks. They lie in
+ * the bytes given, and so do its files: see `copyOnWrite`.
  */
 export function thaw(frozen: Uint8Array, instance: Instance, outside: Surroundings): Buffer[] {
   const bytes = Buffer.from(frozen.buffer, frozen.byteOffset, frozen.length)
@@ -118,7 +118,11 @@ export function thaw(frozen: Uint8Array, instance: Instance, outside: Surroundin
       at += length
     } else memory.push(zeros.subarray(0, length))
   }
-  putFiles(instance.module, head, new Uint8Array(bytes.subarray(at)))
+  putFiles(
+    instance.module,
+    head,
+    new Uint8Array(bytes.buffer, bytes.byteOffset + at, bytes.length - at),
+  )
   openStreams(instance, head)
   putMemory(instance, memory)
   instance.module.stackRestore(head.stack)

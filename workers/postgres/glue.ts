@@ -1,5 +1,5 @@
 /** PGlite's module with its surroundings replaced: bare, or with a Postgres started in it. */
-import { readFile } from 'node:fs/promises'
+import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import path from 'node:path'
 import type { PGlite } from '@electric-sql/pglite'
@@ -33,10 +33,14 @@ function loadParts(): Promise<Parts> {
 
 async function readParts(): Promise<Parts> {
   const folder = path.dirname(createRequire(import.meta.url).resolve('@electric-sql/pglite'))
-  const read = (name: string) => readFile(path.join(folder, name))
-  const [code, files] = await Promise.all([read('pglite.wasm'), read('pglite.data')])
+  const read = (name: string) => readFileSync(path.join(folder, name))
   compileSparingly()
-  return { module: await wasm.compile(code), files: new Uint8Array(files).buffer }
+  // Other threads compile it meanwhile.
+  const compiling = wasm.compile(read('pglite.wasm'))
+  // So large a file has a buffer to itself.
+  const files = read('pglite.data').buffer
+  const [module] = await Promise.all([compiling, import('@electric-sql/pglite')])
+  return { module, files }
 }
 
 /**
@@ -165,6 +169,8 @@ async function create(
     ...options,
     fs,
     pgliteWasmModule: compiled as never,
+    // No folder is ever made here; without one given, the program for it would be read.
+    initdbWasmModule: compiled as never,
     // All that is asked of this Blob; a real one copies its bytes three times.
     fsBundle: { arrayBuffer: async () => files } as Blob,
     extensions: { surroundings: replaced },

@@ -38,6 +38,11 @@ export class Memory {
     this.#deepest = chunks.findIndex((chunk, i) => i * chunkBytes >= stackFloor && !isEmpty(chunk))
   }
 
+  /** The state it was last at, for whoever knows that nothing has run since. */
+  last(): MemoryState {
+    return { chunks: this.#chunks, stack: this.#module.stackSave(), ownBytes: 0 }
+  }
+
   take(): MemoryState {
     const memory = this.#view(this.#usedBytes())
     const chunks = this.#chunks.slice(0, Math.ceil(memory.length / chunkBytes))

@@ -64,6 +64,22 @@ test('states: what is built upon a state that was gone back to is a state like t
   expect(count()).toBe('4000')
 })
 
+test('states: files of the image are shared until they are written to, which nobody else sees', async () => {
+  const image = await testImage()
+  const before = Buffer.from(image)
+  const [one, other] = [await bootPostgres(image), await bootPostgres(image)]
+  const fresh = stateHash(other)
+  // A checkpoint writes to the files of the catalogue, and to the log.
+  raw(one, 'create table mine (a int primary key); checkpoint')
+  expect(stateHash(one)).not.toBe(fresh)
+  expect(before.equals(image)).toBe(true)
+  expect(stateHash(other)).toBe(fresh)
+  expect(one.renew()).toBe(true)
+  expect(stateHash(one)).toBe(fresh)
+  one.close()
+  other.close()
+})
+
 test('states: one shares with its neighbours what has not changed', () => {
   const states = database.states
   states.take()

@@ -47,6 +47,8 @@ export interface State {
 
 /** Takes and restores states of one instance, between statements; one of these an instance. */
 export class States {
+  /** The one it was in when this was made. */
+  readonly first: State
   readonly #module: PostgresModule
   readonly #memory: Memory
   readonly #contents = new WeakMap<Uint8Array, Content>()
@@ -69,12 +71,16 @@ export class States {
       this.#entries.delete(folder)
       this.#placed = null
     })
+    this.first = this.#with(this.#memory.last())
   }
 
   /** What there is now. */
   take(): State {
+    return this.#with(this.#memory.take())
+  }
+
+  #with(memory: MemoryState): State {
     const { FS } = this.#module
-    const memory = this.#memory.take()
     const pagedBytes = this.#takePages()
     const nodes = new Map<FileNode, NodeState>()
     for (const node of allNodes(this.#module)) nodes.set(node, this.#nodeState(node))

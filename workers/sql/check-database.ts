@@ -9,7 +9,7 @@ import type { State, States } from '../postgres/states.ts'
 import { ask, nothing, type Told } from './ask.ts'
 import { command } from './command.ts'
 import { type CopiedTable, copyIn, createTables, placeOf } from './copied.ts'
-import { fillTable, namesIn, reader, setUpSql, whole } from './run-database.ts'
+import { fillTable, namesIn, reader, readerSql, tableSql, whole } from './run-database.ts'
 
 /** Witnesses of one check; more only raise the count. */
 const mostWitnesses = 1_000
@@ -41,10 +41,9 @@ export class CheckDatabase {
 
   private constructor(database: Database) {
     this.#database = database
-    command(database.port, setUpSql)
     this.#states = database.states
     this.#random = database.port.outside.takeRandom()
-    this.#empty = this.#states.take()
+    this.#empty = this.#states.first
   }
 
   /** Starts one. */
@@ -84,12 +83,13 @@ export class CheckDatabase {
       return
     }
     this.#restore(this.#empty)
+    // A query can only mean the tables it names, and a first run waits for each that is made.
+    const names = namesIn(queries.join('\n'))
+    const named = runTables.filter(({ name }) => names.has(name))
+    command(this.#database.port, [readerSql, ...named.map(tableSql)].join(';'))
     const schemas = createTables(this.#database, tables, reader)
     command(this.#database.port, `set search_path to ${[whole, ...schemas].join(', ')}`)
-    const names = namesIn(queries.join('\n'))
-    const own = runTables
-      .filter(({ name }) => names.has(name))
-      .map(({ name }) => `${whole}.${name}`)
+    const own = named.map(({ name }) => `${whole}.${name}`)
     for (const place of [...own, ...tables.map(placeOf)]) {
       copyIn(this.#database, place, new Uint8Array(0))
     }

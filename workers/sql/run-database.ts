@@ -19,17 +19,22 @@ export const reader = 'orrery_reader'
 /** Memory never shrinks: above this a fresh instance is cheaper to keep. */
 const maxMemoryBytes = 512 << 20
 
-/** Makes the run's own tables, empty. */
-export const setUpSql = [
-  `create role ${reader}`,
-  `create schema ${whole}; create schema ${instant}`,
-  ...runTables.map(({ name, columns }) => {
-    const typed = columns.map((column) => `${column.name} ${column.type}`).join(', ')
-    return `create unlogged table ${whole}.${name} (${typed})`
-  }),
+/** Makes the reader, and the schema of the whole run. */
+export const readerSql = `create role ${reader}; create schema ${whole}; grant usage on schema ${whole} to ${reader}`
+
+/** Makes one of the run's own tables there, empty. */
+export function tableSql({ name, columns }: RunTable): string {
+  const typed = columns.map((column) => `${column.name} ${column.type}`).join(', ')
+  const place = `${whole}.${name}`
+  return `create unlogged table ${place} (${typed}); grant select on ${place} to ${reader}`
+}
+
+const setUpSql = [
+  readerSql,
+  `create schema ${instant}; grant usage on schema ${instant} to ${reader}`,
+  ...runTables.map(tableSql),
   ...runTables.filter(({ name }) => !wholeRunTables.includes(name)).map(viewSql),
-  `grant usage on schema ${whole}, ${instant} to ${reader}`,
-  `grant select on all tables in schema ${whole}, ${instant} to ${reader}`,
+  `grant select on all tables in schema ${instant} to ${reader}`,
 ].join(';\n')
 
 /** What is known later is null, or what stands for it, until its event has happened. */
