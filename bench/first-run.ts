@@ -1,8 +1,8 @@
-/** Rows about the first run a reader makes: what it takes of a process that was just started. */
+/** Rows about the first run a reader makes: how long it is waited for. */
 import path from 'node:path'
 import type { Report } from '../app/lab/protocol.ts'
 import { nodeFork } from '../workers/fork.ts'
-import { type Figure, median, patternFiles, root } from './measure.ts'
+import { type Figure, median, patternFiles, root, rounds } from './measure.ts'
 
 /** A process that did nothing for so long has made itself ready, ms. */
 const quietMs = 3_000
@@ -15,8 +15,15 @@ const lab = () =>
     'services/shipping.ts',
   ])
 
-/** Processor time of a new lab process for its first run, ms; with its start if asked at once. */
-function firstRunMs(isAtOnce: boolean): Promise<number> {
+/** From asking to the result, and processor time of all threads meanwhile. */
+interface Took {
+  readonly waitMs: number
+  readonly cpuMs: number
+}
+
+/** The first run of a new lab process. Who asks at once waits for its start too. */
+function firstRun(isAtOnce: boolean): Promise<Took> {
+  let [askedAt, waitMs] = [performance.now(), 0]
   const child = nodeFork(path.join(root, 'out', 'workers', 'lab.process.js'))()
   const spec = { lab: lab(), variant: 'pattern', scenario: 'crash-between', seed: 1, knobs: {} }
   return new Promise((resolve, reject) => {
@@ -33,17 +40,19 @@ function firstRunMs(isAtOnce: boolean): Promise<number> {
         const { error } = report.result
         if (error !== null) reject(new Error(error.message))
         stage = 'done'
+        waitMs = performance.now() - askedAt
       }
       if (report.type !== 'alive') return
       const { cpuMs = 0 } = report
       if (stage === 'done') {
-        resolve(cpuMs - beforeMs)
+        resolve({ waitMs, cpuMs: cpuMs - beforeMs })
         child.kill()
       }
       // Its heartbeat alone takes a little.
       if (cpuMs - workedMs > 50) [workedMs, workedAt] = [cpuMs, performance.now()]
       if (stage !== 'waiting' || performance.now() - workedAt < quietMs) return
       beforeMs = cpuMs
+      askedAt = performance.now()
       begin()
     })
   })
@@ -52,10 +61,11 @@ function firstRunMs(isAtOnce: boolean): Promise<number> {
 /** Rows of the budget about the first run. */
 export async function firstRunFigures(): Promise<Figure[]> {
   const figure = async (what: string, isAtOnce: boolean): Promise<Figure> => {
-    const samples: number[] = []
-    for (let i = 0; i < 3; i++) samples.push(await firstRunMs(isAtOnce))
-    const ms = median(samples)
-    const row = { baseline: '', ratio: null, budget: `≤ ${budgetMs} ms` }
+    const samples: Took[] = []
+    for (let i = 0; i < rounds; i++) samples.push(await firstRun(isAtOnce))
+    const ms = median(samples.map(({ waitMs }) => waitMs))
+    const baseline = `${median(samples.map(({ cpuMs }) => cpuMs)).toFixed(0)} ms of processor time`
+    const row = { baseline, ratio: null, budget: `≤ ${budgetMs} ms` }
     return { what, value: `${ms.toFixed(0)} ms`, ...row, met: ms <= budgetMs }
   }
   return [

@@ -174,6 +174,8 @@ async function outboxFigure(host: Host): Promise<Figure> {
   const prepared = await host.prepareMany(spec(lab, scenario))
   if (isProblem(prepared)) throw new Error(prepared.message)
   const straight = await statementsAlone(host, prepared, () => swept(host, lab, scenario, 1))
+  // V8 goes on compiling for some hundred schedules.
+  await swept(host, lab, scenario, 400)
   const ms = await interleaved({
     swept: async () => 1_000 / (await swept(host, lab, scenario, seeds)),
     straight: async () => {
