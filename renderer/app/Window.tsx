@@ -1,6 +1,7 @@
-import { lazy, type ReactNode, Suspense, useEffect, useState } from 'react'
+import { type ReactNode, useEffect, useState } from 'react'
 import { LabsSheet } from '../catalogue/LabsSheet.tsx'
 import { Boundary } from '../controls/Boundary.tsx'
+import { later } from '../controls/later.tsx'
 import { Split } from '../controls/Split.tsx'
 import { Tabs } from '../controls/Tabs.tsx'
 import { TipProvider } from '../controls/Tip.tsx'
@@ -27,17 +28,16 @@ import { useWindowActions } from './window-actions.ts'
 import './app.css'
 
 // Panes of the run are half of the window's code: the text is there before them.
-const Stage = lazy(async () => ({ default: (await import('../stage/Stage.tsx')).Stage }))
-const ShortStage = lazy(async () => ({
-  default: (await import('../stage/ShortStage.tsx')).ShortStage,
-}))
-const TabbedStage = lazy(async () => ({
-  default: (await import('../stage/ShortStage.tsx')).TabbedStage,
-}))
-const Code = lazy(async () => ({ default: (await import('../stage/ShortStage.tsx')).CodeAlone }))
-const Palette = lazy(async () => ({ default: (await import('../palette/Palette.tsx')).Palette }))
+const Stage = later(async () => (await import('../stage/Stage.tsx')).Stage)
+const ShortStage = later(async () => (await import('../stage/ShortStage.tsx')).ShortStage)
+const TabbedStage = later(async () => (await import('../stage/ShortStage.tsx')).TabbedStage)
+const Code = later(async () => (await import('../stage/ShortStage.tsx')).CodeAlone)
+const Palette = later(async () => (await import('../palette/Palette.tsx')).Palette)
 
 const topPx = 40
+
+/** Asks for the code of the stage before the window is drawn. */
+export const fetchStage = Stage.fetch
 
 /** The whole window. */
 export function Window() {
@@ -84,11 +84,7 @@ function NotePane() {
   )
 }
 const note = <NotePane />
-const staged = (stage: ReactNode) => (
-  <Boundary name={t('app.theViewOfThe')}>
-    <Suspense>{stage}</Suspense>
-  </Boundary>
-)
+const staged = (stage: ReactNode) => <Boundary name={t('app.theViewOfThe')}>{stage}</Boundary>
 
 /** The text and the stage, or the stage alone. */
 function Lab({ layout, heightPx }: { layout: Layout; heightPx: number }) {
@@ -164,9 +160,7 @@ function Dialogs() {
   const close = () => viewStore.set({ dialog: null })
   return (
     <>
-      <Suspense>
-        <Palette open={dialog === 'palette'} onClose={close} />
-      </Suspense>
+      <Palette open={dialog === 'palette'} onClose={close} />
       <LabsSheet open={dialog === 'labs'} onClose={close} />
       <KeySheet open={dialog === 'keys'} onClose={close} />
       <About open={dialog === 'about'} onClose={close} />

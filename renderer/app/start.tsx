@@ -27,7 +27,7 @@ import { viewStore } from '../store/view.ts'
 import { applyScheme } from '../theme/scheme.ts'
 import { languageStore, speak } from '../words/languages.ts'
 import { followConnection } from './connection.ts'
-import { Window } from './Window.tsx'
+import { fetchStage, Window } from './Window.tsx'
 import { addressWriter } from './written-address.ts'
 import '../theme/fonts.css'
 import '../theme/tokens.css'
@@ -46,8 +46,11 @@ export async function startWindow(client: Client): Promise<void> {
   const preferences = loadPreferences().catch(tellFailure)
   const catalogue = loadCatalogue()
   const { lab } = parseAddress(location.hash)
-  // Half of the window's code is the editor: it is on its way before the lab is.
-  if (lab !== null) import('../editor/Editor.tsx').catch(() => {})
+  if (lab !== null) {
+    // Most of the window's code is the stage and its editor: on their way before the lab is.
+    fetchStage()
+    import('../editor/Editor.tsx').catch(() => {})
+  }
   const dressed = preferences.then(dress)
   await Promise.race([dressed, new Promise((resolve) => setTimeout(resolve, patienceMs))])
   createRoot(document.getElementById('root')!).render(

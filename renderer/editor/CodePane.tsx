@@ -1,6 +1,7 @@
-import { lazy, Suspense, useMemo } from 'react'
+import { useMemo } from 'react'
 import type { LabContents } from '../../app/contract/api.ts'
 import { Empty } from '../controls/Empty.tsx'
+import { later } from '../controls/later.tsx'
 import { useActions } from '../keys/actions.ts'
 import { footnoteAt } from '../note/footnotes.ts'
 import { showFootnote } from '../note/place.ts'
@@ -26,8 +27,8 @@ import { Problems } from './Problems.tsx'
 import { useRunProblems } from './problems.ts'
 import './editor.css'
 
-const Editor = lazy(async () => ({ default: (await import('./Editor.tsx')).Editor }))
-const Merged = lazy(async () => ({ default: (await import('./Merged.tsx')).Merged }))
+const Editor = later(async () => (await import('./Editor.tsx')).Editor)
+const Merged = later(async () => (await import('./Merged.tsx')).Merged)
 
 /** The shown file of the lab: the editor, a comparison, and what is wrong with it. */
 export function CodePane() {
@@ -54,9 +55,7 @@ function OpenCode({ state, contents }: { state: LabState; contents: LabContents 
   return (
     <>
       <div className="rest">
-        <Suspense fallback={<Empty>{t('editor.theEditorIsLoading')}</Empty>}>
-          <Code state={state} contents={contents} />
-        </Suspense>
+        <Code state={state} contents={contents} />
       </div>
       <Problems />
     </>
@@ -112,9 +111,17 @@ function Code({ state, contents }: { state: LabState; contents: LabContents }) {
     [contents, edits, against, variant, file, revision],
   )
   const { id } = contents.summary
+  const meanwhile = <Empty>{t('editor.theEditorIsLoading')}</Empty>
   if (isCompared(state)) {
     return (
-      <Merged lab={id} before={before} after={shown} editable={variant === mine} onEdit={edited} />
+      <Merged
+        lab={id}
+        before={before}
+        after={shown}
+        editable={variant === mine}
+        onEdit={edited}
+        meanwhile={meanwhile}
+      />
     )
   }
   return (
@@ -124,6 +131,7 @@ function Code({ state, contents }: { state: LabState; contents: LabContents }) {
       siblings={siblings}
       onEdit={edited}
       onFootnote={(line) => leadToNote(text, line)}
+      meanwhile={meanwhile}
     />
   )
 }

@@ -1,7 +1,8 @@
-import { lazy, type ReactNode, Suspense } from 'react'
+import type { ReactNode } from 'react'
 import { isViolated } from '../../app/lab/run.ts'
 import { Button } from '../controls/Button.tsx'
 import { Icon } from '../controls/Icon.tsx'
+import { later } from '../controls/later.tsx'
 import { Menu, MenuItem } from '../controls/Menu.tsx'
 import { Split } from '../controls/Split.tsx'
 import { type TabItem, Tabs } from '../controls/Tabs.tsx'
@@ -26,10 +27,8 @@ import { t } from '../words/words.ts'
 import { Covered } from './Covered.tsx'
 
 // Their libraries weigh as much as all the rest: fetched when first looked at.
-const Charts = lazy(async () => ({
-  default: (await import('../instrument/charts/Charts.tsx')).Charts,
-}))
-const Compare = lazy(async () => ({ default: (await import('../compare/Compare.tsx')).Compare }))
+const Charts = later(async () => (await import('../instrument/charts/Charts.tsx')).Charts)
+const Compare = later(async () => (await import('../compare/Compare.tsx')).Compare)
 
 /** Views that are wanted now and then: behind More, where tabs are many. */
 const rare: readonly RunView[] = ['trace', 'log', 'compare']
@@ -135,21 +134,13 @@ function ViewItself({ id }: { id: RunView }) {
     case 'sequence':
       return <SequenceWithDetail />
     case 'charts':
-      return (
-        <Suspense>
-          <Charts />
-        </Suspense>
-      )
+      return <Charts />
     case 'trace':
       return <Waterfall />
     case 'log':
       return <Log />
     case 'compare':
-      return (
-        <Suspense>
-          <Compare />
-        </Suspense>
-      )
+      return <Compare />
     case 'tables':
       return <TablesPane />
     case 'checks':
