@@ -1,57 +1,66 @@
 /** `npm run shots -- --figures`: how fast the window is. Printed, not judged. */
 import type { Page } from '@playwright/test'
 import { Panes } from './panes.ts'
+import { Profile, type Start } from './starts.ts'
+import { within } from './waits.ts'
 import { test } from './window.ts'
 
+const lab = 'transactional-outbox'
+const starts = 5
 const warmRuns = 10
 
-test('figures: how fast the window is', async ({ context, orrery }) => {
-  orrery.preferTourDone()
-  const url = await orrery.start()
-  const lab = `${url}#transactional-outbox`
-  const page = await context.newPage()
-  const panes = new Panes(page)
-  const figures: string[] = []
-
-  await page.goto(lab)
-  await panes.lines.waitFor()
-  for (const how of ['first', 'again']) {
-    await page.goto('about:blank')
-    await page.goto(lab)
-    const { paintMs, editableMs } = await startOf(page)
-    figures.push(`start (${how}): first paint ${ms(paintMs)}, editable ${ms(editableMs)}`)
+test('figures: how fast the window starts', async ({ launchOptions, viewport, watch }) => {
+  const cold: Start[] = []
+  const warm: Start[] = []
+  for (let round = 1; round <= starts; round++) {
+    const profile = await Profile.open({ ...launchOptions, viewport }, watch)
+    try {
+      cold.push(await profile.start(lab))
+      if (round < starts) continue
+      tellStarts('Orrery just started, nothing in the browser’s cache', cold)
+      // A browser keeps a script at its first visit, and its compiled code at the second.
+      await profile.start(lab)
+      while (warm.length < starts) warm.push(await profile.start(lab))
+      tellStarts('opened again, from the cache', warm)
+    } finally {
+      await profile.remove()
+    }
   }
+})
+
+test('figures: how fast the window answers', async ({ page, orrery }) => {
+  orrery.preferTourDone()
+  const panes = new Panes(page)
+  await page.goto(`${await orrery.start({ isCold: false })}#${lab}`)
+  await within(30, 'the lab did not open with its first run', panes.opened())
 
   const points: number[] = []
   for (let runs = 0; runs <= warmRuns; runs++) {
-    const pointMs = await firstPoint(page)
-    await panes.finished()
+    const pointMs = await within(10, 'a click on Run changed nothing on the map', firstPoint(panes))
+    await within(10, 'the run did not end', panes.finished())
     // The first is not warm.
     if (runs > 0) points.push(pointMs)
   }
-  figures.push(`Run click → the map: ${spread(points)}, best ${ms(Math.min(...points))}`)
+  console.log(`Run click → the map: ${spread(points)}, best ${ms(Math.min(...points))}`)
 
-  figures.push(`the clock stops → the answer in SQL: ${spread(await answers(panes))}`)
+  const answered = await within(30, 'SQL did not answer at ten instants', answers(panes))
+  console.log(`the clock stops → the answer in SQL: ${spread(answered)}`)
 
-  figures.push(`a key in Find → what it found: ${spread(await found(page))}`)
+  const keys = await within(40, 'Find did not answer', found(page))
+  console.log(`a key in Find → what it found: ${spread(keys)}`)
 
   for (const messages of [17, 340]) {
-    await panes.show('Code')
-    await panes.replaceCode(manyEvents(messages))
-    const startedMs = Date.now()
-    await page.keyboard.press('ControlOrMeta+Enter')
-    await panes.drawn()
-    await panes.finished()
-    const wholeMs = Date.now() - startedMs
+    await within(10, 'Code did not come to the front', panes.show('Code'))
+    await within(10, 'the code was not replaced', panes.replaceCode(manyEvents(messages)))
+    const wholeMs = await within(60, 'the run of many events did not end', wholeRun(panes))
     const { of: events } = await panes.event()
-    figures.push(`${events.toLocaleString('en')} events: made and in sight in ${ms(wholeMs)}`)
+    console.log(`${events.toLocaleString('en')} events: made and in sight in ${ms(wholeMs)}`)
     for (const view of ['Sequence', 'Trace', 'Charts'] as const) {
-      await panes.show(view)
-      const frames = spread(await scrub(panes))
-      figures.push(`  scrubbing them, with the map and ${view}: ${frames} a frame`)
+      await within(10, `${view} did not come to the front`, panes.show(view))
+      const frames = spread(await within(40, 'the time bar did not follow', scrub(panes)))
+      console.log(`  scrubbing them, with the map and ${view}: ${frames} a frame`)
     }
   }
-  console.log(figures.join('\n'))
 })
 
 /** An order service that does nothing but tick, with so many messages every ms. */
@@ -65,29 +74,44 @@ every(1, async () => {
 
 const ms = (value: number) => `${Math.round(value)} ms`
 
-function spread(values: readonly number[]): string {
+function quantile(values: readonly number[], share: number): number {
   const sorted = [...values].sort((a, b) => a - b)
-  const at = (share: number) => sorted[Math.floor(share * (sorted.length - 1))] ?? Number.NaN
-  return `median ${at(0.5).toFixed(1)} ms, 95 % ${at(0.95).toFixed(1)} ms`
+  return sorted[Math.floor(share * (sorted.length - 1))] ?? Number.NaN
 }
 
-/** From the beginning of the navigation. */
-async function startOf(page: Page): Promise<{ paintMs: number; editableMs: number }> {
-  const editable = await page.waitForFunction(() =>
-    document.querySelector('.monaco-editor .view-line span span') ? performance.now() : 0,
-  )
-  const editableMs = (await editable.jsonValue()) as number
-  const paintMs = await page.evaluate(
-    () => performance.getEntriesByName('first-contentful-paint')[0]?.startTime ?? Number.NaN,
-  )
-  return { paintMs, editableMs }
+function spread(values: readonly number[]): string {
+  const at = (share: number) => quantile(values, share).toFixed(1)
+  return `median ${at(0.5)} ms, 95 % ${at(0.95)} ms`
 }
 
-/** From the click on Run until the map, which shows the run before, changes. */
-function firstPoint(page: Page): Promise<number> {
-  return page.evaluate(async () => {
+function tellStarts(how: string, all: readonly Start[]): void {
+  const tell = (what: string, key: keyof Start) => {
+    const times = all.map((start) => start[key])
+    const at = (share: number) => ms(quantile(times, share))
+    console.log(`  ${what}: median ${at(0.5)}, from ${at(0)} to ${at(1)}`)
+  }
+  console.log(`${all.length} starts, ${how}`)
+  tell('first paint', 'paintMs')
+  tell('the text', 'textMs')
+  tell('the code', 'codeMs')
+  tell('editable: a click and a key, and the letter is there', 'typedMs')
+}
+
+/**
+ * From the click on Run until the map shows something of the new run. The run before is wound to
+ * its beginning: the same run at the same instant is the same map, and a run that arrives between
+ * two frames would change nothing in it.
+ */
+async function firstPoint(panes: Panes): Promise<number> {
+  await panes.away()
+  await panes.page.keyboard.press('Home')
+  await panes.page.waitForTimeout(500)
+  return panes.page.evaluate(async () => {
+    const instant = () => document.querySelector('.transport .readout b')?.textContent
+    const before = instant()
     const changed = new Promise((resolve) => {
       const watch = new MutationObserver(() => {
+        if (instant() === before) return
         watch.disconnect()
         requestAnimationFrame(resolve)
       })
@@ -99,6 +123,15 @@ function firstPoint(page: Page): Promise<number> {
     await changed
     return performance.now() - clickedMs
   })
+}
+
+/** From the key that starts a run to its end on the stage. */
+async function wholeRun(panes: Panes): Promise<number> {
+  const startedMs = Date.now()
+  await panes.page.keyboard.press('ControlOrMeta+Enter')
+  await panes.drawn()
+  await panes.finished()
+  return Date.now() - startedMs
 }
 
 /** From letting go of the time bar to the answer that belongs to its event. */

@@ -13,8 +13,8 @@ export class Orrery {
   readonly folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-e2e-'))
   #child: ChildProcess | null = null
 
-  /** Starts it and answers where it is. */
-  async start(): Promise<string> {
+  /** Starts it and answers where it is. Unless `isCold`, it gets ready for runs as for a reader. */
+  async start({ isCold = true } = {}): Promise<string> {
     const program = path.join(root, 'out', 'main', 'node.js')
     const watch = ['--require', path.join(root, 'tests', 'e2e', 'outgoing.cjs')]
     const child = spawn(
@@ -22,7 +22,11 @@ export class Orrery {
       [...watch, program, '--no-open', '--data', path.join(this.folder, 'data')],
       {
         stdio: ['ignore', 'pipe', 'inherit'],
-        env: { ...process.env, ORRERY_OUTGOING: this.#outgoingFile, ORRERY_COLD: '1' },
+        env: {
+          ...process.env,
+          ORRERY_OUTGOING: this.#outgoingFile,
+          ORRERY_COLD: isCold ? '1' : '',
+        },
       },
     )
     this.#child = child
