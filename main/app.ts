@@ -56,6 +56,7 @@ export function startApp(options: AppOptions): App {
     ownLabs,
   )
   if (options.descriptionsFile !== undefined) catalogue.learnFrom(options.descriptionsFile)
+  catalogue.readAhead()
   const about = {
     version: options.version,
     dataFolder,

@@ -1,30 +1,15 @@
 /** The labs as they lie in the patterns folder, and what a lab process says of each. */
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
-import { readdir, readFile } from 'node:fs/promises'
+import { readFile } from 'node:fs/promises'
 import path from 'node:path'
-import { type Card, parseCards } from '../app/catalogue/cards.ts'
 import { parseGlossary, type Term } from '../app/catalogue/glossary.ts'
-import { folderProblems, oneForEach } from '../app/catalogue/lab-files.ts'
-import { type Note, parseNote } from '../app/catalogue/note.ts'
 import { chaptersOf, readingOrder } from '../app/catalogue/order.ts'
-import { labId } from '../app/contract/values.ts'
 import type { Described, LabDescription } from '../app/lab/description.ts'
 import type { LabFiles, Problem } from '../app/lab/run.ts'
 import { Writer } from './durable.ts'
+import { type Lab, LabFolders, unplaced } from './lab-folders.ts'
 import type { OwnLabs } from './own-labs.ts'
-
-/** A lab's folder, read. */
-export interface Lab {
-  readonly id: string
-  readonly files: LabFiles
-  readonly note: Note
-  readonly cards: readonly Card[]
-  /** What is wrong with its note, cards or folder, in sentences; it is shown all the same. */
-  readonly faults: readonly string[]
-  /** The reader made it. */
-  readonly own: boolean
-}
 
 /** All labs, in reading order. */
 export interface Shelf {
@@ -37,8 +22,6 @@ export type Description =
   | { readonly description: LabDescription; readonly problem: null }
   | { readonly description: null; readonly problem: Problem }
 
-/** Where labs that can't be placed are listed: they are there, and say why. */
-const unplaced = 'Labs with faults'
 /** Where those are listed that the reader made. */
 const ownChapter = 'Your labs'
 
@@ -50,7 +33,8 @@ const keptDescriptions = 300
 /** Reads labs and remembers their descriptions by the content of what they were made from. */
 export class Catalogue {
   readonly #folder: string
-  readonly #own: OwnLabs | null
+  readonly #shippedLabs: LabFolders
+  readonly #ownLabs: LabFolders | null
   readonly #cacheFile: string
   readonly #describe: (lab: LabFiles) => Promise<Described>
   readonly #writer = new Writer()
@@ -61,8 +45,6 @@ export class Catalogue {
   readonly #asked = new Map<string, Promise<Description>>()
   /** Lab of the reader's own → content hash of what was last described. */
   readonly #written = new Map<string, string>()
-  /** The labs that ship, while they are read: a window that starts asks several times at once. */
-  #reading: Promise<readonly Lab[]> | null = null
 
   /**
    * `cacheFile` may be missing or damaged: it only saves time. `own` are the labs that the reader
@@ -75,7 +57,8 @@ export class Catalogue {
     own: OwnLabs | null = null,
   ) {
     this.#folder = folder
-    this.#own = own
+    this.#shippedLabs = new LabFolders(folder, null)
+    this.#ownLabs = own && new LabFolders(own.folder, own)
     this.#cacheFile = cacheFile
     this.#describe = describe
     this.#known = readCache(cacheFile)
@@ -88,31 +71,32 @@ export class Catalogue {
 
   /** Every lab there is now. Labs with faults are among them. */
   async shelf(): Promise<Shelf> {
-    this.#reading ??= this.#labsIn(this.#folder, null).finally(() => {
-      this.#reading = null
-    })
-    const shipped = await this.#reading
-    const own = this.#own && (await this.#labsIn(this.#own.folder, this.#own).catch(() => []))
+    const own = this.#ownNow()
     // A copy builds on what its original does, and must not disturb the order of the others.
-    const { chapters, labs } = placed(shipped)
-    if (own === null || own.length === 0) return { chapters, labs }
+    const { chapters, labs } = placed(this.#shippedLabs.all())
+    if (own.length === 0) return { chapters, labs }
     const mine = { title: ownChapter, labs: own.map(({ id }) => id) }
     return { chapters: [...chapters, mine], labs: [...labs, ...own] }
   }
 
-  async #labsIn(folder: string, own: OwnLabs | null): Promise<readonly Lab[]> {
-    const entries = await readdir(folder, { withFileTypes: true })
-    const ids = entries.filter(
-      (entry) => entry.isDirectory() && labId.safeParse(entry.name).success,
-    )
-    const read = await Promise.all(ids.map(({ name }) => readLab(folder, name, own)))
-    return read.filter((lab) => lab !== null)
+  #ownNow(): readonly Lab[] {
+    try {
+      return this.#ownLabs?.all() ?? []
+    } catch {
+      // Their folder comes with the first of them.
+      return []
+    }
+  }
+
+  /** Uses the time in which a window opens: its first question is for every lab. */
+  readAhead(): void {
+    // What can't be read is told to who asks for it.
+    this.#shippedLabs.readAhead().catch(() => {})
   }
 
   /** One lab as it lies there now; null if there is none of that id. */
   async lab(id: string): Promise<Lab | null> {
-    const shipped = await readLab(this.#folder, id, null)
-    return shipped ?? (this.#own && readLab(this.#own.folder, id, this.#own))
+    return this.#shippedLabs.one(id) ?? this.#ownLabs?.one(id) ?? null
   }
 
   /** Terms and meanings; none if the glossary can't be read. */
@@ -166,43 +150,6 @@ export class Catalogue {
   }
 }
 
-/** A lab of a folder, the shipped one or that of the reader's `own`; null if there is none. */
-async function readLab(folder: string, id: string, own: OwnLabs | null): Promise<Lab | null> {
-  const there = await filesIn(path.join(folder, labId.parse(id)))
-  const files = oneForEach(own?.withUnsaved(id, there) ?? there)
-  if (files['lab.ts'] === undefined) return null
-  const note = parseNote(files['note.md'] ?? '')
-  const cards = parseCards(files['cards.md'] ?? '')
-  const faults = [
-    ...folderProblems(files),
-    ...(note.ok ? [] : note.problems.map((problem) => `note.md: ${problem}`)),
-    ...(cards.ok ? [] : cards.problems.map((problem) => `cards.md: ${problem}`)),
-  ]
-  return {
-    id,
-    files: { id, files },
-    note: note.ok ? note.value : { ...blankNote, title: id, markdown: files['note.md'] ?? '' },
-    cards: cards.ok ? cards.value : [],
-    faults,
-    own: own !== null,
-  }
-}
-
-const blankNote: Note = {
-  title: '',
-  summary: 'This lab has faults.',
-  chapter: unplaced,
-  after: [],
-  sources: [],
-  models: [],
-  doesNotModel: [],
-  figures: {},
-  markdown: '',
-  blocks: [],
-  footnotes: [],
-  words: 0,
-}
-
 /** Labs in reading order; if there is none, by id, with the reason at each. */
 function placed(labs: readonly Lab[]): Shelf {
   const broken = labs.filter((lab) => lab.note.chapter === unplaced)
@@ -224,19 +171,6 @@ function placed(labs: readonly Lab[]): Shelf {
     chapters: [{ title: unplaced, labs: labs.map((lab) => lab.id) }],
     labs: labs.map((lab) => ({ ...lab, faults: [...lab.faults, ...ordered.problems] })),
   }
-}
-
-/** A lab's files are in its folder and in folders of that, no deeper. */
-async function filesIn(folder: string): Promise<Record<string, string>> {
-  const entries = await readdir(folder, { recursive: true, withFileTypes: true }).catch(() => [])
-  const files = entries.filter((entry) => entry.isFile() && !entry.name.startsWith('.'))
-  // A dozen small files: handing each to a thread takes longer than reading it.
-  const all = files.map(({ parentPath, name }) => {
-    const file = path.join(parentPath, name)
-    const key = path.relative(folder, file).split(path.sep).join('/')
-    return [key, readFileSync(file, 'utf8')] as const
-  })
-  return Object.fromEntries(all.sort(([a], [b]) => (a < b ? -1 : 1)))
 }
 
 /** Over all that a description may depend on: the code, not the prose. */

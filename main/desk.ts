@@ -8,8 +8,9 @@ import type { StudyCard } from '../app/contract/study.ts'
 import type { LabDescription } from '../app/lab/description.ts'
 import type { Attempt } from '../app/lab/exercise.ts'
 import type { RunSpec } from '../app/lab/run.ts'
-import type { Catalogue, Description, Lab } from './catalogue.ts'
+import type { Catalogue, Description } from './catalogue.ts'
 import type { UserFiles } from './files.ts'
+import type { Lab } from './lab-folders.ts'
 
 /** The reader's own set of files, among variants. */
 export const mine = 'mine'

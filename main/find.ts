@@ -11,8 +11,9 @@ import {
   termsOf,
   textsOf,
 } from '../app/find/lab-texts.ts'
-import type { Catalogue, Lab } from './catalogue.ts'
+import type { Catalogue } from './catalogue.ts'
 import type { UserFiles } from './files.ts'
+import type { Lab } from './lab-folders.ts'
 import type { Study } from './study.ts'
 
 /** While labs are read for the first time a search waits so long for them, ms. */

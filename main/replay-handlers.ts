@@ -11,9 +11,9 @@ import {
   specOf,
   writeReplay,
 } from '../app/replay/replay.ts'
-import type { Lab } from './catalogue.ts'
 import type { Given } from './given.ts'
 import type { History } from './history.ts'
+import type { Lab } from './lab-folders.ts'
 import type { Replays } from './replays.ts'
 import type { Runs } from './runs.ts'
 

@@ -44,7 +44,7 @@ export async function startWindow(client: Client): Promise<void> {
   followConnection()
   preferencesStore.subscribe(() => void dress())
   const preferences = loadPreferences().catch(tellFailure)
-  const catalogue = loadCatalogue()
+  void loadCatalogue()
   const { lab } = parseAddress(location.hash)
   if (lab !== null) {
     // Most of the window's code is the stage and its editor: on their way before the lab is.
@@ -68,7 +68,7 @@ export async function startWindow(client: Client): Promise<void> {
   listenToDrops()
   // Before anything is drawn: the first page would flash by, and begin a run of its own.
   labStore.set({ id: lab })
-  await Promise.all([preferences, catalogue])
+  await preferences
   // A replay from outside comes after the lab of the address, and in its place.
   void followAddress().then(takeReplays)
   savedOnLeaving(flushEdits)
