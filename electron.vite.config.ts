@@ -2,22 +2,30 @@
 import path from 'node:path'
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'electron-vite'
+import type { Plugin, Rolldown } from 'vite'
 
 const at = (file: string) => path.resolve(import.meta.dirname, file)
 
-/** The page is painted when its styles are there: they are asked for before its program. */
-const stylesFirst = {
-  name: 'styles-first',
+/** The page is painted without a second request: its styles are in it. */
+const wholePage: Plugin = {
+  name: 'whole-page',
   transformIndexHtml: {
-    order: 'post' as const,
-    handler(html: string): string {
-      const styles = html.match(/<link rel="stylesheet"[^>]*>/g)?.join('') ?? ''
-      const charset = '<meta charset="utf-8" />'
-      return html
-        .replaceAll(/\s*<link rel="stylesheet"[^>]*>/g, '')
-        .replace(charset, charset + styles)
+    order: 'post',
+    handler(html, { bundle = {} }) {
+      const link = /<link rel="stylesheet"[^>]*href="\.\/([^"]+)">/g
+      return html.replaceAll(link, (_, file) => `<style>${takeStyles(bundle, file)}</style>`)
     },
   },
+}
+
+/** Takes a style sheet out of the build; answers its text, with addresses as the page needs them. */
+function takeStyles(bundle: Rolldown.OutputBundle, file: string): string {
+  const { source } = bundle[file] as Rolldown.OutputAsset
+  delete bundle[file]
+  for (const part of Object.values(bundle)) {
+    if (part.type === 'chunk') part.viteMetadata?.importedCss.delete(file)
+  }
+  return String(source).replaceAll('url(./', `url(./${path.posix.dirname(file)}/`)
 }
 
 export default defineConfig({
@@ -52,7 +60,7 @@ export default defineConfig({
     // Relative, so that assets and workers inherit the token in the page's path.
     base: './',
     publicDir: false,
-    plugins: [react(), stylesFirst],
+    plugins: [react(), wholePage],
     worker: { format: 'es' },
     build: {
       outDir: at('out/renderer'),
@@ -61,7 +69,11 @@ export default defineConfig({
       // An inlined font would be a data: URL, which the content security policy refuses.
       assetsInlineLimit: 0,
       chunkSizeWarningLimit: 10_000,
-      rolldownOptions: { input: at('renderer/index.html') },
+      rolldownOptions: {
+        input: at('renderer/index.html'),
+        // All that the window begins with is one file: a browser asks for six at a time.
+        output: { codeSplitting: { groups: [{ name: 'window', tags: ['$initial'] }] } },
+      },
     },
   },
 })

@@ -28,6 +28,9 @@ export const securityHeaders: Readonly<Record<string, string>> = {
   'Cache-Control': 'no-store',
 }
 
+/** For what is named by its content. Only of a script that it keeps a browser keeps the code. */
+const keptForGood = 'private, max-age=31536000, immutable'
+
 const types = new Map([
   ['.html', 'text/html; charset=utf-8'],
   ['.js', 'text/javascript; charset=utf-8'],
@@ -45,7 +48,8 @@ const types = new Map([
 
 /** A file as it is served. */
 export interface Asset {
-  readonly type: string
+  /** Laid over {@link securityHeaders}. */
+  readonly headers: Readonly<Record<string, string>>
   read(): Promise<Buffer>
 }
 
@@ -61,7 +65,8 @@ export function listAssets(root: string, theme: () => string): ReadonlyMap<strin
     const file = path.join(entry.parentPath, entry.name)
     const type = types.get(path.extname(entry.name)) ?? 'application/octet-stream'
     const url = path.relative(root, file).split(path.sep).join('/')
-    assets.set(url, { type, read: () => readFile(file) })
+    const kept = url.startsWith('assets/') && { 'Cache-Control': keptForGood }
+    assets.set(url, { headers: { 'Content-Type': type, ...kept }, read: () => readFile(file) })
   }
   const page = assets.get('index.html')
   if (page !== undefined) {

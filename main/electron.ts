@@ -39,7 +39,10 @@ const dataFolder = path.resolve(typeof values.data === 'string' ? values.data : 
 const files = positionals.filter(isReplayWord).map((file) => path.resolve(file))
 
 protocol.registerSchemesAsPrivileged([
-  { scheme: 'app', privileges: { standard: true, secure: true, supportFetchAPI: true } },
+  {
+    scheme: 'app',
+    privileges: { standard: true, secure: true, supportFetchAPI: true, codeCache: true },
+  },
 ])
 // Chromium's own files stay apart from the reader's.
 app.setPath('userData', path.join(dataFolder, 'electron'))
@@ -166,7 +169,7 @@ function harden(target: Session, assets: ReadonlyMap<string, Asset>): void {
     const { host, pathname } = new URL(url)
     const asset = host === 'orrery' && method === 'GET' ? assetFor(assets, pathname.slice(1)) : null
     if (!asset) return new Response(null, { status: 404, headers: { ...securityHeaders } })
-    const headers = { ...securityHeaders, 'Content-Type': asset.type }
+    const headers = { ...securityHeaders, ...asset.headers }
     return new Response(new Uint8Array(await asset.read()), { headers })
   })
 }

@@ -177,7 +177,7 @@ class Door {
     const asset = assetFor(this.#assets, file)
     if (asset === undefined) return void response.writeHead(404).end()
     asset.read().then(
-      (bytes) => response.writeHead(200, { 'Content-Type': asset.type }).end(bytes),
+      (bytes) => response.writeHead(200, asset.headers).end(bytes),
       () => response.writeHead(404).end(),
     )
   }

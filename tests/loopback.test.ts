@@ -22,7 +22,8 @@ const page = '<!doctype html>'
 
 beforeAll(async () => {
   orrery = startTestOrrery()
-  const asset = { type: 'text/html; charset=utf-8', read: async () => Buffer.from(page) }
+  const headers = { 'Content-Type': 'text/html; charset=utf-8' }
+  const asset = { headers, read: async () => Buffer.from(page) }
   const assets = new Map([['index.html', asset]])
   loopback = await serveLoopback({ assets, host: orrery.app.host })
   const url = new URL(loopback.url)
