@@ -28,7 +28,7 @@ export const securityHeaders: Readonly<Record<string, string>> = {
   'Cache-Control': 'no-store',
 }
 
-/** For what is named by its content. Only of a script that it keeps a browser keeps the code. */
+/** For what is named by its content: a second tab, or a reload, asks only for the page. */
 const keptForGood = 'private, max-age=31536000, immutable'
 
 const types = new Map([

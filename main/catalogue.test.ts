@@ -169,3 +169,17 @@ test('catalogue: a reader’s copy is a lab of its own, apart from the order of 
   expect(labs.map(({ note }) => note.title)).toEqual(['outbox', 'outbox, my way', 'outbox, my way'])
   expect((await catalogue.lab(copy.lab))?.files.files['services/order.ts']).toBe('// mine')
 })
+
+test('catalogue: a lab is taken apart once, and again when a file changes, comes or goes', async () => {
+  lab('outbox', 'Data')
+  const catalogue = open()
+  const first = await theLab(catalogue)
+  expect(await theLab(catalogue)).toBe(first)
+  const files = async () => (await theLab(catalogue)).files.files
+  write('outbox/services/order.ts', '// other')
+  expect(await files()).toMatchObject({ 'services/order.ts': '// other' })
+  write('outbox/naive/order.ts', '// naive')
+  expect(await files()).toHaveProperty(['naive/order.ts'])
+  rmSync(path.join(root, 'patterns', 'outbox', 'naive'), { recursive: true })
+  expect(await files()).not.toHaveProperty(['naive/order.ts'])
+})

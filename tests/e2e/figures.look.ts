@@ -18,7 +18,7 @@ test('figures: how fast the window starts', async ({ launchOptions, viewport, wa
       cold.push(await profile.start(lab))
       if (round < starts) continue
       tellStarts('Orrery just started, nothing in the browser’s cache', cold)
-      // A browser keeps a script at its first visit, and its compiled code at the second.
+      // A browser may keep compiled code only from the second visit on.
       await profile.start(lab)
       while (warm.length < starts) warm.push(await profile.start(lab))
       tellStarts('opened again, from the cache', warm)

@@ -21,7 +21,7 @@ const restMs = 1_500
 
 /**
  * An Orrery, and a browser with a profile on the disk, both new. The tests' usual contexts are
- * private ones, which keep no compiled code.
+ * private ones, with another cache than a reader has.
  */
 export class Profile {
   readonly #orrery: Orrery

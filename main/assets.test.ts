@@ -1,0 +1,19 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { assetFor, listAssets, securityHeaders } from './assets.ts'
+
+test('assets: a browser keeps what is named by its content, and never the page', () => {
+  const root = mkdtempSync(path.join(os.tmpdir(), 'orrery-assets-'))
+  onTestFinished(() => rmSync(root, { recursive: true }))
+  mkdirSync(path.join(root, 'assets'))
+  for (const file of ['index.html', 'licences.md', 'assets/index-Ab12.js']) {
+    writeFileSync(path.join(root, file), '')
+  }
+  const assets = listAssets(root, () => 'dark')
+  const kept = (url: string) =>
+    ({ ...securityHeaders, ...assetFor(assets, url)?.headers })['Cache-Control']
+  expect(['', 'licences.md'].map(kept)).toEqual(['no-store', 'no-store'])
+  expect(kept('assets/index-Ab12.js')).toBe('private, max-age=31536000, immutable')
+})
