@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react'
-import { decorationOf, type Shown } from './code-view.ts'
+import { decorationsOf, type Shown } from './code-view.ts'
 import { executingNote } from './decorations.ts'
 import { LineNote } from './line-note.ts'
 import { modelOf, modelsFor, setRevision, type Text } from './models.ts'
@@ -80,7 +80,7 @@ class MergedView {
       this.#isNew = true
     }
     const marks = after.marks.filter(({ kind }) => kind !== 'footnote')
-    this.#marks.set(marks.map(decorationOf))
+    this.#marks.set(marks.flatMap(decorationsOf))
     this.#note.show(executingNote(marks))
     const line = marks.find(({ kind }) => kind === 'executing')?.line ?? 0
     const isMoved = line !== this.#line

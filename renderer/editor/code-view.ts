@@ -75,7 +75,7 @@ export class CodeView {
         ariaLabel: t('editor.escapeThenTabLeaves', { file: shown.file, variant: shown.variant }),
       })
     }
-    this.#marks.set(shown.marks.map(decorationOf))
+    this.#marks.set(shown.marks.flatMap(decorationsOf))
     this.#note.show(executingNote(shown.marks))
     monaco.editor.setModelMarkers(model, owner, shown.problems.map(markerOf))
   }
@@ -171,36 +171,26 @@ export class CodeView {
   }
 }
 
-/** How Monaco draws a mark. */
-export function decorationOf({
+/** How Monaco draws a mark. What is of the whole line is on every row of one that wraps. */
+export function decorationsOf({
   line,
   kind,
   hover,
   colour,
-}: Mark): monaco.editor.IModelDeltaDecoration {
+}: Mark): monaco.editor.IModelDeltaDecoration[] {
   const range = new monaco.Range(line, 1, line, 1)
+  const drawn = (...all: monaco.editor.IModelDecorationOptions[]) =>
+    all.map((options) => ({ range, options }))
   if (kind === 'footnote') {
-    return {
-      range,
-      options: {
-        glyphMarginClassName: 'mark-footnote',
-        glyphMarginHoverMessage: { value: hover! },
-      },
-    }
+    const glyphMarginHoverMessage = { value: hover! }
+    return drawn({ glyphMarginClassName: 'mark-footnote', glyphMarginHoverMessage })
   }
-  if (kind === 'ran') {
-    return { range, options: { linesDecorationsClassName: `mark-ran ${colour}` } }
-  }
-  return {
-    range,
-    options: {
-      isWholeLine: true,
-      className: `mark-line ${colour}`,
-      glyphMarginClassName: `mark-arrow ${colour}`,
-      linesDecorationsClassName: `mark-ran ${colour}`,
-      zIndex: 10,
-    },
-  }
+  const ran = { isWholeLine: true, linesDecorationsClassName: `mark-ran ${colour}` }
+  if (kind === 'ran') return drawn(ran)
+  return drawn(
+    { ...ran, className: `mark-line ${colour}`, zIndex: 10 },
+    { glyphMarginClassName: `mark-arrow ${colour}`, zIndex: 10 },
+  )
 }
 
 function markerOf({ line, column, message, isRemark }: PlacedProblem): monaco.editor.IMarkerData {

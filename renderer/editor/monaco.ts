@@ -9,10 +9,25 @@ import globals from '../../app/sdk/globals.d.ts?raw'
 import sdk from '../../app/sdk/orrery.d.ts?raw'
 import { isDark, onScheme, tokenHex } from '../theme/scheme.ts'
 
+/** By then a lab's first run is on the stage. */
+const typesAfterMs = 2_000
+
+/**
+ * TypeScript takes half a second of a processor to start, just when that run is made: it waits,
+ * unless the reader turns to the code.
+ */
+const typesWanted = new Promise((resolve) => {
+  monaco.editor.onDidCreateEditor((editor) => {
+    editor.onDidFocusEditorText(resolve)
+    editor.onMouseMove(resolve)
+  })
+  setTimeout(resolve, typesAfterMs)
+})
+
 // Without this Monaco would make its worker from a blob: URL, which the content policy refuses.
 self.MonacoEnvironment = {
   getWorker: (_, label) =>
-    label === 'typescript' || label === 'javascript' ? new TypeScriptWorker() : new EditorWorker(),
+    label === 'typescript' ? typesWanted.then(() => new TypeScriptWorker()) : new EditorWorker(),
 }
 
 const options = {
@@ -80,6 +95,8 @@ const colours: readonly [part: string, token: string][] = [
   ]),
 ]
 const clear = '#00000000'
+const fontFamily = "'JetBrains Mono'"
+const fontSize = 13
 
 function defineTheme(): void {
   const dark = isDark()
@@ -104,8 +121,8 @@ function defineTheme(): void {
 }
 defineTheme()
 onScheme(defineTheme)
-// Monaco measures letters once; Inter and JetBrains Mono may arrive after that.
-void document.fonts.ready.then(() => monaco.editor.remeasureFonts())
+// Monaco measures letters once, and wraps by that; the font may arrive later.
+void document.fonts.load(`${fontSize}px ${fontFamily}`).then(monaco.editor.remeasureFonts, () => {})
 
 /** How every editor of the window looks. */
 export const editorOptions: monaco.editor.IStandaloneEditorConstructionOptions = {
@@ -113,10 +130,13 @@ export const editorOptions: monaco.editor.IStandaloneEditorConstructionOptions =
   automaticLayout: true,
   // Its own contrast colours would be a dark editor in a light window.
   autoDetectHighContrast: false,
-  fontFamily: "'JetBrains Mono'",
-  fontSize: 13,
+  fontFamily,
+  fontSize,
   lineHeight: 20,
   fontLigatures: false,
+  // A lab's code has 100 columns: in a narrower pane nothing of it is cut off.
+  wordWrap: 'on',
+  wrappingIndent: 'indent',
   minimap: { enabled: false },
   folding: false,
   glyphMargin: true,

@@ -52,11 +52,12 @@ export class Orrery {
     await ended
   }
 
-  /** Before a start: what a reader has who has seen the tour. */
-  preferTourDone(): void {
+  /** Before a start: what a reader has who has seen the tour, and prefers `more`. */
+  preferTourDone(more: object = {}): void {
     const folder = path.join(this.folder, 'data')
     mkdirSync(folder, { recursive: true })
-    writeFileSync(path.join(folder, 'preferences.json'), JSON.stringify({ tourDone: true }))
+    const preferences = { tourDone: true, ...more }
+    writeFileSync(path.join(folder, 'preferences.json'), JSON.stringify(preferences))
   }
 
   /** Connections its processes tried to make to anywhere but this machine. */
