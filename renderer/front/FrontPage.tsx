@@ -1,9 +1,8 @@
-import { useEffect, useRef } from 'react'
+import { lazy, Suspense, useEffect, useRef } from 'react'
 import { chaptersOf, titleOf } from '../catalogue/chapters.ts'
 import { LabGrid } from '../catalogue/LabGrid.tsx'
 import { nextLab } from '../catalogue/outline.ts'
 import { Icon } from '../controls/Icon.tsx'
-import { later } from '../controls/later.tsx'
 import { resumeAt } from '../note/reading.ts'
 import { LastRuns } from '../runs/PastRuns.tsx'
 import { printAddress } from '../store/address.ts'
@@ -15,9 +14,13 @@ import { t } from '../words/words.ts'
 import './front.css'
 
 // What draws a run is half of the window's code: the words are there before it.
-const CourseChoice = later(async () => (await import('../catalogue/Outline.tsx')).CourseChoice)
-const LabsByCourse = later(async () => (await import('../catalogue/Outline.tsx')).LabsByCourse)
-const Shop = later(async () => (await import('./Shop.tsx')).Shop)
+const CourseChoice = lazy(async () => ({
+  default: (await import('../catalogue/Outline.tsx')).CourseChoice,
+}))
+const LabsByCourse = lazy(async () => ({
+  default: (await import('../catalogue/Outline.tsx')).LabsByCourse,
+}))
+const Shop = lazy(async () => ({ default: (await import('./Shop.tsx')).Shop }))
 
 /** Where one begins, or goes on, with all labs beside it. */
 export function FrontPage() {
@@ -51,7 +54,9 @@ function FirstStart() {
         <Labs />
       </section>
       <section className="front-stage" aria-label={t('front.aShopAtWork')}>
-        <Shop />
+        <Suspense>
+          <Shop />
+        </Suspense>
       </section>
     </div>
   )
@@ -130,9 +135,13 @@ function Labs() {
         </h2>
         <span className="dim">{said.join(', ')}</span>
         <span className="grow" />
-        <CourseChoice />
+        <Suspense>
+          <CourseChoice />
+        </Suspense>
       </header>
-      <LabsByCourse meanwhile={<LabGrid />} />
+      <Suspense fallback={<LabGrid />}>
+        <LabsByCourse />
+      </Suspense>
     </>
   )
 }
