@@ -18,7 +18,7 @@ const wholePage: Plugin = {
   },
 }
 
-/** Takes a style sheet out of the build; answers its text, with addresses as the page needs them. */
+/** Takes a style sheet out of the build; answers its text, with addresses from the page on. */
 function takeStyles(bundle: Rolldown.OutputBundle, file: string): string {
   const { source } = bundle[file] as Rolldown.OutputAsset
   delete bundle[file]

@@ -106,7 +106,7 @@ const blankNote: Note = {
   words: 0,
 }
 
-/** The files of a folder and of the folders in it, by their paths; none where it can't be listed. */
+/** The files in a folder and below it, by their paths; none where it can't be listed. */
 function filesIn(folder: string): Record<string, string> {
   const all = pathsIn(folder, '').sort()
   return Object.fromEntries(all.map((name) => [name, readFileSync(`${folder}/${name}`, 'utf8')]))

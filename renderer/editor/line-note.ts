@@ -1,6 +1,6 @@
 /**
- * A few words beside a line of code: behind its end, or over it where the line is too long. Those of
- * a failure then get a row below it; for every event that would make the code jump while it plays.
+ * A few words beside a line of code: behind its end, or over it where the line is too long. Those
+ * of a failure then get a row below it; for every event that would make the code jump as it plays.
  */
 import type { monaco } from './monaco.ts'
 

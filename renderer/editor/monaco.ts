@@ -95,8 +95,6 @@ const colours: readonly [part: string, token: string][] = [
   ]),
 ]
 const clear = '#00000000'
-const fontFamily = "'JetBrains Mono'"
-const fontSize = 13
 
 function defineTheme(): void {
   const dark = isDark()
@@ -122,7 +120,9 @@ function defineTheme(): void {
 defineTheme()
 onScheme(defineTheme)
 // Monaco measures letters once, and wraps by that; the font may arrive later.
-void document.fonts.load(`${fontSize}px ${fontFamily}`).then(monaco.editor.remeasureFonts, () => {})
+for (const face of document.fonts) {
+  if (face.family.includes('Mono')) face.load().then(monaco.editor.remeasureFonts, () => {})
+}
 
 /** How every editor of the window looks. */
 export const editorOptions: monaco.editor.IStandaloneEditorConstructionOptions = {
@@ -130,8 +130,8 @@ export const editorOptions: monaco.editor.IStandaloneEditorConstructionOptions =
   automaticLayout: true,
   // Its own contrast colours would be a dark editor in a light window.
   autoDetectHighContrast: false,
-  fontFamily,
-  fontSize,
+  fontFamily: "'JetBrains Mono'",
+  fontSize: 13,
   lineHeight: 20,
   fontLigatures: false,
   // A lab's code has 100 columns: in a narrower pane nothing of it is cut off.
