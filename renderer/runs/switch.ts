@@ -111,7 +111,7 @@ export function removeKept(id: number): void {
   const kept = keptRuns.get(id)
   if (kept === undefined) return
   const putBack = keptRuns.remove(id)
-  tell(t('runs.isLetGo', { title: kept.title }), {
+  tell(t('runs.isRemoved', { title: kept.title }), {
     action: { label: t('runs.undo'), run: putBack },
   })
 }
