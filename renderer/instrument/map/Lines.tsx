@@ -1,3 +1,4 @@
+import { t } from '../../words/words.ts'
 import { useRun } from '../use-run.ts'
 import { databaseOn } from './disks.ts'
 import type { Card, Line, MapLayout } from './layout/drawn.ts'
@@ -22,11 +23,12 @@ export function Lines({ map, lanes }: { map: MapLayout; lanes: Lanes }) {
     return kind === 'service' && states.every((state) => state === 'crashed')
   }
   const isQueue = (party: string) => !lanes.has(party) && databaseOn(party) === undefined
-  const isCut = ({ from, to, kind, stops }: Line) => {
-    if (kind === 'rail') return false
+  const isParted = ({ from, to, kind }: Line) => {
     const [a, b] = [from, to].map((party) => (isQueue(party) ? 'broker' : party))
-    return cuts.has(`${a} ${b}`) || (!isQueue(from) && stops.every(isDead))
+    return kind !== 'rail' && cuts.has(`${a} ${b}`)
   }
+  const isCut = (line: Line) =>
+    isParted(line) || (line.kind !== 'rail' && !isQueue(line.from) && line.stops.every(isDead))
   return (
     <svg className="map-lines" width={map.width} height={map.height} aria-hidden="true">
       {map.lines.map((line) => (
@@ -34,9 +36,21 @@ export function Lines({ map, lanes }: { map: MapLayout; lanes: Lanes }) {
           <path d={line.path} />
           {line.tip && <Tip path={line.path} />}
           {line.tail && <Tip path={line.path} isTail />}
+          {isParted(line) && <Parted path={line.path} />}
         </g>
       ))}
     </svg>
+  )
+}
+
+/** Tells a network that is cut from a receiver who is dead. */
+function Parted({ path }: { path: string }) {
+  const track = trackOf(path)
+  const [x, y] = track.at(track.length / 2)
+  return (
+    <text x={x} y={y + 4}>
+      {t('map.cut')}
+    </text>
   )
 }
 

@@ -5,6 +5,8 @@ import { serviceOf } from '../../../app/trace/named.ts'
 import { colourOf } from '../../theme/colours.ts'
 import { t } from '../../words/words.ts'
 import { useRun } from '../use-run.ts'
+import { px } from './layout/measures.ts'
+import { sharedLines, spareLines } from './tray-lines.ts'
 import { type Token, type Tray, trayOf } from './trays.ts'
 
 /** Width of a table's name and count beside its rows. */
@@ -23,16 +25,23 @@ export function Trays(props: {
   const { keepers, rows, widthPx, ails } = props
   const tables = useRun((run) => run.tables)
   const shapes = useRun((run) => run.shapes)
+  const changes = useRun((run) => run.changes)
   const row = useRun((run) => run.cursorRow)
   const reader = useRun((run) => run.reader)
   const isEnd = useRun((run) => run.cursorRow === run.rows && run.result !== null)
   const checks = useRun((run) => run.result?.checks)
   const missing = checks?.flatMap((check) => check.missing ?? []) ?? []
+  const sought = isEnd ? missing.map(({ value }) => value) : []
   const request = row === 0 ? 0 : reader.request(row)
   const own = tables?.seek(row).filter(({ service }) => keepers.has(service)) ?? []
   // A line for the name and one for the rows, or both in one where there is less room.
   const isRoomy = rows >= 2 * own.length
   const room = widthPx - rimPx - (isRoomy ? 0 : besidePx)
+  const wishes = spareLines({
+    shapes: shapes.filter(({ service }) => keepers.has(service)),
+    changes,
+  })
+  const lines = sharedLines(wishes, rows - 2 * own.length)
   const follows = (event: number) =>
     request !== 0 && event !== 0 && reader.request(event) === request
   const services = servicesOf(reader)
@@ -40,8 +49,8 @@ export function Trays(props: {
     const { service, table: name } = table
     const isSame = (one: { service: string; table: string }) =>
       one.service === service && one.table === name
-    const look = { row, follows, missing: missing.filter(isSame), isEnd }
-    const tray = trayOf(table, shapes.find(isSame), room, look)
+    const look = { row, follows, missing: missing.filter(isSame), isEnd, sought }
+    const tray = trayOf(table, shapes.find(isSame), { widthPx: room, lines: lines[i] ?? 1 }, look)
     return (
       <div
         key={`${service} ${name}`}
@@ -49,7 +58,7 @@ export function Trays(props: {
         style={{ '--c': colourOf(services, serviceOf(service)) } as CSSProperties}
         title={t('map.of', { name, service })}
       >
-        <TrayLine tray={tray} isRoomy={isRoomy} ails={i === 0 && ails} />
+        <TrayLine tray={tray} lines={isRoomy ? (lines[i] ?? 1) : 0} ails={i === 0 && ails} />
       </div>
     )
   })
@@ -58,7 +67,8 @@ export function Trays(props: {
 const looksOf = ({ isFollowed, isFresh, isMissing }: Token): string =>
   [isFollowed && 'followed', isFresh && 'fresh', isMissing && 'missing'].filter(Boolean).join(' ')
 
-function TrayLine({ tray, isRoomy, ails }: { tray: Tray; isRoomy: boolean; ails: ReactNode }) {
+/** With no lines of their own the tokens stand beside the name. */
+function TrayLine({ tray, lines, ails }: { tray: Tray; lines: number; ails: ReactNode }) {
   const { table, count, tokens } = tray
   const cells = tokens.map((token) => (
     <i key={`${token.slot} ${token.key}`} className={looksOf(token)}>
@@ -71,10 +81,14 @@ function TrayLine({ tray, isRoomy, ails }: { tray: Tray; isRoomy: boolean; ails:
       <span className="map-fact">
         <span className="cut">{table}</span>
         {ails}
-        {!isRoomy && !ails && <span className="map-tokens">{cells}</span>}
+        {lines === 0 && !ails && <span className="map-tokens">{cells}</span>}
         <b className="num">{grouped(count)}</b>
       </span>
-      {isRoomy && <span className="map-tokens">{cells}</span>}
+      {lines > 0 && (
+        <span className="map-tokens" style={{ height: lines * px.line }}>
+          {cells}
+        </span>
+      )}
     </>
   )
 }

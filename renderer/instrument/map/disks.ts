@@ -1,7 +1,7 @@
 /** Where tables lie: beneath the card of who has a database alone, or on a card of their own. */
-import type { TableShape } from '../../../app/trace/format.ts'
 import type { Readings } from '../../../app/trace/readings.ts'
 import type { Link, Party } from './layout/system.ts'
+import { spareLines, type Tables } from './tray-lines.ts'
 
 const mostRows = 6
 /** More replicas than these share a card, and their disk is beneath it. */
@@ -13,7 +13,7 @@ export interface SharedDisk {
   readonly name: string
   /** Parties, and which of their replicas are connected, from 1. */
   readonly users: ReadonlyMap<string, readonly number[]>
-  readonly tables: number
+  readonly tables: Tables
 }
 
 const prefix = 'disk:'
@@ -26,7 +26,7 @@ export const databaseOn = (party: string): string | undefined =>
 export function sharedDisks(
   readings: Readings,
   lanes: ReadonlyMap<string, readonly number[]>,
-  shapes: readonly TableShape[],
+  { shapes, changes }: Tables,
 ): SharedDisk[] {
   const { trace } = readings
   const disks = new Map<string, Map<string, number[]>>()
@@ -42,8 +42,8 @@ export function sharedDisks(
     const [first] = users.values()
     const isShared = users.size > 1 || (first!.length > 1 && first!.length <= mostApart)
     const keepers = keepersOn(readings, name)
-    const tables = shapes.filter(({ service }) => keepers.has(service)).length
-    return isShared && tables > 0 ? [{ id: prefix + name, name, users, tables }] : []
+    const tables = { shapes: shapes.filter(({ service }) => keepers.has(service)), changes }
+    return isShared && tables.shapes.length > 0 ? [{ id: prefix + name, name, users, tables }] : []
   })
 }
 
@@ -64,12 +64,21 @@ export const diskParty = ({ id, name, tables }: SharedDisk): Party => ({
   id,
   name,
   kind: 'disk',
-  disk: Math.min(mostRows, 2 * tables),
+  ...rowsFor(tables),
 })
 
 /** Rows that the disk beneath an instance's card would like to have. */
-export function ownRows({ trace }: Readings, lane: number, shapes: readonly TableShape[]): number {
+export function ownRows({ trace }: Readings, lane: number, { shapes, changes }: Tables): Rows {
   const { name, service } = trace.lane(lane)
-  const tablesOf = (keeper: string) => shapes.filter((shape) => shape.service === keeper).length
-  return Math.min(mostRows, 2 * (tablesOf(name) || tablesOf(service)))
+  const keeper = shapes.some((shape) => shape.service === name) ? name : service
+  return rowsFor({ shapes: shapes.filter((shape) => shape.service === keeper), changes })
+}
+
+type Rows = Pick<Party, 'disk' | 'spare'>
+
+/** One for a table's name and one for its tokens; more only where all have those. */
+function rowsFor(tables: Tables): Rows {
+  const disk = 2 * tables.shapes.length
+  const spare = spareLines(tables).reduce((sum, lines) => sum + lines, 0)
+  return disk > mostRows || spare === 0 ? { disk: Math.min(mostRows, disk) } : { disk, spare }
 }

@@ -4,6 +4,7 @@ import type { Readings } from '../../../app/trace/readings.ts'
 import { diskParty, linksTo, ownRows, sharedDisks } from './disks.ts'
 import type { Link, Party, System } from './layout/system.ts'
 import type { End } from './layout/way.ts'
+import type { Tables } from './tray-lines.ts'
 
 /** Values a card would like to show, besides the line that runs. */
 const mostValues = 4
@@ -40,14 +41,14 @@ export function apartIn(readings: Readings): ReadonlySet<string> {
   return new Set([...lanesOf(readings).keys()].filter((id) => !met.has(id)))
 }
 
-/** The system as far as the run has shown it. `shapes` are the tables its services made. */
-export function systemOf(readings: Readings, shapes: readonly TableShape[]): System {
+/** The system as far as the run has shown it. `tables` are those its services made. */
+export function systemOf(readings: Readings, tables: Tables): System {
   const lanes = lanesOf(readings)
   const messages = linksOf(readings, lanes)
   const queues = [...new Set(messages.flatMap(({ from, to }) => [from, to]))].filter(
     (id) => !lanes.has(id),
   )
-  const disks = sharedDisks(readings, lanes, shapes)
+  const disks = sharedDisks(readings, lanes, tables)
   const parties = new Map<string, Party>()
   for (const [id, own] of lanes) {
     const { service, kind, place } = readings.trace.lane(own[0]!)
@@ -55,9 +56,10 @@ export function systemOf(readings: Readings, shapes: readonly TableShape[]): Sys
     if (kind !== 'service') parties.set(id, { id, name, kind: 'load', place })
     else {
       const values = Math.max(...own.map((lane) => readings.values.countOf(lane)))
-      const disk = disks.some(({ users }) => users.has(id)) ? 0 : ownRows(readings, own[0]!, shapes)
+      const isShared = disks.some(({ users }) => users.has(id))
+      const rows = isShared ? { disk: 0 } : ownRows(readings, own[0]!, tables)
       const lines = 1 + Math.min(mostValues, values)
-      parties.set(id, { id, name, kind, place, replicas: own.length, lines, disk })
+      parties.set(id, { id, name, kind, place, replicas: own.length, lines, ...rows })
     }
   }
   for (const id of queues) parties.set(id, queueParty(readings, id))

@@ -46,7 +46,7 @@ test('map: a load has a rate, counted in the second before', () => {
 })
 
 test('map: replicas make one party; a broker nobody uses has no card', () => {
-  expect(systemOf(readings, [])).toEqual({
+  expect(systemOf(readings, { shapes: [], changes: [] })).toEqual({
     parties: [
       { id: 'load:shop', name: 'shop', kind: 'load' },
       { id: 'service:server', name: 'server', kind: 'service', replicas: 3, lines: 1, disk: 0 },
@@ -68,7 +68,7 @@ test('map: a database that several use is one disk, with a line from each; its s
     if (lane.name !== '' && lane.kind === 'service') lanes[i] = { ...lane, database: 'shop' }
   })
   const orders = { service: 'checkout', table: 'orders', columns: ['id'], key: [0], rows: [] }
-  const { parties, links } = systemOf(shared, [orders])
+  const { parties, links } = systemOf(shared, { shapes: [orders], changes: [] })
   expect(parties.map(({ id, disk }) => [id, disk])).toEqual([
     ['service:checkout', 0],
     ['service:reports', 0],
@@ -99,7 +99,10 @@ test('map: a topic stands between who writes and who reads; what was given up ha
       4  shipping  state   open <3 4
       5  order     publish →broker created.dead
     `),
-    [{ service: 'shipping', table: 'shipments', columns: ['id'], key: [0], rows: [] }],
+    {
+      shapes: [{ service: 'shipping', table: 'shipments', columns: ['id'], key: [0], rows: [] }],
+      changes: [],
+    },
   )
   expect(parties.map(({ id }) => id)).toEqual([
     'service:order',
@@ -205,7 +208,12 @@ test('disk: the last rows, or those around the one that changes; older ones are 
   const tables = new RowsAt([shape], [...changes, update])
   tables.extend(100)
   const at = (event: number) =>
-    trayOf(tables.seek(event)[0]!, shape, 150, { row: event, follows: (wrote) => wrote === 19 })
+    trayOf(
+      tables.seek(event)[0]!,
+      shape,
+      { widthPx: 150, lines: 1 },
+      { row: event, follows: (wrote) => wrote === 19 },
+    )
   const keys = (event: number) => at(event).tokens.map(({ key }) => key)
   expect(keys(2)).toEqual(['o-1', 'o-2'])
   expect(keys(20)).toEqual(['o-17', 'o-18', 'o-19', 'o-20'])
@@ -223,12 +231,17 @@ test('disk: the last rows, or those around the one that changes; older ones are 
   const lost = (event: number, isEnd: boolean) => {
     const missing = [{ service: 'order', table: 'orders', column: 'id', value: 'o-9a' }]
     const table = tables.seek(event)[0]!
-    const { tokens } = trayOf(table, shape, 150, {
-      row: event,
-      follows: () => false,
-      missing,
-      isEnd,
-    })
+    const { tokens } = trayOf(
+      table,
+      shape,
+      { widthPx: 150, lines: 1 },
+      {
+        row: event,
+        follows: () => false,
+        missing,
+        isEnd,
+      },
+    )
     return tokens.map(({ key, isMissing }) => (isMissing ? `(${key})` : key))
   }
   expect(lost(9, false)).toEqual(['o-6', 'o-7', 'o-8', 'o-9'])

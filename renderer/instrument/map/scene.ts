@@ -87,11 +87,14 @@ export function insideOf(
   most: number,
 ): Inside {
   const rests = ['idle', 'absent', 'starting', 'gone'].includes(state)
-  return {
-    executing: rests ? null : readings.lines.at(lane, row),
-    values: readings.values.at(lane, row, most),
+  const values = readings.values.at(lane, row, most)
+  // `server#1` to `server#4` stand as their cards do, whichever was told of first.
+  if (values.every(({ name }) => /\d$/.test(name))) {
+    values.sort((a, b) => byNumber.compare(a.name, b.name))
   }
+  return { executing: rests ? null : readings.lines.at(lane, row), values }
 }
+const byNumber = new Intl.Collator('en', { numeric: true })
 
 /** Pairs of parties between which the network is cut, both ways. */
 export function cutsAt(readings: Readings, lanes: Lanes, row: number): ReadonlySet<string> {

@@ -24,6 +24,14 @@ export interface Look {
   readonly missing?: readonly MissingRow[]
   /** It is the run's end: what is not there will not come. */
   readonly isEnd?: boolean
+  /** What the rows are called that are missing in any table. */
+  readonly sought?: readonly MissingRow['value'][]
+}
+
+/** Room for a table's tokens. */
+export interface Room {
+  readonly widthPx: number
+  readonly lines: number
 }
 
 /** A table on a disk. */
@@ -68,6 +76,28 @@ function gapsIn({ slots, columns }: TableAt, { missing = [], isEnd }: Look): rea
   })
 }
 
+/** The row here of what is missing elsewhere. A number is no name: any table may have it. */
+function soughtIn({ slots }: TableAt, shape: TableShape | undefined, { sought = [] }: Look) {
+  const name = sought.find((value) => Number.isNaN(Number(value)))
+  if (name === undefined || shape?.key.length !== 1) return undefined
+  const slot = slots.findIndex((cells) => cells?.[shape.key[0]!] === name)
+  return slot < 0 ? undefined : slot
+}
+
+const widthOf = ({ key }: Token): number => key.length * letterPx + rimPx
+
+/** Lines that tokens take, one after the other; endless if one of them fits in none. */
+function linesFor(tokens: readonly Token[], widthPx: number): number {
+  let [lines, used] = [1, 0]
+  for (const token of tokens) {
+    const width = widthOf(token)
+    if (width > widthPx) return Number.POSITIVE_INFINITY
+    if (used + width > widthPx) [lines, used] = [lines + 1, 0]
+    used += width
+  }
+  return lines
+}
+
 /**
  * A table at an instant, with as many rows as there is room for: the last ones, or those around the
  * one that has just changed; in the end those around one that is missing.
@@ -75,7 +105,7 @@ function gapsIn({ slots, columns }: TableAt, { missing = [], isEnd }: Look): rea
 export function trayOf(
   table: TableAt,
   shape: TableShape | undefined,
-  widthPx: number,
+  { widthPx, lines }: Room,
   look: Look,
 ): Tray {
   const { slots, changed, changedAt } = table
@@ -84,40 +114,47 @@ export function trayOf(
   const column = gaps.length > 0 ? table.columns.indexOf(look.missing![0]!.column) : -1
   const isNow = changedAt === look.row
   const gap = look.isEnd && gaps[0] ? Math.floor(gaps[0].slot) : undefined
-  const focus = gap ?? (isNow ? [...changed.keys()].find((slot) => slots[slot]) : undefined)
-  const tokens: Token[] = []
-  let room = widthPx
+  const found = gap === undefined ? soughtIn(table, shape, look) : undefined
+  const focus =
+    gap ?? found ?? (isNow ? [...changed.keys()].find((slot) => slots[slot]) : undefined)
+  const start = focus ?? slots.length - 1
+  let tokens: Token[] = []
+  let room = widthPx * lines
   const tokenOf = (slot: number): readonly Token[] => {
     const cells = slots[slot]
     if (!cells) return []
     const key = keyOf(cells, column < 0 ? (shape?.key ?? []) : [column])
-    const isFollowed = look.follows(table.writtenAt(slot))
+    const isFollowed = slot === found || look.follows(table.writtenAt(slot))
     return [{ slot, key, isFresh: isNow && changed.has(slot), isFollowed, isMissing: false }]
   }
   const add = (slot: number): boolean => {
     // The places behind a row come with it.
     const behind = gaps.filter((gap) => Math.floor(gap.slot) === slot).slice(0, mostGaps)
-    for (const token of [...behind, ...tokenOf(slot)]) {
-      room -= token.key.length * letterPx + rimPx
-      if (room < 0) return false
-      tokens.push(token)
+    const own = [...tokenOf(slot), ...behind]
+    for (const token of slot > start ? own : own.reverse()) {
+      const all = slot > start ? [...tokens, token] : [token, ...tokens]
+      if (linesFor(all, widthPx) > lines) return false
+      room -= widthOf(token)
+      tokens = all
     }
     return true
   }
   // From the changed row backwards, then from it forwards as far as there is room.
-  const start = focus ?? slots.length - 1
-  const kept = start === slots.length - 1 ? 0 : (widthPx * 2) / 5
+  const kept = start === slots.length - 1 ? 0 : (room * 2) / 5
   const isEmpty = table.count === 0 && gap === undefined
   // What is missing may stand before the first row.
   const first = isEmpty ? slots.length : Math.max(Math.min(0, start), start - farthestSlot)
   for (let slot = start; slot >= first && room > kept; slot--) if (!add(slot)) break
   const last = focus === undefined ? start : Math.min(slots.length - 1, start + farthestSlot)
   for (let slot = start + 1; slot <= last; slot++) if (!add(slot)) break
+  // What the rows after it have left goes to those before it.
+  const reached = Math.floor(tokens[0]?.slot ?? first)
+  for (let slot = reached - 1; kept > 0 && slot >= first; slot--) if (!add(slot)) break
   const there = tokens.filter(({ isMissing }) => !isMissing).length
   return {
     table: table.table,
     count: table.count,
     more: table.count - there,
-    tokens: tokens.sort((a, b) => a.slot - b.slot),
+    tokens,
   }
 }

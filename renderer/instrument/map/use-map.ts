@@ -31,6 +31,7 @@ function useSystem(): System | null {
     run.rows === 0 ? 0 : (run.cover?.run ?? run).readings.lanes.shown.length,
   )
   const shapes = useRun((run) => run.shapes)
+  const changes = useRun((run) => run.changes)
   const isDone = useRun(({ phase }) => phase === 'done' || phase === 'failed')
   // The readings grow; how many lanes and links there are says when they differ.
   return useMemo(() => {
@@ -38,10 +39,10 @@ function useSystem(): System | null {
     if (isEmpty || lanes + traffic === 0) return known
     const there = new Set(known?.parties.map(({ id }) => id))
     if (!isDone && [...lanesOf(readings).keys()].every((id) => there.has(id))) return known
-    const system = systemOf(readings, shapes)
+    const system = systemOf(readings, { shapes, changes })
     if (isDone) systems.set(key, system)
     return system
-  }, [readings, key, isEmpty, traffic, lanes, shapes, isDone])
+  }, [readings, key, isEmpty, traffic, lanes, shapes, changes, isDone])
 }
 
 /** The map as large as its stage; null before there is one. */

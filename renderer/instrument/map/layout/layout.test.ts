@@ -115,3 +115,17 @@ test.each([
   for (const name of known) delete faults[name]
   expect(faults).toEqual({})
 })
+
+test('map: disks take the room that is left, and nobody loses a line or changes columns', () => {
+  let deepened = 0
+  for (const system of systems.filter(({ parties }) => parties.some(({ disk }) => disk))) {
+    const parties = system.parties.map((party) => (party.disk ? { ...party, spare: 3 } : party))
+    const stage = { width: 880, height: 305 }
+    const [plain, deep] = [layoutMap(system, stage), layoutMap({ ...system, parties }, stage)]
+    expect(faultsOf(deep, system), system.name).toEqual([])
+    const kept = ({ scale, cards }: MapLayout) => [scale, cards.map(({ x, lines }) => [x, lines])]
+    expect(kept(deep), system.name).toEqual(kept(plain))
+    if (deep.cards.some(({ disk }, at) => disk > plain.cards[at]!.disk)) deepened++
+  }
+  expect(deepened).toBeGreaterThan(5)
+})

@@ -11,6 +11,9 @@ import { searched } from './search.ts'
 import type { Stage, System } from './system.ts'
 import { Ways } from './ways.ts'
 
+/** More would leave a disk looking empty while its run begins. */
+const mostSpareRows = 4
+
 /** The map of a system with at least one party; the same for the same system and stage. */
 export function layoutMap(system: System, stage: Stage): MapLayout {
   // Who stands where is decided for one size, so that nothing changes places when a window grows.
@@ -22,7 +25,17 @@ export function layoutMap(system: System, stage: Stage): MapLayout {
   }
   if (best.why.impossible > 0) return drawn(roomier(system, best), 1)
   const { plan, scale } = enlarged(best, stage)
-  return drawn(plan, scale)
+  return drawn(deepened(plan), scale)
+}
+
+/** The same plan with as many more lines of tokens on its disks as bend no line between cards. */
+function deepened(plan: Plan): Plan {
+  const { graph, layers, stage, columns, why } = plan
+  for (let rows = mostSpareRows; rows > 0; rows--) {
+    const deeper = place(graph, layers, stage, columns, Number.POSITIVE_INFINITY, rows)!
+    if (deeper.why.slope <= why.slope + 1) return deeper
+  }
+  return plan
 }
 
 /** What cannot fit with readable type is larger than its stage, and scrolls. */

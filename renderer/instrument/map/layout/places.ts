@@ -79,7 +79,8 @@ export function spotsOf(layers: Layers, columns: number): Spot[] {
 
 /**
  * Gives everything its place; undefined as soon as it is known to cost `limit` or more. `columns`
- * is how many stand side by side before the map turns.
+ * is how many stand side by side before the map turns. `mostSpare` is how many of its spare
+ * rows a disk may take, where room is left.
  */
 export function place(
   graph: Graph,
@@ -87,6 +88,7 @@ export function place(
   stage: Stage,
   columns: number,
   limit = Number.POSITIVE_INFINITY,
+  mostSpare = 0,
 ): Plan | undefined {
   const why = Object.fromEntries(parts.map((part) => [part, 0])) as Why
   const costOf = () => {
@@ -102,7 +104,7 @@ export function place(
   const spots = spotsOf(layers, columns)
   const across = columnsOn(spots, layers, columns, stage, why)
   const heights = bandsOn(spots, across, stage, why)
-  const boxes = boxesOf(spots, across, heights, why)
+  const boxes = boxesOf(spots, across, heights, why, mostSpare)
   if (costOf() >= limit) return undefined
   settle(spots, boxes, heights)
   judge(graph, layers, boxes, why)
@@ -194,18 +196,19 @@ function boxesOf(
   across: Across,
   { heights }: Bands,
   why: Why,
+  mostSpare: number,
 ): Map<Item, Box> {
   const boxes = new Map<Item, Box>()
   for (const spot of spots) {
     const { column, band, items } = spot
-    const gains = gainsOf(items, heights[band] - leastOf(spot, across))
+    const gains = gainsOf(items, heights[band] - leastOf(spot, across), mostSpare)
     const left = across.lefts[column]!
     const room = across.widths[column]!
     for (const item of items) {
       const gain = gains.get(item)!
       const wish = wishOf(item)
       why.lostLine += wish.lines - gain.lines
-      why.lostRow += wish.disk - gain.disk
+      why.lostRow += Math.max(0, wish.disk - gain.disk)
       const w = widthIn(item, across, column)
       if (item.stand?.party.kind === 'service') why.narrow += Math.max(0, 210 - w)
       const rim = gain.disk > 0 ? px.rim : gain.lines > 0 ? 4 : 0
@@ -228,7 +231,7 @@ function boxesOf(
 }
 
 /** Shares out the room that is left: one line or row to everyone in turn. */
-function gainsOf(items: readonly Item[], room: number): Map<Item, Gain> {
+function gainsOf(items: readonly Item[], room: number, mostSpare: number): Map<Item, Gain> {
   const gains = new Map(items.map((item): [Item, Gain] => [item, { lines: 0, disk: 0 }]))
   let rest = room
   for (let round = 0; round < 12; round++) {
@@ -242,6 +245,15 @@ function gainsOf(items: readonly Item[], room: number): Map<Item, Gain> {
       if (rest < costs) continue
       rest -= costs
       gain[isDisk ? 'disk' : 'lines']++
+    }
+  }
+  for (let round = 0; round < mostSpare; round++) {
+    for (const [{ stand }, gain] of gains) {
+      const { disk = 0, spare = 0 } = stand?.party ?? {}
+      const costs = (stand?.stacked ?? 1) * px.line
+      if (gain.disk < disk || gain.disk >= disk + spare || rest < costs) continue
+      rest -= costs
+      gain.disk++
     }
   }
   return gains

@@ -17,6 +17,8 @@ export interface Party {
   readonly lines?: number
   /** Rows its disk would like to have; 0 without a database of its own. */
   readonly disk?: number
+  /** Further rows that its disk could fill. They decide nothing: it gets what room is left. */
+  readonly spare?: number
 }
 
 /** One party sends another something; in the order of first messages. */
