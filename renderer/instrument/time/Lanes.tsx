@@ -19,8 +19,8 @@ interface Props {
 
 const columnPx = 4
 const mostOutages = 300
-/** Room the length of an outage needs. */
-const lengthPx = 74
+/** Room that a letter of an outage's length needs. */
+const letterPx = 6.7
 
 /** Who did what in the part that is shown: bars are work, lines messages, hatching is downtime. */
 export const Lanes = memo(function Lanes(props: Props) {
@@ -125,7 +125,10 @@ function Outages({ map, widthPx, rows, tracks, trackOf }: Props) {
     const half = Math.min(8, pitch * 0.4) / (tracks[track]!.lanes.length > 1 ? 3 : 1)
     const isDown = kind === 'crash'
     const isAway = kind === 'gone' || kind === 'starting'
-    const isAlone = tracks[track]!.lanes.length === 1
+    // Of a hundred short ones none has room for it.
+    const isTold = isDown && tracks[track]!.lanes.length === 1 && pitch > 14 && width > 60
+    const lasting = durationText(timeOf(to) - timeOf(from))
+    const words = isTold ? t('time.down', { lasting }) : ''
     return (
       <g key={`${kind} ${lane} ${from}`}>
         <rect
@@ -135,9 +138,9 @@ function Outages({ map, widthPx, rows, tracks, trackOf }: Props) {
           width={width}
           height={2 * half}
         />
-        {isDown && isAlone && width > lengthPx && pitch > 14 && (
+        {isTold && width > words.length * letterPx && (
           <text className="down-text" x={x + width / 2} y={y + 4}>
-            {t('time.down', { lasting: durationText(timeOf(to) - timeOf(from)) })}
+            {words}
           </text>
         )}
         {isDown && timeOf(from) >= fromUs && (

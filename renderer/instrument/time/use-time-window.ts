@@ -21,6 +21,8 @@ const wholeReadings = ({ cover, readings }: RunState) => cover?.run.readings ?? 
 const foldPx = 54
 const foldedShare = 1 / 6
 const longUs = 1_000_000
+/** A shorter one is part of the story: folded, it would hide most of an outage. */
+const leastFoldUs = 500_000
 
 /** What the timeline shows: the whole run laid out, and the part of it that is looked at. */
 export interface TimeWindow {
@@ -57,7 +59,8 @@ export function useTimeWindow(widthPx: number, folds: boolean): TimeWindow {
   const map = useMemo(() => {
     // What is covered looks like silence.
     const isLong = toUs - fromUs > longUs && shownReadings === readings && folds
-    const folding = { least: isLong ? foldedShare : 2, width: foldPx / Math.max(200, widthPx) }
+    const least = isLong ? Math.max(foldedShare, leastFoldUs / (toUs - fromUs)) : 2
+    const folding = { least, width: foldPx / Math.max(200, widthPx) }
     return shownReadings.density.windowMap(fromUs, toUs, folding)
   }, [shownReadings, readings, rows, fromUs, toUs, widthPx, folds])
   return {
