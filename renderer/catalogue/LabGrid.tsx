@@ -15,7 +15,6 @@ import './catalogue.css'
 export function LabGrid(props: { onChoose?: () => void; bright?: ReadonlySet<string> }) {
   const { onChoose, bright } = props
   const { catalogue, problem } = useStore(catalogueStore, (state) => state)
-  const open = useStore(labStore, (state) => state.id)
   if (problem !== null) {
     return (
       <nav aria-label={t('catalogue.labs')}>
@@ -28,18 +27,14 @@ export function LabGrid(props: { onChoose?: () => void; bright?: ReadonlySet<str
     <nav className="lab-grid" aria-label={t('catalogue.labs')} data-pane="labs" onClick={onChoose}>
       {catalogue &&
         chaptersOf(catalogue).map((chapter) => (
-          <Chapter key={chapter.title} chapter={chapter} open={open} bright={bright} />
+          <Chapter key={chapter.title} chapter={chapter} bright={bright} />
         ))}
     </nav>
   )
 }
 
-function Chapter(props: {
-  chapter: ShownChapter
-  open: string | null
-  bright: ReadonlySet<string> | undefined
-}) {
-  const { chapter, open, bright } = props
+function Chapter(props: { chapter: ShownChapter; bright: ReadonlySet<string> | undefined }) {
+  const { chapter, bright } = props
   const { title, labs, done } = chapter
   return (
     <section>
@@ -50,23 +45,35 @@ function Chapter(props: {
           {done}/{labs.length}
         </span>
       </h3>
-      <ul>
-        {labs.map((lab) => (
-          <li key={lab.id}>
-            <a
-              href={printAddress({ lab: lab.id })}
-              title={lab.summary}
-              className={bright ? (bright.has(lab.id) ? 'bright' : 'dimmed') : lab.progress}
-              {...(lab.id === open ? { 'aria-current': 'page' as const } : {})}
-            >
-              <ProgressDot progress={lab.progress} />
-              <span>{lab.title}</span>
-              {lab.edited && <EditedMark lab={lab} />}
-            </a>
-          </li>
-        ))}
-      </ul>
+      <LabLinks labs={labs} bright={bright} />
     </section>
+  )
+}
+
+/** Some labs, one below the other. */
+export function LabLinks(props: {
+  labs: readonly LabSummary[]
+  bright?: ReadonlySet<string> | undefined
+}) {
+  const { labs, bright } = props
+  const open = useStore(labStore, (state) => state.id)
+  return (
+    <ul>
+      {labs.map((lab) => (
+        <li key={lab.id}>
+          <a
+            href={printAddress({ lab: lab.id })}
+            title={lab.summary}
+            className={bright ? (bright.has(lab.id) ? 'bright' : 'dimmed') : lab.progress}
+            {...(lab.id === open ? { 'aria-current': 'page' as const } : {})}
+          >
+            <ProgressDot progress={lab.progress} />
+            <span>{lab.title}</span>
+            {lab.edited && <EditedMark lab={lab} />}
+          </a>
+        </li>
+      ))}
+    </ul>
   )
 }
 

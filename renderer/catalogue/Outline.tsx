@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import { type Course, courses } from '../../patterns/courses.ts'
-import { Select } from '../controls/Select.tsx'
+import { Segments } from '../controls/Segments.tsx'
 import { printAddress } from '../store/address.ts'
 import { catalogueStore } from '../store/lab.ts'
 import { prefer, usePreference } from '../store/preferences.ts'
@@ -11,32 +11,43 @@ import { courseName, type Held, type Part, partsOf } from './outline.ts'
 import './outline.css'
 
 const byChapter = 'chapters'
+/** A longer one loses its last word, so that all courses stand in one line. */
+const longestId = 20
 
-/** Which course the labs are seen by, or all of them by chapter. */
-export function CourseChoice() {
-  const course = usePreference('course')
-  const options = courses.map(({ id }) => ({ value: id, label: courseName(id) }))
+/** Which course the labs are seen by, with how many it has; or all of them by chapter. */
+function CourseChoice({ chosen }: { chosen: Course | undefined }) {
+  const options = courses.map(({ id, title, outline }) => ({
+    value: id,
+    tip: title,
+    label: (
+      <>
+        {courseName(id.length > longestId ? id.replace(/-[^-]+$/, '') : id)}{' '}
+        <span className="num">{new Set(outline.flatMap(({ labs }) => labs)).size}</span>
+      </>
+    ),
+  }))
   return (
-    <Select
-      quiet
-      label={t('catalogue.course')}
-      value={courses.some(({ id }) => id === course) ? course! : byChapter}
-      options={[{ value: byChapter, label: t('catalogue.allCourses') }, ...options]}
-      onChange={(id) => prefer({ course: id === byChapter ? null : id })}
-    />
+    <div className="courses">
+      <Segments
+        label={t('catalogue.course')}
+        value={chosen?.id ?? byChapter}
+        options={[{ value: byChapter, label: t('catalogue.allCourses') }, ...options]}
+        onChange={(id) => prefer({ course: id === byChapter ? null : id })}
+      />
+    </div>
   )
 }
 
-/** The chosen course section by section, and below it all labs, its own bright. */
+/** The courses, the chosen one section by section, and below it all labs, its own bright. */
 export function LabsByCourse() {
   const chosen = usePreference('course')
   const course = courses.find(({ id }) => id === chosen)
   const bright = useMemo(() => new Set(course?.outline.flatMap(({ labs }) => labs)), [course])
-  if (course === undefined) return <LabGrid />
   return (
     <>
-      <Sections course={course} />
-      <LabGrid bright={bright} />
+      <CourseChoice chosen={course} />
+      {course && <Sections course={course} />}
+      <LabGrid {...(course && { bright })} />
     </>
   )
 }

@@ -1,4 +1,5 @@
-import { lazy, Suspense, useEffect, useRef } from 'react'
+import { lazy, Suspense, useEffect, useRef, useState } from 'react'
+import { ChapterList } from '../catalogue/ChapterList.tsx'
 import { chaptersOf, titleOf } from '../catalogue/chapters.ts'
 import { LabGrid } from '../catalogue/LabGrid.tsx'
 import { nextLab } from '../catalogue/outline.ts'
@@ -7,16 +8,14 @@ import { resumeAt } from '../note/reading.ts'
 import { LastRuns } from '../runs/PastRuns.tsx'
 import { printAddress } from '../store/address.ts'
 import { catalogueStore } from '../store/lab.ts'
-import { usePreference } from '../store/preferences.ts'
+import { type LastPlace, usePreference } from '../store/preferences.ts'
 import { useStore } from '../store/store.ts'
 import { Due } from '../study/Due.tsx'
 import { t } from '../words/words.ts'
+import { PlaceSketch } from './PlaceSketch.tsx'
 import './front.css'
 
 // What draws a run is half of the window's code: the words are there before it.
-const CourseChoice = lazy(async () => ({
-  default: (await import('../catalogue/Outline.tsx')).CourseChoice,
-}))
 const LabsByCourse = lazy(async () => ({
   default: (await import('../catalogue/Outline.tsx')).LabsByCourse,
 }))
@@ -51,7 +50,7 @@ function FirstStart() {
           {t('front.findTheLostOrder')}
         </Begin>
         <p className="front-about">{t('front.orreryIsAStudy')}</p>
-        <Labs />
+        <Chapters />
       </section>
       <section className="front-stage" aria-label={t('front.aShopAtWork')}>
         <Suspense>
@@ -73,10 +72,9 @@ function GoOn({ lab }: { lab: string }) {
     <>
       <p className="eyebrow">{isDone ? t('front.youHaveDone') : t('front.youWereReading')}</p>
       <h1>{titleOf(catalogue, lab)}</h1>
+      {place?.sketch && <PlaceSketch sketch={place.sketch} />}
       {place?.words ? (
-        <blockquote className="last-place">
-          {place.words} <span className="num dim">{place.instant}</span>
-        </blockquote>
+        <blockquote className="last-place">{place.words}</blockquote>
       ) : (
         summary && <p>{summary.summary}</p>
       )}
@@ -86,6 +84,7 @@ function GoOn({ lab }: { lab: string }) {
       >
         {t('front.readOn')}
       </Begin>
+      {place && <span className="last-moment num">{whereIn(place)}</span>}
       {next && (
         <p className="next-lab">
           {isDone ? t('front.next') : t('front.orBegin')}:{' '}
@@ -96,6 +95,12 @@ function GoOn({ lab }: { lab: string }) {
       )}
     </>
   )
+}
+
+/** `Moment 3 of 14 · 0.937 s`, as far as it is known. */
+function whereIn({ moment, moments, instant }: LastPlace): string {
+  const at = moments && t('note.momentOf', { at: moment + 1, count: moments })
+  return [at, instant].filter(Boolean).join(' · ')
 }
 
 /** The one thing to do next: it has the focus, so that Enter goes on. */
@@ -118,6 +123,38 @@ function Begin(props: { href: string; onClick?: () => void; children: string }) 
   )
 }
 
+/** At a first start: what there is to learn, at one look; all of it for who takes a course. */
+function Chapters() {
+  const catalogue = useStore(catalogueStore, (state) => state.catalogue)
+  const course = usePreference('course')
+  const [isByCourse, setByCourse] = useState(course !== null)
+  const chapters = catalogue ? chaptersOf(catalogue) : []
+  const count = chapters.reduce((sum, { labs }) => sum + labs.length, 0)
+  return (
+    <>
+      <header>
+        <h2>
+          {count > 0
+            ? t('front.systemsInChapters', { count, chapters: chapters.length })
+            : t('front.labs')}
+        </h2>
+      </header>
+      {!isByCourse && <ChapterList />}
+      <p className="by-course">
+        {t('front.takingACourse')}{' '}
+        <button type="button" aria-expanded={isByCourse} onClick={() => setByCourse(!isByCourse)}>
+          {t('front.followItSectionBy')}
+        </button>
+      </p>
+      {isByCourse && (
+        <Suspense>
+          <LabsByCourse />
+        </Suspense>
+      )}
+    </>
+  )
+}
+
 function Labs() {
   const catalogue = useStore(catalogueStore, (state) => state.catalogue)
   const labs = catalogue ? chaptersOf(catalogue).flatMap((chapter) => chapter.labs) : []
@@ -134,10 +171,6 @@ function Labs() {
           {labs.length > 0 ? t('front.systemsToBreak', { count: labs.length }) : t('front.labs')}
         </h2>
         <span className="dim">{said.join(', ')}</span>
-        <span className="grow" />
-        <Suspense>
-          <CourseChoice />
-        </Suspense>
       </header>
       <Suspense fallback={<LabGrid />}>
         <LabsByCourse />

@@ -1,11 +1,16 @@
 /** Where the reader was in a lab: kept for the next start, and found again from the first page. */
 
+import { plainText } from '../../app/note/inlines.ts'
 import { timeText } from '../../app/trace/literal.ts'
 import { runStore } from '../instrument/run-store.ts'
+import { timeWindowStore } from '../instrument/time/time-window.ts'
 import { labStore } from '../store/lab.ts'
 import { type LastPlace, prefer } from '../store/preferences.ts'
+import type { Sketch } from '../store/sketch.ts'
 import { followingStore } from './following.ts'
+import type { Moment } from './moments.ts'
 import { readingStore } from './reading.ts'
+import { sketchOf } from './sketch-of.ts'
 
 /** Reading rests so long before its place is kept. */
 const restMs = 1_000
@@ -28,18 +33,36 @@ export function watchPlace(): void {
 
 function placeNow(): LastPlace | null {
   const { id, contents } = labStore.get()
-  const { lab, at } = readingStore.get()
+  const { lab, at, moments } = readingStore.get()
   if (id === null || contents === null || lab?.id !== id || at < 0) return null
   const { phase, nowUs } = runStore.state
   const current = document.querySelector('.lesson .current')
   // Of a question what is asked, without its answers.
-  const words = (current?.querySelector(':scope > p') ?? current)?.textContent ?? ''
+  const words =
+    (current?.querySelector(':scope > p') ?? current)?.textContent ?? wordsOf(moments[at])
   return {
     lab: id,
     moment: at,
+    moments: moments.length,
+    ...(phase === 'done' && { sketch: sketchNow() }),
     words: words.length > mostWords ? `${words.slice(0, mostWords).trimEnd()} …` : words,
     instant: phase === 'done' ? `${timeText(nowUs)} s` : '',
     // Who had the stage finds it as it was; else the text leads there.
     address: followingStore.get().isLeading ? `#${id}` : location.hash,
   }
+}
+
+/** As it is written: with all panes open no lesson is drawn. */
+function wordsOf(moment: Moment | undefined): string {
+  const block = moment?.question?.asked[0] ?? moment?.block
+  return block?.kind === 'paragraph' ? plainText(block.inside) : ''
+}
+
+/** What the timeline shows; of the whole run the part in which anything happens. */
+function sketchNow(): Sketch {
+  const { readings, cover, reader, nowUs } = runStore.state
+  const { span, run } = timeWindowStore.get()
+  const whole = { fromUs: 0, toUs: Math.max(1, nowUs, reader.time(readings.rows)) }
+  const isOwn = span !== null && run === (cover?.run.readings ?? readings)
+  return sketchOf(readings, isOwn ? span : whole, nowUs)
 }

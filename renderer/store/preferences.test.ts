@@ -31,3 +31,14 @@ test('preferences: what has the wrong shape is left out, the rest is taken', () 
   })
   expect(preferencesFrom({ layout: null })).toEqual(defaultPreferences)
 })
+
+test('preferences: a place is taken without a sketch, and without one that cannot be drawn', () => {
+  const place = { lab: 'retry', moment: 2, words: 'Long over', instant: '3 s', address: '#retry' }
+  const lanes = [{ name: 'shop', service: 0, marks: '.'.repeat(120) }]
+  const read = (more: object) => preferencesFrom({ lastPlace: { ...place, ...more } }).lastPlace
+  expect(read({})).toEqual(place)
+  expect(read({ moments: 9, sketch: { lanes, now: 0.5 } })).toMatchObject({ sketch: { lanes } })
+  for (const sketch of [null, 'wide', { lanes: [null], now: 0 }, { lanes, now: 7 }]) {
+    expect(read({ moments: 'many', sketch })).toEqual(place)
+  }
+})

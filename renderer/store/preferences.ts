@@ -1,6 +1,7 @@
 /** What the window remembers between starts; kept by main as one JSON object. */
 import type { Params } from '../../app/contract/api.ts'
 import { client, tellFailure } from './client.ts'
+import { isSketch, type Sketch } from './sketch.ts'
 import { createStore, useStore } from './store.ts'
 
 /** Colours: dark, light, or whatever the system says. */
@@ -17,6 +18,10 @@ export interface LastPlace {
   instant: string
   /** A link that leads there. */
   address: string
+  /** How many moments its lesson has. */
+  moments?: number
+  /** The timeline as it was seen there. */
+  sketch?: Sketch
 }
 
 /** Preferences with every key there. */
@@ -80,7 +85,7 @@ export function preferencesFrom(kept: Params<'savePreferences'>): Preferences {
     sizes,
     tourDone: kept.tourDone === true,
     lastLab: kept.lastLab ?? null,
-    lastPlace: isPlace(kept.lastPlace) ? kept.lastPlace : null,
+    lastPlace: placeFrom(kept.lastPlace),
     course: typeof kept.course === 'string' ? kept.course : null,
     cardsADay: isCount(kept.cardsADay) ? kept.cardsADay : defaultPreferences.cardsADay,
   }
@@ -98,11 +103,15 @@ export function keptFrom(preferences: Partial<Preferences>): Params<'savePrefere
 
 const isCount = (value: unknown): value is number => Number.isInteger(value) && Number(value) >= 0
 
-function isPlace(value: unknown): value is LastPlace & Record<string, string | number> {
-  if (!isRecord(value)) return false
-  const texts = [value.lab, value.words, value.instant, value.address]
-  return texts.every((text) => typeof text === 'string') && isCount(value.moment)
+function placeFrom(kept: unknown): LastPlace | null {
+  if (!isRecord(kept)) return null
+  const { lab, moment, words, instant, address, moments, sketch } = kept
+  if (!isText(lab) || !isText(words) || !isText(instant) || !isText(address)) return null
+  const more = { ...(isCount(moments) && { moments }), ...(isSketch(sketch) && { sketch }) }
+  return isCount(moment) ? { lab, moment, words, instant, address, ...more } : null
 }
+
+const isText = (value: unknown): value is string => typeof value === 'string'
 
 function isRecord(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && !Array.isArray(value)

@@ -1,6 +1,7 @@
 /** The first page of somebody who was here before: where they were, what is next, their course. */
-import { mkdirSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { Panes } from './panes.ts'
 import { expect, test } from './window.ts'
 
 const folder = process.env.ORRERY_SHOTS
@@ -23,10 +24,12 @@ test('home: leads back to the paragraph that was read, and lists labs by course'
   writeFileSync(path.join(data, 'progress.json'), JSON.stringify(progress))
   const page = await context.newPage()
   await page.goto(await orrery.start())
-  await expect(page.getByText('The slow second is long over 3.000 s')).toBeVisible()
+  await expect(page.getByText('The slow second is long over')).toBeVisible()
+  await expect(page.getByText('3.000 s')).toBeVisible()
 
-  await page.getByRole('combobox', { name: 'Course' }).click()
-  await page.getByRole('option', { name: 'Cloud patterns' }).click()
+  await page.getByRole('button', { name: 'All', exact: true }).press('ArrowRight')
+  await page.keyboard.press('Enter')
+  await expect(page.getByRole('button', { pressed: true })).toHaveText(/^Cloud patterns \d+$/)
   const outline = page.getByRole('region', { name: /Complete Cloud Computing/ })
   const section = outline.locator('li', { hasText: '1. Load Balancing' }).first()
   await expect(section.getByRole('link', { name: 'Load balancer' }).first()).toBeVisible()
@@ -40,4 +43,34 @@ test('home: leads back to the paragraph that was read, and lists labs by course'
   await expect(lesson).toBeVisible({ timeout: 60_000 })
   await expect(lesson.locator('.current')).toHaveAttribute('data-moment', '2')
   await expect(lesson.locator('.current')).toBeInViewport()
+})
+
+test('home: chapters at a first start; after it the timeline as it was left', async ({
+  page,
+  orrery,
+}) => {
+  orrery.preferTourDone()
+  await page.goto(await orrery.start())
+  const { labs, bar } = new Panes(page)
+  await expect(
+    page.getByRole('heading', { name: /systems to break, in \d+ chapters/ }),
+  ).toBeVisible()
+  await expect(labs.getByRole('link')).toHaveCount(0)
+  const byCourse = page.getByRole('button', { name: 'Follow it, section by section' })
+  await byCourse.press('Enter')
+  await expect(page.getByRole('group', { name: 'Course' })).toBeVisible()
+  await byCourse.press('Enter')
+  await labs.getByText('Workflows and transactions').press('Enter')
+  await page.keyboard.press('Tab')
+  await page.keyboard.press('Enter')
+  await expect(bar.getByRole('button', { name: /^The rest is covered/ })).toBeVisible()
+
+  const kept = () => readFileSync(path.join(orrery.folder, 'data', 'preferences.json'), 'utf8')
+  await expect.poll(kept).toContain('sketch')
+  await page.goto('about:blank')
+  await orrery.stop()
+  await page.goto(await orrery.start())
+  const sketch = page.getByRole('img', { name: /as you left it: shop, order, broker, shipping/ })
+  await expect(sketch.locator('.sketch-down')).toHaveCount(1)
+  await expect(page.getByText(/^Moment 1 of \d+ · 0\.9/)).toBeVisible()
 })

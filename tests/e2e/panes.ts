@@ -141,6 +141,15 @@ export class Panes {
       .click({ position: { x: 4, y: 4 } })
   }
 
+  /** Presses a lab in the list of labs; at a first start its chapter before. */
+  async pick(lab: string): Promise<void> {
+    const has = this.page.locator(`a[href="#${lab}"]`)
+    const link = this.labs.locator(has)
+    await expect(link).toBeAttached()
+    if (!(await link.isVisible())) await this.labs.locator('details', { has }).click()
+    await link.click()
+  }
+
   /** Opens a lab from the first page, or from the sheet of all labs. */
   async open(lab: string): Promise<void> {
     const where = this.page.getByRole('navigation', { name: 'Where you are' })
@@ -148,7 +157,7 @@ export class Panes {
     await expect(this.labs.or(this.note).or(this.bar).first()).toBeVisible({ timeout: 60_000 })
     const before = (await where.allTextContents()).join()
     if (!(await this.labs.isVisible())) await this.page.keyboard.press('ControlOrMeta+b')
-    await this.labs.locator(`a[href="#${lab}"]`).click()
+    await this.pick(lab)
     await expect.poll(async () => (await where.allTextContents()).join()).not.toBe(before)
     await this.opened()
   }

@@ -18,7 +18,7 @@ test('shell: open, run, edit, close, and find it all again', async () => {
   const orders = path.join(shell.folder, 'data', 'workspace', 'transactional-outbox', 'order.ts')
 
   await test.step('a lab runs', async () => {
-    await panes.labs.locator('a[href="#transactional-outbox"]').click()
+    await panes.pick('transactional-outbox')
     await page.getByRole('button', { name: 'Skip' }).click()
     await panes.variant('pattern')
     await page.keyboard.press('ControlOrMeta+Enter')

@@ -33,8 +33,9 @@ for (const theme of ['dark', 'light'] as const) {
   })
 }
 
-async function openLab({ page, labs, note }: Panes): Promise<void> {
-  await labs.locator('a[href="#transactional-outbox"]').click()
+async function openLab(panes: Panes): Promise<void> {
+  const { page, note } = panes
+  await panes.pick('transactional-outbox')
   await page.getByRole('button', { name: 'Skip' }).click()
   await expect(note.getByRole('heading', { level: 1 })).toHaveText('Transactional outbox')
   await expect(note).toContainText('no transaction spans')

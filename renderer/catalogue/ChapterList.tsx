@@ -1,0 +1,30 @@
+import { catalogueStore } from '../store/lab.ts'
+import { useStore } from '../store/store.ts'
+import { t } from '../words/words.ts'
+import { chaptersOf } from './chapters.ts'
+import { LabGrid, LabLinks } from './LabGrid.tsx'
+
+/** For a first look: the chapters alone, each of which opens to its labs. */
+export function ChapterList() {
+  const catalogue = useStore(catalogueStore, (state) => state.catalogue)
+  // It says why there are none.
+  if (catalogue === null) return <LabGrid />
+  const chapters = chaptersOf(catalogue)
+  const half = Math.ceil(chapters.length / 2)
+  return (
+    <nav className="lab-grid chapter-list" aria-label={t('catalogue.labs')} data-pane="labs">
+      {[chapters.slice(0, half), chapters.slice(half)].map((column, at) => (
+        <div key={at}>
+          {column.map(({ title, labs }) => (
+            <details key={title}>
+              <summary>
+                {title} <span className="num">{labs.length}</span>
+              </summary>
+              <LabLinks labs={labs} />
+            </details>
+          ))}
+        </div>
+      ))}
+    </nav>
+  )
+}
