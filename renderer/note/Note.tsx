@@ -17,6 +17,7 @@ import { momentsIn } from './moments.ts'
 import { OwnNote } from './OwnNote.tsx'
 import { Prose, type ProseWorld } from './Prose.tsx'
 import { findWanted, type NotePart, noteParts, notePlaceStore } from './place.ts'
+import { Rail } from './Rail.tsx'
 import { followAgain, readPast, useReading } from './reading.ts'
 import { Sources } from './Sources.tsx'
 import { useLesson, useWorld } from './world.tsx'
@@ -154,19 +155,22 @@ function Lesson(props: { blocks: readonly Block[]; contents: LabContents; world:
     [blocks],
   )
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scroll area must be reachable by keyboard
-    <article ref={area} className="scroll lesson" tabIndex={0} aria-label={t('note.lesson')}>
-      <div className="prose" lang="en">
-        <Eyebrow contents={contents} />
-        <h1>{summary.title}</h1>
-        {[...faults, ...(summary.problem ? [summary.problem.message] : [])].map((fault) => (
-          <p key={fault} className="fault">
-            {fault}
-          </p>
-        ))}
-        <LessonText blocks={blocks} lab={summary.description} world={{ ...world, moments }} />
-      </div>
-    </article>
+    <div className="railed">
+      {summary.description && <Rail blocks={blocks} lab={summary.description} />}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, also by keyboard */}
+      <article ref={area} className="scroll lesson" tabIndex={0} aria-label={t('note.lesson')}>
+        <div className="prose" lang="en">
+          <Eyebrow contents={contents} />
+          <h1>{summary.title}</h1>
+          {[...faults, ...(summary.problem ? [summary.problem.message] : [])].map((fault) => (
+            <p key={fault} className="fault">
+              {fault}
+            </p>
+          ))}
+          <LessonText blocks={blocks} lab={summary.description} world={{ ...world, moments }} />
+        </div>
+      </article>
+    </div>
   )
 }
 

@@ -2,7 +2,6 @@ import { type MouseEvent, useMemo, useRef } from 'react'
 import type { LabContents } from '../../app/contract/api.ts'
 import type { LabDescription } from '../../app/lab/description.ts'
 import type { Question } from '../../app/note/blocks.ts'
-import type { Inline } from '../../app/note/inline.ts'
 import { plainText } from '../../app/note/inlines.ts'
 import { type MeantRun, runInWords } from '../../app/note/meant.ts'
 import { trueAnswers } from '../../app/note/questions.ts'
@@ -57,32 +56,39 @@ function Asked({ question, world, meant, lab }: AskedProps) {
     <section
       ref={box}
       tabIndex={-1}
-      className="question"
+      className={isJudged ? 'question judged' : 'question'}
       aria-label={t('note.whatDoYouExpect')}
       data-moment={world.moments.get(question as Question & { kind: 'question' })}
     >
+      {answer === undefined || isDeciding ? (
+        <b className="question-head">{t('note.beforeYouReadOn')}</b>
+      ) : null}
       <Prose blocks={question.asked} world={{ ...world, moments: new Map() }} />
-      <ol>
-        {question.answers.map(({ inside }, index) => (
-          <li key={index}>
-            {isJudged ? (
-              <Judged inside={inside} said={said} world={world} />
-            ) : (
-              // What is a link would give itself away.
-              <button
-                type="button"
-                aria-pressed={said?.chosen === plainText(inside)}
-                aria-disabled={isDeciding}
-                onClick={() => choose(plainText(inside))}
-              >
-                {plainText(inside)}
-              </button>
-            )}
-          </li>
-        ))}
-      </ol>
-      <p role="status">{isDeciding ? t('note.theRunDecides') : becomesOf(answer, meant)}</p>
-      {!isDeciding && <OtherWay question={question} isOpen={answer === undefined} />}
+      <div className="answers">
+        {isJudged ? (
+          <Judged question={question} said={said} world={world} />
+        ) : (
+          <ol>
+            {question.answers.map(({ inside }, index) => (
+              <li key={index}>
+                {/* What is a link would give itself away. */}
+                <button
+                  type="button"
+                  aria-pressed={said?.chosen === plainText(inside)}
+                  aria-disabled={isDeciding}
+                  onClick={() => choose(plainText(inside))}
+                >
+                  {plainText(inside)}
+                </button>
+              </li>
+            ))}
+          </ol>
+        )}
+        <footer>
+          <p role="status">{isDeciding ? t('note.theRunDecides') : becomesOf(answer, meant)}</p>
+          {!isDeciding && <OtherWay question={question} isOpen={answer === undefined} />}
+        </footer>
+      </div>
     </section>
   )
 }
@@ -140,19 +146,25 @@ async function answerBy(
   })
 }
 
-/** An answer after the run has spoken; the right one leads to where it comes true. */
-function Judged(props: { inside: readonly Inline[]; said: Said; world: ProseWorld }) {
-  const { inside, said, world } = props
-  const words = plainText(inside)
-  const isRight = said.verdict?.right.includes(words) ?? false
-  const isChosen = said.chosen === words
+/** What was said, and what came true instead; that one leads to where it does. */
+function Judged({ question, said, world }: Omit<Props, 'contents'> & { said: Said }) {
+  const { chosen, verdict } = said
+  const right = question.answers.filter(({ inside }) => verdict?.right.includes(plainText(inside)))
+  const own = right.find(({ inside }) => plainText(inside) === chosen)
   return (
-    <span className={isRight ? 'right' : isChosen ? 'wrong' : 'other'}>
-      {isRight ? <Text inside={inside} world={world} /> : plainText(inside)}
-      {isRight && <Icon name="check" size={14} />}
-      {isChosen && !isRight && <Icon name="cross" size={14} />}
-      {isChosen && <small>{t('note.yourAnswer')}</small>}
-    </span>
+    <>
+      <p className={own ? 'right' : 'wrong'}>
+        <b>{t('note.youSaid')}</b> {own ? <Text inside={own.inside} world={world} /> : chosen}
+        <Icon name={own ? 'check' : 'cross'} size={14} />
+      </p>
+      {right
+        .filter((answer) => answer !== own)
+        .map(({ inside }, index) => (
+          <p key={index} className="right">
+            <b>{t('note.whatHappened')}</b> <Text inside={inside} world={world} />
+          </p>
+        ))}
+    </>
   )
 }
 

@@ -96,6 +96,14 @@ export function readOn(by: 1 | -1): void {
   leadTo(next.instant)
 }
 
+/** Brings a moment to the reading line, and the stage to that moment. */
+export function goToMoment(at: number): void {
+  if (shown !== null) scrollToMoment(shown, at)
+  chosenPx = shown?.scrollTop ?? -1
+  readingStore.set({ at, chosen: null })
+  followAgain()
+}
+
 /** Place of the sentence that is read; −1 before the first. */
 export function captionRead(captions: readonly Caption[], { at, chosen }: Reading): number {
   const exact = captions.findIndex(({ instant }) => instant === chosen)

@@ -35,7 +35,7 @@ test('lesson: is asked before the run goes on, answered by it, and followed', as
     await panes.show('Checks')
     await question.getByRole('button', { name: 'Shipping, as soon' }).click()
     await expect(question.getByRole('status')).toContainText('o-5 is stored and was never')
-    await expect(question).toContainText('your answer')
+    await expect(question).toContainText('You said')
     await expect(panes.checks.locator('li.failed')).toHaveCount(2)
     const { at, of } = await panes.event()
     expect(at).toBe(of)
@@ -63,7 +63,7 @@ test('lesson: is asked before the run goes on, answered by it, and followed', as
     await orrery.stop()
     await expect(page.getByText('Orrery does not answer').first()).toBeVisible()
     await expect(page).toHaveURL(`${await orrery.start()}#transactional-outbox`)
-    await expect(question).toContainText('your answer')
+    await expect(question).toContainText('You said')
     await expect(moment('in the table')).toBeVisible()
     // That it was away is said on the console.
     const others = watch.seen.filter((what) => !/ERR_CONNECTION_REFUSED|WebSocket/.test(what))
@@ -110,3 +110,44 @@ async function readByKey(panes: Panes): Promise<void> {
   await page.keyboard.press('i')
   await expect(note.getByRole('link', { name: 'in the table', exact: true })).toBeInViewport()
 }
+
+test('lesson: its rail leads to each moment but those that would answer a question', async ({
+  page,
+  orrery,
+}) => {
+  orrery.preferTourDone()
+  await page.setViewportSize({ width: 1440, height: 900 })
+  await page.goto(`${await orrery.start()}#transactional-outbox`)
+  const panes = new Panes(page)
+  const { note, bar } = panes
+  const rail = note.getByRole('slider', { name: 'Moments of the lesson' })
+  const question = note.getByRole('region', { name: 'What do you expect?' })
+  const covered = bar.getByRole('button', { name: /^The rest is covered/ })
+  await expect(covered).toBeVisible()
+  await expect(page).toHaveTitle('Transactional outbox · Orrery')
+
+  await rail.locator('i').nth(2).click()
+  await expect(rail).toHaveAttribute('aria-valuenow', '1')
+  await expect(covered).toBeVisible()
+  await rail.press('ArrowDown')
+  await expect(rail).toHaveAttribute('aria-valuetext', 'Moment 6 of 9: In the code')
+  await expect(note.locator('.current')).toBeInViewport()
+  await expect(bar.getByRole('button', { name: /^Scenario: .*just after/ })).toBeVisible()
+  await rail.press('Home')
+  await expect(covered).toBeVisible()
+
+  // Once it is answered it is small, and the end shows the lost order in both tables.
+  const heightOf = async () => (await question.boundingBox())!.height
+  const asked = await heightOf()
+  await question.getByRole('button', { name: 'Nobody, ever' }).click()
+  await expect(question).toContainText('You said Nobody, ever')
+  await expect(question).not.toContainText('taken back too')
+  expect(await heightOf()).toBeLessThan(asked * 0.7)
+  const orders = bar.locator('.map-tray', { hasText: /^orders/ })
+  await expect(orders.locator('.followed', { hasText: 'o-5' })).toBeVisible()
+  expect(await orders.locator('i').count()).toBeGreaterThan(10)
+  await expect(bar.locator('.map-tray .missing')).toContainText('o-5')
+  await rail.locator('i').nth(2).click()
+  await expect(note.locator('.current')).toContainText('nothing will ever ship it')
+  await expect(panes.table('orders')).toContainText('o-5')
+})

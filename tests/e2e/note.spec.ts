@@ -31,7 +31,7 @@ test('note: links lead through its runs, and the run answers (mouse, dark)', asy
     await question.scrollIntoViewIfNeeded()
     await question.getByRole('button', { name: 'It is well again at once' }).click()
     await expect(question.getByRole('status')).toContainText('The run shows something else')
-    await expect(question).toContainText('your answer')
+    await expect(question).toContainText('You said')
     const answer = question.getByRole('link', { name: 'It stays down' })
     await moment('as fast as ever').click()
     await answer.click()
