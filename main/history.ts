@@ -43,6 +43,7 @@ export class History {
       .map(({ run, ...entry }) => ({
         ...entry,
         lab: run.lab,
+        variant: String(run.variant ?? ''),
         edited: run.code !== undefined,
         fingerprint: String(run.fingerprint),
       }))

@@ -18,6 +18,7 @@ const pastRun = titled('PastRun', {
   at,
   ...told,
   lab: z.string(),
+  variant: z.string(),
   /** It has code of its own over the variant's. */
   edited: z.boolean(),
   fingerprint: z.string(),

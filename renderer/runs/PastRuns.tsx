@@ -2,13 +2,15 @@ import { useEffect, useState } from 'react'
 import type { PastRun } from '../../app/contract/history.ts'
 import { titleOf } from '../catalogue/chapters.ts'
 import { Button } from '../controls/Button.tsx'
-import { Icon } from '../controls/Icon.tsx'
 import { client, tellFailure } from '../store/client.ts'
+import { mine } from '../store/code.ts'
 import { catalogueStore } from '../store/lab.ts'
 import { useStore } from '../store/store.ts'
 import { t } from '../words/words.ts'
 import { keptRuns } from './kept.ts'
 import { openPast } from './past.ts'
+import { RunColumns, whenText } from './RunColumns.tsx'
+import { withoutVariant } from './title.ts'
 import './runs.css'
 
 const shownAtOnce = 20
@@ -70,19 +72,12 @@ function PastList({ runs, withLab }: { runs: readonly PastRun[]; withLab?: boole
         <li key={run.at}>
           <button type="button" className="kept-name" onClick={() => openPast(run)}>
             <span className="cut" title={run.title}>
-              {withLab && <b>{titleOf(catalogue, run.lab)} </b>}
-              {run.title}
+              {withLab && `${titleOf(catalogue, run.lab)} `}
+              <span className={withLab ? 'hidden-text' : undefined}>
+                {withoutVariant(run.title, variantOf(run))}
+              </span>
             </span>
-            {run.edited && (
-              <small title={t('runs.withCodeOfIts')}>
-                <Icon name="pencil" size={12} />
-                <span className="hidden-text">{t('runs.withCodeOfIts')}</span>
-              </small>
-            )}
-            <small className={run.failed ? 'cut failed' : 'cut'} title={run.verdict}>
-              {run.verdict}
-            </small>
-            <small className="when num">{whenText(run.at)}</small>
+            <RunColumns {...run} variant={variantOf(run)} when={whenText(run.at)} />
           </button>
         </li>
       ))}
@@ -90,16 +85,6 @@ function PastList({ runs, withLab }: { runs: readonly PastRun[]; withLab?: boole
   )
 }
 
-/** `14:05` of today, else `Tue 5 May, 14:05`, as the reader's system writes it. */
-function whenText(at: string): string {
-  const date = new Date(at)
-  const time = { hour: '2-digit', minute: '2-digit' } as const
-  if (date.toDateString() === new Date().toDateString())
-    return date.toLocaleTimeString(document.documentElement.lang, time)
-  return date.toLocaleString(document.documentElement.lang, {
-    weekday: 'short',
-    day: 'numeric',
-    month: 'short',
-    ...time,
-  })
-}
+/** A reader's code is kept as changes to the variant it was begun from. */
+const variantOf = ({ title, variant }: PastRun): string =>
+  withoutVariant(title, mine) === title ? variant : mine

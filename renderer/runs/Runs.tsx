@@ -3,11 +3,14 @@ import { grouped } from '../../app/trace/literal.ts'
 import { IconButton } from '../controls/Button.tsx'
 import { Empty } from '../controls/Empty.tsx'
 import { useActions } from '../keys/actions.ts'
+import { mine } from '../store/code.ts'
 import { useStore } from '../store/store.ts'
 import { t } from '../words/words.ts'
 import { type KeptRun, type KeptState, keptRuns } from './kept.ts'
 import { verdictOfRun } from './past.ts'
+import { RunColumns, whenText } from './RunColumns.tsx'
 import { removeKept, showKept, showNeighbour, showOriginal } from './switch.ts'
+import { withoutVariant } from './title.ts'
 import { type Leaf, treeOf } from './tree.ts'
 import './runs.css'
 
@@ -107,7 +110,11 @@ function Rails({ leaf }: { leaf: Leaf<KeptRun> }) {
 
 function KeptLine(props: { run: KeptRun; shown: boolean; onRename: () => void }) {
   const { run, shown, onRename } = props
-  const { verdict, failed } = verdictOfRun(run)
+  const { variant, code } = run.spec
+  const edited = variant !== mine && code !== undefined
+  const when = run.branch
+    ? t('runs.fromTheEvent', { event: grouped(run.branch.event) })
+    : whenText(run.at)
   return (
     <>
       <button
@@ -118,12 +125,9 @@ function KeptLine(props: { run: KeptRun; shown: boolean; onRename: () => void })
         onClick={() => showKept(run.id)}
       >
         <span className="cut" title={run.title}>
-          {run.title}
+          {withoutVariant(run.title, variant)}
         </span>
-        <small className={failed ? 'cut failed' : 'cut'} title={verdict}>
-          {verdict}
-          {run.branch && ` · ${t('runs.fromTheEvent', { event: grouped(run.branch.event) })}`}
-        </small>
+        <RunColumns {...{ variant, edited, when }} {...verdictOfRun(run)} />
       </button>
       <IconButton
         icon="pencil"

@@ -38,6 +38,8 @@ export interface KeptRun extends FinishedRun {
   readonly id: number
   /** In words; the reader may rename it. */
   readonly title: string
+  /** When it ended, as an ISO date. */
+  readonly at: string
   readonly spec: Params<'startRun'>
   readonly result: RunResult
   readonly series: readonly MetricSeries[]
@@ -152,7 +154,7 @@ export class KeptRuns {
   }
 
   #with(state: FinishedRun, spec: Params<'startRun'>, result: RunResult) {
-    const ended = { ...endedOf(state), spec, result }
+    const ended = { ...endedOf(state), spec, result, at: new Date().toISOString() }
     const { trace } = ended.readings
     const branch = this.#checked(this.#origins.get(spec) ?? null, trace)
     const bytes = traceBytes(trace)

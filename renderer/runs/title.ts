@@ -22,3 +22,7 @@ export function titleOf(spec: Params<'startRun'>): string {
     scenario?.title ?? spec.scenario,
   ].join(' · ')
 }
+
+/** A title without the variant that it begins with, for a list that has a column for that. */
+export const withoutVariant = (title: string, variant: string): string =>
+  title.startsWith(`${variant} · `) ? title.slice(variant.length + 3) : title

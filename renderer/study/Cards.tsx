@@ -10,6 +10,7 @@ import { useStore } from '../store/store.ts'
 import { t } from '../words/words.ts'
 import { Card } from './Card.tsx'
 import { removeCard } from './own-cards.ts'
+import { Progress } from './Progress.tsx'
 import { saveForAnki } from './save-cards.ts'
 import { endRound, loadStudy, type Round, studyStore, undoGrade } from './study.ts'
 import './study.css'
@@ -44,6 +45,7 @@ function Asked({ round, world, lab }: Omit<CardsProps, 'cards'> & { round: Round
   return (
     <section aria-labelledby="note-cards">
       <h2 id="note-cards">{t('study.cardsDueToday')}</h2>
+      {card !== null && <Progress at={done} all={done + left} />}
       {card === null ? (
         <div className="card">
           <p role="status">{t('study.thatWasTheLast', { done })}</p>
@@ -56,7 +58,6 @@ function Asked({ round, world, lab }: Omit<CardsProps, 'cards'> & { round: Round
         </div>
       ) : (
         <Card key={`${cardKey(card)} ${done}`} {...{ card, world, lab }} hasFocus>
-          <span className="num">{t('study.of', { at: done + 1, all: done + left })}</span>
           <Button weight="quiet" onClick={endRound}>
             {t('study.enoughForNow')}
           </Button>
@@ -84,6 +85,7 @@ function Listed({ cards, world, lab }: CardsProps) {
   return (
     <section aria-labelledby="note-cards">
       <h2 id="note-cards">{t('study.cards')}</h2>
+      <Progress at={at} all={cards.length} />
       <Card
         key={cardKey(card)}
         {...{ card, world, lab }}
@@ -103,9 +105,6 @@ function Listed({ cards, world, lab }: CardsProps) {
           onClick={() => void saveForAnki(card.lab)}
         />
         <IconButton icon="left" label={t('study.cardBefore')} onClick={() => go(-1)} />
-        <span className="num">
-          {at + 1} / {cards.length}
-        </span>
         <IconButton icon="right" label={t('study.nextCard')} onClick={() => go(1)} />
       </Card>
     </section>
