@@ -1,3 +1,4 @@
+import { useEffect } from 'react'
 import { chapterOf, titleOf } from '../catalogue/chapters.ts'
 import { Button, IconButton } from '../controls/Button.tsx'
 import { Icon } from '../controls/Icon.tsx'
@@ -63,6 +64,11 @@ function Mark() {
 function Breadcrumb() {
   const catalogue = useStore(catalogueStore, (state) => state.catalogue)
   const id = useStore(labStore, (state) => state.id)
+  const title = id === null ? null : titleOf(catalogue, id)
+  // Tabs, bookmarks and the way back are told apart by it.
+  useEffect(() => {
+    document.title = [title, 'Orrery'].filter(Boolean).join(' · ')
+  }, [title])
   if (id === null) return null
   const chapter = catalogue && chapterOf(catalogue, id)
   return (
@@ -80,7 +86,7 @@ function Breadcrumb() {
         keys={keysOf('catalogue')}
         onClick={() => act('catalogue')}
       >
-        <b className="cut">{titleOf(catalogue, id)}</b>
+        <b className="cut">{title}</b>
         <Icon name="down" size={12} />
       </Button>
     </nav>

@@ -93,6 +93,7 @@ export function Experiment() {
 
 /** The head of what stands in place of the views. */
 export function ToolHead({ title, about }: { title: string; about: string }) {
+  useFocusBack()
   return (
     <div className="tabbar">
       <h2 className="pane-title">{title}</h2>
@@ -106,6 +107,24 @@ export function ToolHead({ title, about }: { title: string; about: string }) {
       />
     </div>
   )
+}
+
+/** What had the focus before a tool took it; one tool may follow another. */
+let focusedBefore: Element | null = null
+
+/** When a tool closes with the focus in it, the keyboard goes on where it was before. */
+function useFocusBack(): void {
+  useEffect(() => {
+    const isLost = () => document.activeElement === document.body
+    if (!isLost()) focusedBefore = document.activeElement
+    return () => {
+      if (panesStore.get().tool !== null) return
+      if (isLost() && focusedBefore instanceof HTMLElement) {
+        focusedBefore.focus({ preventScroll: true })
+      }
+      focusedBefore = null
+    }
+  }, [])
 }
 
 function PartOf(props: { part: Part; title: string; tools?: ReactNode; children: ReactNode }) {

@@ -1,3 +1,4 @@
+import { useEffect, useRef } from 'react'
 import { Button } from '../controls/Button.tsx'
 import { useRun } from '../instrument/use-run.ts'
 import { act, keysOf } from '../keys/actions.ts'
@@ -12,11 +13,17 @@ import { ToolHead } from './Experiment.tsx'
 export function History() {
   const isDone = useRun(({ result }) => result !== null)
   const isCovered = useRun(({ cover }) => cover !== null)
+  const list = useRef<HTMLDivElement>(null)
+  // It takes the place of what may have had the focus.
+  useEffect(() => {
+    const goal = list.current?.querySelector<HTMLElement>('[aria-current]') ?? list.current
+    goal?.focus()
+  }, [])
   return (
     <section className="tool col" aria-label={t('stage.history')}>
       <ToolHead title={t('stage.history')} about={t('stage.theRunsOfThis')} />
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, also by keyboard */}
-      <div className="rest scroll" tabIndex={0}>
+      <div ref={list} className="rest scroll" tabIndex={0}>
         {isCovered ? (
           <Covered />
         ) : (

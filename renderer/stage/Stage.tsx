@@ -27,6 +27,9 @@ import './stage.css'
 /** How many panes there are below the map. */
 export type Panes = 'one' | 'two' | 'all'
 
+/** From here on there is room for the map beside a hundred columns of code. */
+const widePx = 2_500
+
 const side: readonly RunView[] = ['tables', 'checks']
 const shared = {
   one: ['code', 'sequence', 'tables', 'charts', 'checks', 'trace', 'log', 'compare'],
@@ -181,7 +184,7 @@ function AllPanes({ heightPx, time }: { heightPx: number; time: ReactNode }) {
                 {
                   id: 'code',
                   label: t('stage.codeWidth'),
-                  size: 620,
+                  size: innerWidth >= widePx ? 880 : 620,
                   min: 320,
                   content: <Views ids={['code']} />,
                 },

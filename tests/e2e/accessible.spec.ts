@@ -39,7 +39,7 @@ for (const theme of ['dark', 'light', 'forced'] as const) {
         expect.soft(await tooSmall(page), where).toEqual([])
       })
 
-    await expect(panes.labs.getByRole('link').first()).toBeVisible()
+    await expect(panes.labs).toContainText('Traffic')
     await sound('the catalogue')
     await panes.open('transactional-outbox')
     await sound('a lab')
@@ -82,7 +82,23 @@ for (const theme of ['dark', 'light', 'forced'] as const) {
       await page.keyboard.press('Escape')
       await expect(page.getByRole('dialog')).toHaveCount(0)
     }
+    await studied(panes, sound)
   })
+}
+
+/** What somebody sees who has answered, and who comes back. */
+async function studied(panes: Panes, sound: (where: string) => Promise<void>): Promise<void> {
+  const { page, note } = panes
+  await note.getByRole('button', { name: 'Shipping, as soon' }).click()
+  await expect(note).toContainText('You said')
+  await sound('an answered question')
+  await page.getByRole('link', { name: 'Orrery', exact: true }).click()
+  await page.getByRole('button', { name: /^Cloud patterns/ }).click()
+  await expect(page.getByRole('img', { name: /as you left it/ })).toBeVisible()
+  await sound('home')
+  await page.getByRole('button', { name: /^Answer/ }).click()
+  await note.getByRole('button', { name: /^Show the answer/ }).click()
+  await sound('a card')
 }
 
 test('window: nothing is cut off at 1280 × 800', async ({ context, orrery }) => {
@@ -91,7 +107,7 @@ test('window: nothing is cut off at 1280 × 800', async ({ context, orrery }) =>
   await page.setViewportSize({ width: 1280, height: 800 })
   await page.goto(await orrery.start())
   const panes = new Panes(page)
-  await expect(panes.labs.getByRole('link').first()).toBeVisible()
+  await expect(panes.labs).toContainText('Traffic')
   expect.soft(await clipped(page), 'the first page').toEqual([])
   await panes.open('transactional-outbox')
   expect.soft(await clipped(page), 'a lab').toEqual([])
@@ -115,7 +131,7 @@ test.describe('at 200 %', () => {
     const fits = async (where: string) => expect.soft(await clipped(page), where).toEqual([])
 
     await fits('the first page')
-    await panes.labs.locator('a[href="#transactional-outbox"]').click()
+    await panes.pick('transactional-outbox')
     await panes.show('Code')
     await expect(panes.lines).toContainText("from 'orrery'", { timeout: 60_000 })
     await panes.show('Note')

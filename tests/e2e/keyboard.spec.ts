@@ -14,7 +14,7 @@ test('keyboard: the story without a mouse', async ({ context, orrery }) => {
   const { code, note, checks, steps, timeBar, status } = panes
 
   await test.step('search opens a lab', async () => {
-    await expect(panes.labs.getByRole('link').first()).toBeVisible()
+    await expect(panes.labs).toContainText('Traffic')
     await panes.choose('transactional outbox')
     await panes.opened()
     await expect(note.getByRole('heading', { level: 1 })).toHaveText('Transactional outbox')
@@ -81,3 +81,35 @@ async function press(page: Page, key: string, until: () => Promise<boolean>): Pr
   }
   throw new Error(`pressed ${key} 20 times in vain`)
 }
+
+test('keyboard: the tour covers nothing it speaks of, and no tool loses the focus', async ({
+  page,
+  orrery,
+}) => {
+  await page.setViewportSize({ width: 1440, height: 900 })
+  await page.goto(await orrery.start())
+  const { note, bar } = new Panes(page)
+  await page.getByRole('link', { name: 'Find the lost order' }).press('Enter')
+  for (const step of ['1 of 3', '2 of 3']) {
+    const tour = page.locator('.tour', { hasText: step })
+    await expect(tour.getByRole('button', { name: 'Next' })).toBeFocused()
+    await expect(async () => {
+      const [own, stage] = [(await tour.boundingBox())!, (await bar.boundingBox())!]
+      expect(own.x + own.width).toBeLessThan(stage.x + 12)
+    }).toPass()
+    await page.keyboard.press('Enter')
+  }
+  await expect(page.getByRole('button', { name: 'Begin' })).toBeFocused()
+  await page.keyboard.press('Enter')
+  await expect(note.getByRole('article')).toBeFocused()
+
+  await expect(bar.getByRole('button', { name: /^The rest is covered/ })).toBeVisible()
+  await page.keyboard.press('u')
+  const tab = bar.getByRole('tab', { name: 'Code' })
+  await tab.press('b')
+  await expect(bar.locator('.kept-name[aria-current]')).toBeFocused()
+  await page.keyboard.press('k')
+  await expect(page.getByRole('region', { name: 'Experiment' }).locator(':focus')).toHaveCount(1)
+  await page.keyboard.press('Escape')
+  await expect(tab).toBeFocused()
+})
