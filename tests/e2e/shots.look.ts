@@ -1,11 +1,11 @@
 /**
- * `npm run shots`: the window in both themes and three sizes, and in forced colours, as pictures to
- * look at. With `--lab ID,ID` those labs alone: as they open, after their first run, and at its
- * first failure.
+ * `npm run shots`: every screen of the window in both themes and in forced colours, the lesson also
+ * in other sizes, as pictures to look at. With `--lab ID,ID` those labs alone: as they open, after
+ * their first run, and at its first failure.
  */
 import { mkdirSync } from 'node:fs'
 import path from 'node:path'
-import type { Page } from '@playwright/test'
+import type { Locator, Page } from '@playwright/test'
 import { root } from './orrery.ts'
 import { Panes } from './panes.ts'
 import { expect, test } from './window.ts'
@@ -15,132 +15,180 @@ const folder = process.env.ORRERY_SHOTS ?? path.join(root, 'out', 'shots')
 const ofReadme = process.env.ORRERY_README === undefined ? '' : path.join(root, 'resources/screens')
 const labs = process.env.ORRERY_LAB?.split(',')
 const usual = { width: 1440, height: 900 }
-const others = [
-  { width: 900, height: 800 },
-  { width: 1920, height: 1080 },
-]
-const looks = [
-  { theme: 'dark', sizes: [usual, ...(labs === undefined ? others : [])] },
-  { theme: 'light', sizes: [usual, ...(labs === undefined ? others : [])] },
-  { theme: 'forced', sizes: labs === undefined ? [usual] : [] },
-] as const
+/** By the name of their picture. */
+const sizes = {
+  '4-crash-1280': { width: 1280, height: 800 },
+  '4-crash-1920': { width: 1920, height: 1080 },
+  '4-crash-2560': { width: 2560, height: 1440 },
+  '12-small-window': { width: 900, height: 800 },
+}
+/** Systems of other shapes, and the share of their run at which most is to be seen. */
+const maps = {
+  'message-queue': 0.22,
+  'circuit-breaker': 0.4,
+  'load-balancer': 0.45,
+  'saga-orchestrated': 0.3,
+}
+const themes = labs ? (['dark', 'light'] as const) : (['dark', 'light', 'forced'] as const)
 
-type Shoot = (name: string, isOfReadme?: boolean) => Promise<void>
+type Shoot = (name: string, of?: Locator) => Promise<void>
 
 function shooter(page: Page, theme: string): Shoot {
-  const { width } = page.viewportSize()!
-  return async (name, isOfReadme = false) => {
+  return async (name, of) => {
     // The pointer would light up whatever it was left on.
     await page.mouse.move(0, 0)
-    await new Panes(page).drawn()
-    await page.screenshot({ path: path.join(folder, `${theme}-${width}-${name}.png`) })
-    if (ofReadme !== '' && isOfReadme && theme !== 'forced' && width === usual.width) {
+    // A map is laid out beside the window, and the text leads once scrolling has rested.
+    await page.waitForTimeout(400)
+    await (of ?? page).screenshot({ path: path.join(folder, `${name}-${theme}.png`) })
+    if (ofReadme !== '' && name === '4-crash' && theme !== 'forced') {
       await page.screenshot({ path: path.join(ofReadme, `${theme}.png`) })
     }
   }
 }
 
-for (const { theme, sizes } of looks) {
-  for (const size of sizes) {
-    test(`shots: ${theme}, ${size.width} × ${size.height}`, async ({ context, orrery }) => {
-      mkdirSync(folder, { recursive: true })
-      if (ofReadme !== '') mkdirSync(ofReadme, { recursive: true })
-      orrery.preferTourDone()
-      const page = await context.newPage()
-      await page.setViewportSize(size)
-      await page.emulateMedia({
-        colorScheme: theme === 'forced' ? 'dark' : theme,
-        forcedColors: theme === 'forced' ? 'active' : 'none',
-        reducedMotion: 'reduce',
-      })
-      const panes = new Panes(page)
-      const shoot = shooter(page, theme)
-      const url = await orrery.start()
-      for (const lab of labs ?? []) {
-        await page.goto(`${url}#${lab}`)
-        await labOf(panes, (name) => shoot(`${lab}-${name}`))
-      }
-      if (labs !== undefined) return
-      await page.goto(url)
-      // The shop there is at work in its second second.
-      await expect(page.locator('.map-card').first()).toBeVisible({ timeout: 60_000 })
-      await shoot('1-first-page')
-      await page.getByRole('link', { name: 'Find the lost order' }).click()
-      await labOf(panes, shoot)
-      if (size.width >= 1_240) await everyPane(panes, shoot)
-      if (size === usual) await studied(panes, shoot)
+for (const theme of themes) {
+  test(`shots: ${theme}`, async ({ context, orrery }) => {
+    mkdirSync(folder, { recursive: true })
+    orrery.preferTourDone()
+    const page = await context.newPage()
+    await page.emulateMedia({
+      colorScheme: theme === 'forced' ? 'dark' : theme,
+      forcedColors: theme === 'forced' ? 'active' : 'none',
+      reducedMotion: 'reduce',
     })
-  }
+    const panes = new Panes(page)
+    const shoot = shooter(page, theme)
+    const url = await orrery.start()
+    for (const lab of labs ?? []) {
+      await page.goto(`${url}#${lab}`)
+      await labOf(panes, (name) => shoot(`${lab}-${name}`))
+    }
+    if (labs !== undefined) return
+    await page.goto(url)
+    await expect(page.locator('.map-card.crashed')).toBeVisible()
+    await shoot('1-first-start')
+    await page.getByRole('link', { name: 'Find the lost order' }).click()
+    await lesson(panes, shoot)
+    await everyPane(panes, shoot)
+    await studied(panes, shoot)
+    for (const [lab, share] of Object.entries(maps)) {
+      await page.goto('about:blank')
+      await page.goto(`${url}#${lab}?variant=pattern`)
+      await panes.opened()
+      await page.keyboard.press('ControlOrMeta+Enter')
+      await panes.finished()
+      await panes.dragTo(share)
+      await shoot(`11-maps-${lab}`, page.locator('.map'))
+    }
+  })
+}
+
+/** The text makes the run that it begins with. */
+async function mapped({ note, bar }: Panes): Promise<void> {
+  await expect(note.getByRole('heading', { level: 1 })).toBeVisible()
+  const map = bar.getByRole('listbox', { name: 'Map of the system' })
+  await expect(map.getByRole('option').first()).toBeVisible()
 }
 
 /** As it opens, after its first run, at its first failure. */
 async function labOf(panes: Panes, shoot: Shoot): Promise<void> {
   const { page } = panes
-  const heading = panes.note.getByRole('heading', { level: 1 })
-  await expect(heading).toBeVisible({ timeout: 60_000 })
-  // The text makes the run that it begins with; its map is laid out beside the window.
-  const map = panes.bar.getByRole('listbox', { name: 'Map of the system' })
-  await expect(map.getByRole('option').first()).toBeVisible({ timeout: 60_000 })
-  await shoot('2-lab')
+  await mapped(panes)
+  await shoot('1-opens')
   await page.keyboard.press('ControlOrMeta+Enter')
   await panes.finished()
-  await shoot('3-ran')
+  await shoot('2-ran')
   await page.keyboard.press('F8')
   await page.keyboard.press('Shift+ArrowRight')
-  await shoot('4-failure', true)
+  await shoot('3-failure')
+}
+
+async function standAt({ note }: Panes, name: string): Promise<void> {
+  const moment = note.getByRole('link', { name, exact: true })
+  await moment.click()
+  await expect(moment).toHaveAttribute('aria-current', 'location')
+}
+
+/** The question, its answer, and moments further down; it ends at the crash. */
+async function lesson(panes: Panes, shoot: Shoot): Promise<void> {
+  const { page, note } = panes
+  await mapped(panes)
+  await shoot('3-lab-opens')
+  await note.getByRole('button', { name: 'Shipping, as soon' }).click()
+  await expect(note).toContainText('o-5 is stored and was never')
+  await shoot('8-never-shipped')
+  await standAt(panes, 'dying')
+  await shoot('9-relay-dies')
+  await panes.show('Charts')
+  await panes.dragTo(0.3)
+  await note.getByRole('heading', { name: /costs/ }).evaluate((one) => one.scrollIntoView())
+  await shoot('13-costs')
+  await note.getByRole('article').evaluate((text) => text.scrollTo(0, 0))
+  await standAt(panes, 'is killed')
+  await shoot('4-crash')
+  for (const [name, size] of Object.entries(sizes)) {
+    await page.setViewportSize(size)
+    await standAt(panes, 'is killed')
+    await shoot(name)
+  }
+  await page.setViewportSize(usual)
 }
 
 async function everyPane(panes: Panes, shoot: Shoot): Promise<void> {
   const { page } = panes
-  for (const view of ['Sequence', 'Charts', 'Trace', 'Log']) {
+  for (const view of ['Sequence', 'Trace', 'Log']) {
     await panes.show(view)
-    await shoot(`5-${view.toLowerCase()}`)
+    await shoot(`pane-${view.toLowerCase()}`)
   }
-  for (const [name, key] of Object.entries({ experiment: 'k', history: 'b' })) {
+  for (const [name, key] of Object.entries({ '10-experiment': 'k', '14-history': 'b' })) {
     await panes.away()
     await page.keyboard.press(key)
-    await shoot(`6-${name}`)
+    await shoot(name)
   }
   await page.keyboard.press('Escape')
   await page.keyboard.press('i')
   await expect(panes.lines).toContainText('publish')
-  await shoot('7-all-panes')
+  await shoot('7-whole-instrument')
   await page.keyboard.press('i')
   for (const [name, key] of Object.entries({ labs: 'ControlOrMeta+b', keys: 'Shift+?' })) {
     await panes.away()
     await page.keyboard.press(key)
     await expect(page.getByRole('dialog')).toBeVisible()
-    await shoot(`8-${name}`)
+    await shoot(`sheet-${name}`)
     await page.keyboard.press('Escape')
   }
 }
 
-/** Moments of the lesson, its two variants side by side, an exercise, a card, and home after it. */
+/** Two variants side by side, the exercises, home after all that, and the cards that are due. */
 async function studied(panes: Panes, shoot: Shoot): Promise<void> {
   const { page, note } = panes
-  await note.getByRole('button', { name: 'Shipping, as soon' }).click()
-  await expect(note).toContainText('o-5 is stored and was never')
-  await shoot('9-answered')
-  for (const [name, words] of Object.entries({ 'relay-dies': 'dying', crash: 'is killed' })) {
-    const moment = note.getByRole('link', { name: words, exact: true })
-    await moment.click()
-    await expect(moment).toHaveAttribute('aria-current', 'location')
-    await shoot(`9-${name}`)
-  }
   await panes.away()
+  await page.keyboard.press('ControlOrMeta+Enter')
+  await panes.finished()
   await page.keyboard.press('m')
   await page.getByRole('button', { name: 'With pattern' }).click()
   await expect(page.getByRole('region', { name: 'Comparison' })).toContainText('part at event')
-  await shoot('10-compare')
+  await shoot('5-compare-runs')
   await panes.show('Code')
-  for (const part of ['Exercises', 'Cards']) {
-    await panes.show(part)
-    await shoot(`11-${part.toLowerCase()}`)
-  }
-  await note.getByRole('button', { name: /^Show the answer/ }).click()
-  await page.getByRole('button', { name: /^History/ }).click()
-  await shoot('11-card-turned')
+  await page.getByRole('button', { name: 'Compare the code' }).click()
+  await expect(panes.code.locator('.monaco-diff-editor')).toBeVisible()
+  await shoot('5-compare')
+  await page.getByRole('button', { name: 'Done' }).click()
+  await panes.show('Exercises')
+  await shoot('part-exercises')
+  await panes.show('Lesson')
+  await standAt(panes, 'is killed')
+  // The place is kept when reading has rested.
+  await page.waitForTimeout(1_200)
   await page.getByRole('link', { name: 'Orrery', exact: true }).click()
   await expect(panes.labs).toBeVisible()
-  await shoot('12-home')
+  await shoot('2-home')
+  await page.keyboard.press('a')
+  for (const key of ['Space', '3', 'Space', '3']) {
+    await expect(note.getByRole('article', { name: 'Card' })).toBeFocused()
+    await page.keyboard.press(key)
+  }
+  await shoot('6-cards')
+  await page.keyboard.press('Space')
+  await shoot('6-cards-turned')
 }
