@@ -19,6 +19,7 @@ import { type Inside, type InstanceAt, insideOf, instanceAt } from './scene.ts'
 export function ServiceCard(props: CardProps & { lanes: readonly number[] }) {
   const { card, lanes, isApart, tabIndex, onFocus } = props
   const readings = useRun((run) => run.readings)
+  const whole = useRun((run) => (run.cover?.run ?? run).readings)
   const row = useRun((run) => run.cursorRow)
   const colours = useLaneColours()
   const lineAt = useCodeLine()
@@ -26,7 +27,7 @@ export function ServiceCard(props: CardProps & { lanes: readonly number[] }) {
   const own = isShared ? lanes : [lanes[Math.max(0, card.replica - 1)]!]
   const instances = own
     .filter((lane) => lane !== undefined)
-    .map((lane) => instanceAt(readings, lane, row))
+    .map((lane) => instanceAt(readings, lane, row, whole))
   const [one] = instances
   if (one === undefined) return null
   const inside = insideOf(readings, one, row, isShared ? 0 : card.lines)

@@ -248,3 +248,16 @@ test('disk: the last rows, or those around the one that changes; older ones are 
   expect(lost(10, false)).toContain('(o-9a)')
   expect(lost(20, true)).toEqual(['o-8', 'o-9', '(o-9a)', 'o-10'])
 })
+
+test('map: who joins after the covered part of a run is not there yet', () => {
+  const whole = readingsOf(`
+    load shop · service order · service stock
+    0    order  ready
+    100  shop   arrive  →order place
+    500  stock  ready
+  `)
+  const covered = new Readings(whole.trace, 2)
+  covered.fold(() => false)
+  const states = [2, 3].map((lane) => instanceAt(covered, lane, 1, whole).state)
+  expect(states).toEqual(['idle', 'absent'])
+})

@@ -33,13 +33,18 @@ export interface InstanceAt {
   readonly working: number
 }
 
-/** An instance when `row` has happened. */
-export function instanceAt(readings: Readings, lane: number, row: number): InstanceAt {
+/** An instance when `row` has happened; `whole` knows who is still to come in a covered run. */
+export function instanceAt(
+  readings: Readings,
+  lane: number,
+  row: number,
+  whole = readings,
+): InstanceAt {
   const { name } = readings.trace.lane(lane)
   const { waiting, working } = readings.queues.loadAt(lane, row)
   const rest = { lane, name, version: readings.lines.versionAt(lane, row), waiting, working }
   const state = stateOf(readings.outages.at(row), lane)
-  if (state !== 'starting' && !hasJoined(readings, lane, row)) return { ...rest, state: 'absent' }
+  if (state !== 'starting' && !hasJoined(whole, lane, row)) return { ...rest, state: 'absent' }
   return { ...rest, state: state ?? (working > 0 ? 'working' : 'idle') }
 }
 
