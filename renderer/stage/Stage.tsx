@@ -173,7 +173,8 @@ function AllPanes({ heightPx, time }: { heightPx: number; time: ReactNode }) {
         {
           id: 'upper',
           label: t('stage.heightOfMapAnd'),
-          size: Math.round(heightPx * 0.46),
+          // In a low window the run in detail would have four lines left.
+          size: Math.round(heightPx * (heightPx < 1_000 ? 0.39 : 0.46)),
           min: 160,
           content: (
             <Split

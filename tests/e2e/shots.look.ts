@@ -27,7 +27,7 @@ const maps = {
   'message-queue': 0.22,
   'circuit-breaker': 0.4,
   'load-balancer': 0.45,
-  'saga-orchestrated': 0.3,
+  'saga-orchestrated': 0.55,
 }
 const themes = labs ? (['dark', 'light'] as const) : (['dark', 'light', 'forced'] as const)
 
@@ -136,7 +136,7 @@ async function lesson(panes: Panes, shoot: Shoot): Promise<void> {
 
 async function everyPane(panes: Panes, shoot: Shoot): Promise<void> {
   const { page } = panes
-  for (const view of ['Sequence', 'Trace', 'Log']) {
+  for (const view of ['Log', 'Trace', 'Sequence']) {
     await panes.show(view)
     await shoot(`pane-${view.toLowerCase()}`)
   }
