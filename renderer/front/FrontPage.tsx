@@ -1,9 +1,10 @@
-import { lazy, Suspense, useEffect, useRef, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { ChapterList } from '../catalogue/ChapterList.tsx'
 import { chaptersOf, titleOf } from '../catalogue/chapters.ts'
 import { LabGrid } from '../catalogue/LabGrid.tsx'
 import { nextLab } from '../catalogue/outline.ts'
 import { Icon } from '../controls/Icon.tsx'
+import { later } from '../controls/later.tsx'
 import { resumeAt } from '../note/reading.ts'
 import { LastRuns } from '../runs/PastRuns.tsx'
 import { printAddress } from '../store/address.ts'
@@ -16,10 +17,8 @@ import { PlaceSketch } from './PlaceSketch.tsx'
 import './front.css'
 
 // What draws a run is half of the window's code: the words are there before it.
-const LabsByCourse = lazy(async () => ({
-  default: (await import('../catalogue/Outline.tsx')).LabsByCourse,
-}))
-const Shop = lazy(async () => ({ default: (await import('./Shop.tsx')).Shop }))
+const LabsByCourse = later(async () => (await import('../catalogue/Outline.tsx')).LabsByCourse)
+const Shop = later(async () => (await import('./Shop.tsx')).Shop)
 
 /** Where one begins, or goes on, with all labs beside it. */
 export function FrontPage() {
@@ -53,9 +52,7 @@ function FirstStart() {
         <Chapters />
       </section>
       <section className="front-stage" aria-label={t('front.aShopAtWork')}>
-        <Suspense>
-          <Shop />
-        </Suspense>
+        <Shop />
       </section>
     </div>
   )
@@ -146,11 +143,7 @@ function Chapters() {
           {t('front.followItSectionBy')}
         </button>
       </p>
-      {isByCourse && (
-        <Suspense>
-          <LabsByCourse />
-        </Suspense>
-      )}
+      {isByCourse && <LabsByCourse />}
     </>
   )
 }
@@ -172,9 +165,7 @@ function Labs() {
         </h2>
         <span className="dim">{said.join(', ')}</span>
       </header>
-      <Suspense fallback={<LabGrid />}>
-        <LabsByCourse />
-      </Suspense>
+      <LabsByCourse meanwhile={<LabGrid />} />
     </>
   )
 }
