@@ -12,6 +12,8 @@ import { warmLab } from './warm-lab.ts'
 const longMs = 15 * 60_000
 /** What was asked meanwhile is heard between two steps, ms. */
 const leastPauseMs = 50
+/** A process starts with the window, whose text and editor have the processor first, ms. */
+const firstPauseMs = 1_200
 
 type Step = () => Promise<void>
 
@@ -42,7 +44,7 @@ export class Readiness {
     if (this.#isAtWork) return
     this.#isAtWork = true
     // Whoever waits already comes first.
-    let pauseMs = leastPauseMs
+    let pauseMs = firstPauseMs
     while (this.#steps.length > 0) {
       await new Promise((resolve) => setTimeout(resolve, pauseMs))
       await this.#inTurn(async () => {
