@@ -133,7 +133,8 @@ function followAddress(): Promise<void> {
     else if (!wasLed(address.lab)) showLeft(address)
   }
   const write = addressWriter(currentAddress, (hash) => {
-    if (hash === location.hash) return
+    // Else a link was just followed, and is still to be read.
+    if (hash === location.hash || location.hash !== written) return
     written = hash
     history.replaceState(null, '', hash)
   })

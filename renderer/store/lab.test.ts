@@ -18,6 +18,7 @@ import {
   mayEdit,
   openLab,
   reset,
+  showContents,
   showFile,
   undoReset,
 } from './lab.ts'
@@ -164,4 +165,14 @@ test('own lab: lab.ts is edited and saved like a service, and runs as it is on t
   await flushEdits()
   expect([[...parts], labStore.get().saving]).toEqual([[['lab.ts', 'another lab']], 'saved'])
   expect(runParams('retry', 'naive', {}, settingsStore.get()).definition).toBeUndefined()
+})
+
+test('lab: a file that is taken out is shown no more, and any other stays', () => {
+  const without = { ...contents, variants: { pattern: { 'order.ts': 'order' } } }
+  showFile('relay.ts')
+  showContents(without)
+  expect(labStore.get().file).toBe('order.ts')
+  showFile('lab.ts')
+  showContents(without)
+  expect(labStore.get().file).toBe('lab.ts')
 })

@@ -124,9 +124,12 @@ export async function openLab(address: Address): Promise<void> {
   markProgress('opened')
 }
 
-/** Shows the open lab with other code among its variants; the reader's own stays. */
+/** Shows the open lab with other code; the reader's own stays, and a file that is gone is left. */
 export function showContents(contents: LabContents): void {
-  labStore.set({ contents, revision: nextRevision() })
+  const { file } = labStore.get()
+  const files = filesOf(contents)
+  const isThere = files.includes(file) || file in contents.definition
+  labStore.set({ contents, revision: nextRevision(), file: isThere ? file : (files[0] ?? '') })
 }
 
 /** Takes the reader's note as it was last saved, for the search. */

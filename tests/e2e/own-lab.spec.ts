@@ -26,6 +26,12 @@ async function openDialog(page: Page) {
   await page.keyboard.press('Enter')
 }
 
+/** Behind the dialog the editor has gone to a file that is there, and has nothing to save. */
+async function expectAnotherFile({ page, status }: Panes) {
+  await expect(page.locator('.code-view .view-lines')).toContainText('orrery')
+  await expect(status).toContainText('Saved')
+}
+
 test('own lab: its scenarios and checks are changed, a mistake is told, a service added', async ({
   context,
   orrery,
@@ -34,6 +40,7 @@ test('own lab: its scenarios and checks are changed, a mistake is told, a servic
   const page = await context.newPage()
   await page.goto(`${await orrery.start()}#retry`)
   const panes = new Panes(page)
+  const dialog = page.getByRole('dialog', { name: 'Your lab' })
   const labs = path.join(orrery.folder, 'data', 'labs')
   const text = (file: string) => readFileSync(path.join(labs, 'my-retry', file), 'utf8')
 
@@ -65,7 +72,6 @@ test('own lab: its scenarios and checks are changed, a mistake is told, a servic
 
   await test.step('a service comes and goes by keyboard', async () => {
     await openDialog(page)
-    const dialog = page.getByRole('dialog', { name: 'Your lab' })
     await expect(dialog.getByRole('textbox', { name: 'Title' })).toBeFocused()
     await page.keyboard.press('ControlOrMeta+a')
     await page.keyboard.type('Patience')
@@ -81,10 +87,10 @@ test('own lab: its scenarios and checks are changed, a mistake is told, a servic
     await dialog.getByRole('button', { name: 'Take audit.ts out of the lab' }).press('Enter')
     await expect(dialog).not.toContainText('audit.ts')
     expect(existsSync(path.join(labs, 'my-retry', 'services', 'audit.ts'))).toBe(false)
+    await expectAnotherFile(panes)
   })
 
   await test.step('it is removed after one question, and had back', async () => {
-    const dialog = page.getByRole('dialog', { name: 'Your lab' })
     await dialog.getByRole('button', { name: 'Remove this lab' }).press('Enter')
     await page.keyboard.press('Enter')
     const home = page.getByRole('navigation', { name: 'Labs' })
