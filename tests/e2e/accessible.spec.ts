@@ -3,6 +3,7 @@ import AxeBuilder from '@axe-core/playwright'
 import type { Page } from '@playwright/test'
 import { clipped, tooSmall } from './layout.ts'
 import { Panes } from './panes.ts'
+import { themes, wear } from './themes.ts'
 import { expect, test } from './window.ts'
 
 /**
@@ -19,18 +20,14 @@ async function faults(page: Page): Promise<string[]> {
     .map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target.join(' ')).join(' | ')}`)
 }
 
-for (const theme of ['dark', 'light', 'forced'] as const) {
+for (const theme of themes) {
   test(`accessible: nothing that axe finds serious, nothing tiny (${theme})`, async ({
     context,
     orrery,
   }) => {
     orrery.preferTourDone()
     const page = await context.newPage()
-    await page.emulateMedia({
-      colorScheme: theme === 'forced' ? 'dark' : theme,
-      forcedColors: theme === 'forced' ? 'active' : 'none',
-      reducedMotion: 'reduce',
-    })
+    await wear(page, theme)
     await page.goto(await orrery.start())
     const panes = new Panes(page)
     const sound = (where: string) =>

@@ -8,6 +8,7 @@ import path from 'node:path'
 import type { Locator, Page } from '@playwright/test'
 import { root } from './orrery.ts'
 import { Panes } from './panes.ts'
+import { wear } from './themes.ts'
 import { expect, test } from './window.ts'
 
 const folder = process.env.ORRERY_SHOTS ?? path.join(root, 'out', 'shots')
@@ -51,11 +52,7 @@ for (const theme of themes) {
     mkdirSync(folder, { recursive: true })
     orrery.preferTourDone()
     const page = await context.newPage()
-    await page.emulateMedia({
-      colorScheme: theme === 'forced' ? 'dark' : theme,
-      forcedColors: theme === 'forced' ? 'active' : 'none',
-      reducedMotion: 'reduce',
-    })
+    await wear(page, theme)
     const panes = new Panes(page)
     const shoot = shooter(page, theme)
     const url = await orrery.start()
