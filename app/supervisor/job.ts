@@ -22,7 +22,7 @@ export type WorkCommand = Exclude<Command, { type: 'stop' | 'query' }>
 export class Job {
   readonly run: number
   readonly kind: JobKind
-  readonly watch: Watch
+  watch: Watch
   readonly limits: Limits
   readonly done: Promise<Final>
   /** Why it was asked to stop, once it was. */
@@ -35,6 +35,7 @@ export class Job {
   #violations = 0
   #ended = false
   #hasTold = false
+  #hurries = false
 
   constructor(command: WorkCommand, listener: (report: Report) => void) {
     this.run = command.run
@@ -64,9 +65,23 @@ export class Job {
     return this.#command
   }
 
+  /** Has a sweep that got stuck in haste be one without; false for other work. */
+  becomeCareful(): boolean {
+    const command = this.#command
+    if (!this.#hurries || command.type !== 'sweep' || this.stopping !== null) return false
+    this.#hurries = false
+    this.#command = { ...command, spec: { ...command.spec, isCareful: true } }
+    this.watch = new Watch(this.kind, this.limits)
+    return true
+  }
+
   /** Passes a report on. */
   hear(report: Report): void {
     if (this.#ended) return
+    if (report.type === 'hurries') {
+      this.#hurries = true
+      return
+    }
     if (report.type === 'sweep-progress') {
       this.#schedules = report.done
       this.#violations = report.violations

@@ -280,7 +280,8 @@ class ProcessSupervisor implements Supervisor {
   /** Takes the process away from under the work. */
   #end(seat: Seat, job: Job, problem: Problem): void {
     this.#remove(seat)
-    job.abandon(job.stopping ?? problem, this.#options.clock.now())
+    if (job.becomeCareful()) this.#give(job)
+    else job.abandon(job.stopping ?? problem, this.#options.clock.now())
     if (!this.#closed) this.#addSpares()
   }
 

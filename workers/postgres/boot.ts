@@ -8,6 +8,7 @@ import { unpackExtension } from './extensions.ts'
 import { copyOnWrite } from './files.ts'
 import { thaw } from './frozen.ts'
 import { bareInstance, type Instance } from './glue.ts'
+import type { Haste } from './hot-pages.ts'
 import { PglitePort } from './port.ts'
 import { type State, States } from './states.ts'
 import { Surroundings } from './virtual.ts'
@@ -131,9 +132,9 @@ export class Database {
    * Puts the database back to its snapshot, byte for byte. False if that cannot be done, since a
    * library was loaded or memory grew too much: then {@link rebuild}.
    */
-  restore(): boolean {
+  restore(haste?: Haste): boolean {
     if (this.#snapshot === null) throw new Error('there is no snapshot to restore')
-    return this.#goTo(this.#snapshot)
+    return this.#goTo(this.#snapshot, haste)
   }
 
   /** The same in the middle of a run. Whoever writes down what it is sent sees an empty message. */
@@ -222,10 +223,10 @@ export class Database {
     return { state, random, timeUs, libraries: libraries.length }
   }
 
-  #goTo({ state, random, timeUs, libraries }: Moment): boolean {
+  #goTo({ state, random, timeUs, libraries }: Moment, haste?: Haste): boolean {
     if (this.#outside.libraries.length !== libraries) return false
     if (this.#instance!.module.HEAPU8.length > maxMemoryBytes) return false
-    this.#states.restore(state)
+    this.#states.restore(state, haste)
     this.#outside.putRandom(random)
     this.#outside.setClock(timeUs)
     this.port.ended = null

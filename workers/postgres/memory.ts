@@ -1,8 +1,8 @@
 /**
  * The memory of one Postgres, kept and put back in chunks. It has no write barrier, so all that can
- * have been written is compared, every time. Putting back only the pages that earlier runs wrote to
- * would be quicker, but a run that begins beside a missed one may never end.
+ * have been written is compared: every time, or in {@link Haste} after several runs.
  */
+import { type Haste, HotPages } from './hot-pages.ts'
 import { constantsEnd, stackFloor } from './layout.ts'
 import type { PostgresModule } from './module.ts'
 
@@ -29,6 +29,11 @@ export class Memory {
   #chunks: readonly Buffer[]
   /** The lowest chunk of the stack that has ever held anything. */
   #deepest: number
+  /** Of the state it was last put back to, if that was ever done in haste. */
+  #hot: HotPages | null = null
+  /** In which it was last put back. */
+  #haste: Haste | undefined
+  #audit: () => void = () => {}
 
   /** `breakAt`: address of the word that says where used memory ends. `chunks`: what it holds. */
   constructor(module: PostgresModule, breakAt: number, chunks: readonly Buffer[]) {
@@ -59,14 +64,35 @@ export class Memory {
     return { chunks, stack: this.#module.stackSave(), ownBytes }
   }
 
-  restore({ chunks, stack }: MemoryState): void {
+  /** Of several times in a row within one haste, only the first compares all. */
+  restore(state: MemoryState, haste?: Haste): void {
+    if (state.chunks !== this.#hot?.chunks) {
+      // What was left behind is not found out any more.
+      this.#haste?.missed()
+      this.#haste = undefined
+      this.#hot = haste === undefined ? null : new HotPages(state.chunks)
+    }
+    const isKnown = haste !== undefined && haste === this.#haste
+    this.#putBack(state, !isKnown)
+    this.#haste = haste
+    if (!isKnown) this.#audit = () => this.#haste === haste && this.#putBack(state, true)
+    haste?.watch(this.#audit)
+  }
+
+  #putBack({ chunks, stack }: MemoryState, comparesAll: boolean): void {
     // Read before it is put back with the rest.
     const used = this.#usedBytes()
     const bytes = (chunks.length - 1) * chunkBytes + chunks.at(-1)!.length
     const memory = this.#view(bytes)
-    this.#eachWritable(bytes, (i, at) => {
-      if (!holds(memory, at, chunks[i]!)) memory.set(chunks[i]!, at)
-    })
+    this.#hot?.putBack(memory)
+    if (comparesAll) {
+      this.#eachWritable(bytes, (i, at) => {
+        if (holds(memory, at, chunks[i]!)) return
+        this.#haste?.missed()
+        this.#hot?.learn(memory, i)
+        memory.set(chunks[i]!, at)
+      })
+    }
     this.#module.HEAPU8.fill(0, bytes, Math.max(bytes, used))
     this.#module.stackRestore(stack)
     this.#chunks = chunks

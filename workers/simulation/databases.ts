@@ -6,6 +6,7 @@ import type { DatabasePlan } from '../../app/lab/realm.ts'
 import type { Problem } from '../../app/lab/run.ts'
 import { serviceOf } from '../../app/trace/named.ts'
 import { bootPostgres, type Database } from '../postgres/boot.ts'
+import type { Haste } from '../postgres/hot-pages.ts'
 import { type MigratingServer, ServerPool } from '../server/pool.ts'
 import {
   type CopiedTable,
@@ -159,11 +160,11 @@ export class DatabasePool {
   }
 
   /** Puts databases back to their snapshots and has their randomness follow the seed. */
-  async restore(prepared: readonly PreparedDatabase[], seed: number): Promise<void> {
+  async restore(prepared: readonly PreparedDatabase[], seed: number, haste?: Haste): Promise<void> {
     for (const one of prepared) {
       if (this.#servers.restore(one, seed)) continue
       const { database } = this.#kept.find((kept) => kept.prepared === one)!
-      if (!database.restore()) await database.rebuild()
+      if (!database.restore(haste)) await database.rebuild()
       database.reseed(seed)
     }
   }

@@ -13,6 +13,7 @@ import type { Migration } from '../../app/lab/rehearsal.ts'
 import type { Doing, Problem, RunSpec } from '../../app/lab/run.ts'
 import type { Recording, RunParts } from '../../app/lab/run-parts.ts'
 import type { Session } from '../../app/lab/session.ts'
+import type { Haste } from '../postgres/hot-pages.ts'
 import { namesAsked, SqlChecks } from '../sql/checks.ts'
 import { DatabasePool } from './databases.ts'
 import { withDrain } from './drain.ts'
@@ -42,6 +43,8 @@ export function sha256(): Hash {
 export interface Prepared {
   readonly parts: RunParts
   readonly databases: readonly PreparedDatabase[]
+  /** Its databases are put back in haste: see `batches.ts`. */
+  readonly haste?: Haste
 }
 
 type Files = Omit<ThreadData, 'isWarm'>
@@ -125,8 +128,8 @@ export class Host {
 
   /** Makes the run anew from its seed and faults, over restored databases. */
   async begin(prepared: Prepared, recording: Recording): Promise<ReadyRun | Problem> {
-    const { parts, databases } = prepared
-    await this.pool.restore(databases, parts.seed)
+    const { parts, databases, haste } = prepared
+    await this.pool.restore(databases, parts.seed, haste)
     return this.#guarded(parts, () => this.realm.api.makeRun(parts, databases, recording))
   }
 
@@ -152,9 +155,9 @@ export class Host {
     return session.finish(tables(), { exercise, ask })
   }
 
-  #askOf({ databases }: Prepared, session: Session, exercise?: string) {
+  #askOf({ databases, haste }: Prepared, session: Session, exercise?: string) {
     const tables = this.pool.copies(databases, namesAsked(session, exercise))
-    return this.checks.of(session, tables, exercise)
+    return this.checks.of(session, tables, exercise, haste)
   }
 
   #guarded<T extends object>(parts: RunParts, make: () => T): T | Problem {

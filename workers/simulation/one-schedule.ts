@@ -48,6 +48,12 @@ export interface Asked {
   readonly exercise?: string
 }
 
+/** A run that is over, and judged. */
+export interface Ran {
+  readonly session: Session
+  readonly outcome: Outcome
+}
+
 /** Runs one schedule. */
 export async function one(
   host: Host,
@@ -55,7 +61,7 @@ export async function one(
   { seed, faults }: Pick<Schedule, 'seed' | 'faults'>,
   memory: SweepMemory,
   { watch, exercise }: Asked = {},
-): Promise<{ session: Session; outcome: Outcome } | Problem> {
+): Promise<Ran | Problem> {
   memory.reuse()
   const parts = { ...prepared.parts, seed, faults: [...prepared.parts.faults, ...faults] }
   const ready = await host.begin({ ...prepared, parts }, recordingIn(memory, parts))

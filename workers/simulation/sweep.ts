@@ -1,15 +1,17 @@
 /** Many schedules of one lab, one after another over restored databases; no fingerprints. */
 
+import type { Outcome } from '../../app/lab/outcome.ts'
 import type { Problem } from '../../app/lab/run.ts'
 import type { SweepResult, SweepSpec } from '../../app/lab/sweep.ts'
 import { Findings } from '../../app/sweep/findings.ts'
-import type { Share, Source } from '../../app/sweep/schedule.ts'
+import type { Schedule, Share, Source } from '../../app/sweep/schedule.ts'
 import { mostOf, needsRun, sourceOf, type Undisturbed } from '../../app/sweep/sources.ts'
+import { Batches } from './batches.ts'
 import { compareRuns } from './compare.ts'
-import type { Host, Prepared } from './host.ts'
+import type { Host } from './host.ts'
 import { isProblem } from './lab.ts'
 import type { ThreadMessage } from './messages.ts'
-import { type Asked, brokeOff, one } from './one-schedule.ts'
+import { type Asked, brokeOff } from './one-schedule.ts'
 import { fingerprintOf, reduceAll } from './reduce.ts'
 import { SweepMemory } from './sweep-memory.ts'
 
@@ -78,29 +80,26 @@ class Walk {
     const { base, seeds } = this.#spec
     const prepared = await this.#host.prepareMany(base)
     if (isProblem(prepared)) return prepared
-    const memory = new SweepMemory(this.#run, this.#tell)
-    for (let i = 0; i < seeds; i++) {
+    const batches = new Batches(this.#host, prepared, new SweepMemory(this.#run, this.#tell), {
+      isCareful: this.#spec.isCareful === true,
+      take: (schedule, outcome) => this.#take(schedule, outcome),
+      hurries: () => this.#tell({ type: 'report', report: { type: 'hurries', run: this.#run } }),
+    })
+    let problem: Problem | null = null
+    for (let i = 0; i < seeds && problem === null; i++) {
       const share = shareOf(this.#spec, i)
-      if (share === null) continue
-      const problem = await this.#seed(prepared, i, share, memory)
-      if (problem !== null) return problem
+      if (share !== null) problem = await this.#seed(batches, i, share)
     }
-    return null
+    return (await batches.settle()) ?? problem ?? (this.#host.stopping ? stopped : null)
   }
 
-  async #seed(
-    prepared: Prepared,
-    index: number,
-    share: Share,
-    memory: SweepMemory,
-  ): Promise<Problem | null> {
+  async #seed(batches: Batches, index: number, share: Share): Promise<Problem | null> {
     const { base, seeds, mode } = this.#spec
     const seed = base.seed + index
     const needs = needsRun(mode)
     let undisturbed: Undisturbed | null = null
     if (needs !== 'no') {
-      const none = { place: 0, seed, faults: [] }
-      const ran = await one(this.#host, prepared, none, memory, watching(needs === 'watched'))
+      const ran = await batches.alone({ place: 0, seed, faults: [] }, watching(needs === 'watched'))
       if (isProblem(ran)) return ran
       if (this.#host.stopping) return stopped
       if (brokeOff(ran.outcome) !== null) return brokeOff(ran.outcome)
@@ -111,16 +110,12 @@ class Walk {
     for (let plan = source.next(); plan !== null; plan = source.next()) {
       const { number, faults, watched } = plan
       const schedule = { place: number * seeds + index, seed, faults }
-      const ran = await one(this.#host, prepared, schedule, memory, watching(watched))
-      if (isProblem(ran)) return ran
+      const problem = await (watched
+        ? this.#watched(batches, schedule, source)
+        : batches.add(schedule))
+      if (problem !== null) return problem
       if (this.#host.stopping) return stopped
-      const problem = brokeOff(ran.outcome)
-      if (problem !== null && faults.length === 0) return problem
-      if (problem !== null) this.#found.unfinishedBy(schedule, problem)
-      else this.#found.add(schedule, ran.outcome.checks)
-      if (watched) source.ran(ran.session.sim.orders!)
-      ran.session.release()
-      this.#progress(source)
+      this.#progress(source, batches.open)
     }
     this.#total += source.total
     this.pruned += source.pruned
@@ -128,11 +123,31 @@ class Walk {
     return null
   }
 
-  #progress(source: Source): void {
+  /** A run whose choices of order lead to further plans. */
+  async #watched(batches: Batches, schedule: Schedule, source: Source): Promise<Problem | null> {
+    const ran = await batches.alone(schedule, watching(true))
+    if (isProblem(ran)) return ran
+    if (this.#host.stopping) return stopped
+    source.ran(ran.session.sim.orders!)
+    ran.session.release()
+    return this.#take(schedule, ran.outcome)
+  }
+
+  #take(schedule: Schedule, outcome: Outcome): Problem | null {
+    const problem = brokeOff(outcome)
+    if (problem !== null && schedule.faults.length === 0) return problem
+    if (problem !== null) this.#found.unfinishedBy(schedule, problem)
+    else this.#found.add(schedule, outcome.checks)
+    return null
+  }
+
+  /** `open`: runs that are made and not counted yet. */
+  #progress(source: Source, open: number): void {
     const now = performance.now()
     if (now - this.#toldAt < progressMs) return
     this.#toldAt = now
-    const { schedules: done, violations } = this.#found
+    const { schedules, violations } = this.#found
+    const done = schedules + open
     const known = this.#total + source.total
     const mine = seedsOf(this.#spec)
     // Other seeds have about as many schedules as those that are known.

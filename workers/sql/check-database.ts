@@ -5,6 +5,7 @@
 import type { RunSource } from '../../app/lab/run-rows.ts'
 import { runTables } from '../../app/trace/run-tables.ts'
 import { bootPostgres, type Database } from '../postgres/boot.ts'
+import type { Haste } from '../postgres/hot-pages.ts'
 import type { State, States } from '../postgres/states.ts'
 import { ask, nothing, type Told } from './ask.ts'
 import { command } from './command.ts'
@@ -60,10 +61,10 @@ export class CheckDatabase {
   }
 
   /** Takes a run's tables in. The answer puts queries to them, until the next run. */
-  judge({ source, queries, tables, timeUs }: Judged): (sql: string) => Told {
+  judge({ source, queries, tables, timeUs }: Judged, haste?: Haste): (sql: string) => Told {
     const { port } = this.#database
     port.clock(timeUs)
-    this.#prepare(queries, tables)
+    this.#prepare(queries, tables, haste)
     const names = namesIn(queries.join('\n'))
     for (const { name } of runTables) if (names.has(name)) fillTable(this.#database, name, source)
     for (const table of tables) copyIn(this.#database, placeOf(table), table.rows)
@@ -76,10 +77,10 @@ export class CheckDatabase {
   }
 
   /** Goes to where such a run begins. */
-  #prepare(queries: readonly string[], tables: readonly CopiedTable[]): void {
+  #prepare(queries: readonly string[], tables: readonly CopiedTable[], haste?: Haste): void {
     const kind = JSON.stringify([queries, tables.map((table) => [placeOf(table), table.columns])])
     if (this.#ready?.kind === kind) {
-      this.#restore(this.#ready.state)
+      this.#restore(this.#ready.state, haste)
       return
     }
     this.#restore(this.#empty)
@@ -115,8 +116,8 @@ export class CheckDatabase {
     }
   }
 
-  #restore(state: State): void {
-    this.#states.restore(state)
+  #restore(state: State, haste?: Haste): void {
+    this.#states.restore(state, haste)
     this.#database.port.outside.putRandom(this.#random)
   }
 }

@@ -1,6 +1,7 @@
 /** Puts the queries of a lab's checks to the run that has just ended, in its own thread. */
 import type { Session } from '../../app/lab/session.ts'
 import type { AskSql } from '../../app/lab/sql-check.ts'
+import type { Haste } from '../postgres/hot-pages.ts'
 import { CheckDatabase } from './check-database.ts'
 import type { CopiedTable } from './copied.ts'
 import { namesIn } from './run-database.ts'
@@ -36,6 +37,7 @@ export class SqlChecks {
     session: Session,
     tables: readonly CopiedTable[],
     exercise?: string,
+    haste?: Haste,
   ): Promise<AskSql | undefined> {
     const queries = queriesOf(session, exercise)
     if (queries.length === 0) return undefined
@@ -43,6 +45,6 @@ export class SqlChecks {
     this.#database ??= await CheckDatabase.boot(this.#image())
     const metrics = namesAsked(session, exercise).has('metrics') ? session.totals() : {}
     const source = { reader: session.reader(session.sim.recorder.shown), checks: [], metrics }
-    return this.#database.judge({ source, queries, tables, timeUs: session.sim.now })
+    return this.#database.judge({ source, queries, tables, timeUs: session.sim.now }, haste)
   }
 }
