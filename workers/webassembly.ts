@@ -6,10 +6,22 @@ import { setFlagsFromString } from 'node:v8'
  * code passed, so that a huge `switch` like Postgres' parser seems hot after a few statements and
  * takes longer to compile than a whole run does. What is hot in earnest still gets there.
  */
-const optimizedAfter = 1_000_000_000
+const optimizedAfter = { runs: 1_000_000_000, sweeps: 20_000_000 }
+let budget = optimizedAfter.runs
 
 /** Has nothing checked or compiled before it is needed. Call it before a module is compiled. */
 export function compileSparingly(): void {
-  setFlagsFromString(`--wasm-tiering-budget=${optimizedAfter}`)
+  setFlagsFromString(`--wasm-tiering-budget=${budget}`)
   setFlagsFromString('--wasm-lazy-validation')
+}
+
+/**
+ * In a sweep the second compiling pays, by a tenth. It holds for instances that are made from now
+ * on; true if those so far were made otherwise.
+ */
+export function compileForSweeps(): boolean {
+  if (budget === optimizedAfter.sweeps) return false
+  budget = optimizedAfter.sweeps
+  compileSparingly()
+  return true
 }

@@ -2,6 +2,7 @@
  * One connection, used in the name of several sessions: statements are executed at once, in real
  * time; when they happen in virtual time is the actor's affair.
  */
+import { planAhead } from './ahead.ts'
 import { type Answer, Status } from './answer.ts'
 import type { DateClass, Times } from './cells.ts'
 import { installHistorySql, planWithoutOwnTriggers } from './installed.ts'
@@ -34,8 +35,6 @@ export interface ConnectionOptions {
   readonly history: boolean
 }
 
-/** What has a plan that can be made ahead. */
-const isPlanned = /^\s*(select|insert|update|delete|merge|with|values)\b/i
 /** Stands for the owner of the database among the services that have statements. */
 const owner = ''
 
@@ -115,9 +114,7 @@ export class Connection {
     const statement = this.#prepared(session, sql, isControl)
     if (statement === null) return
     this.sessions.note(statement.leaves)
-    if (!isPlanned.test(sql)) return
-    this.#line.wire.query(`explain (generic_plan) ${sql}`)
-    this.#line.send()
+    planAhead(this.#line, statement)
   }
 
   /** Executes several statements at once, as one transaction: tables and first rows. */

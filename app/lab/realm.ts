@@ -1,5 +1,6 @@
 /** What the lab's own realm offers its host: the only functions that cross between the two. */
 import { DatabaseActor } from '../database/actor.ts'
+import { forManySql } from '../database/ahead.ts'
 import type { DatabaseErrorFields } from '../database/answer.ts'
 import { bundlesIn } from '../database/extensions.ts'
 import { withoutHistorySql } from '../database/installed.ts'
@@ -192,7 +193,7 @@ export function prepareDatabase(
   if (refused !== null) return migrationProblem(refused)
   // Their transition tables cost each statement of many runs, of whose rows nobody is told.
   const isForMany = Object.keys(expected).length > 0
-  if (isForMany) actor.connection.ask(withoutHistorySql)
+  if (isForMany) actor.connection.ask(`${withoutHistorySql}; ${forManySql}`)
   for (const service of plan.services) {
     const statements = expected[serviceOf(service)]
     if (statements !== undefined) actor.expect(service, statements)

@@ -35,13 +35,19 @@ const rowsOf: Readonly<Record<string, (source: RunSource) => Iterable<readonly C
   metrics: (source) => metrics(source.metrics),
 }
 
-/** The rows of one of `runTables`. */
-export function copyText(table: string, source: RunSource): string {
-  const lines: string[] = []
-  for (const cells of rowsOf[table]!(source)) lines.push(cells.map(cellText).join('\t'))
-  return lines.length === 0 ? '' : `${lines.join('\n')}\n`
+/** The rows of one of `runTables`; of their cells those at these places, or all. */
+export function copyText(table: string, source: RunSource, places?: readonly number[]): string {
+  let text = ''
+  for (const cells of rowsOf[table]!(source)) {
+    const count = (places ?? cells).length
+    for (let i = 0; i < count; i++) {
+      text += cellText(cells[places?.[i] ?? i]) + (i + 1 < count ? '\t' : '\n')
+    }
+  }
+  return text
 }
 
+const hasSpecial = /[\\\t\n\r\0]/
 const special = /[\\\t\n\r\0]/g
 const escapes: Readonly<Record<string, string>> = {
   '\\': '\\\\',
@@ -58,7 +64,7 @@ function cellText(cell: Cell): string {
   if (typeof cell === 'boolean') return cell ? 't' : 'f'
   const text = cell instanceof Json ? jsonText(cell.value) : cell
   if (text === null) return '\\N'
-  return text.replace(special, (character) => escapes[character]!)
+  return hasSpecial.test(text) ? text.replace(special, (character) => escapes[character]!) : text
 }
 
 /** Escapes in JSON that `jsonb` refuses: zero, and halves of a character. */
@@ -66,12 +72,25 @@ const refused = /(?<!\\)((?:\\\\)*)\\u(?:0000|d[89a-f][0-9a-f]{2})/gi
 
 function jsonText(value: unknown): string | null {
   if (value === undefined) return null
+  const plain = plainJson(value)
+  if (plain !== undefined) return plain
   const text = JSON.stringify(value, (_key, part: unknown) => {
     if (typeof part === 'bigint')
       return Number.isSafeInteger(Number(part)) ? Number(part) : `${part}`
     return typeof part === 'number' && !Number.isFinite(part) ? String(part) : part
   })
   return text === undefined ? null : text.replace(refused, '$1\ufffd')
+}
+
+/** Three times as fast, where nothing has to be replaced; else undefined. */
+function plainJson(value: unknown): string | undefined {
+  try {
+    const text = JSON.stringify(value)
+    // What is no finite number has become null.
+    return /null|\\u/.test(text) ? undefined : text
+  } catch {
+    return undefined
+  }
 }
 
 const ms = (us: number): number => us / 1000

@@ -1,5 +1,5 @@
 /** What happens to a Postgres' files in memory, for whoever puts them back to what they were. */
-import type { FileNode, PostgresModule } from './module.ts'
+import type { FileNode, PostgresModule, SystemCalls } from './module.ts'
 
 /** Files are watched, kept and put back by pages of 8 KB. */
 export const pageBits = 13
@@ -55,18 +55,57 @@ export function growByDoubling({ MEMFS }: PostgresModule): void {
   }
 }
 
-/** Calls `touch` with each folder whose entries are about to change. */
-export function watchFolders({ MEMFS }: PostgresModule, touch: (folder: FileNode) => void): void {
+/**
+ * Calls `touch` with each folder whose entries are about to change; with the name of the new one,
+ * if that is all.
+ */
+export function watchFolders(
+  { MEMFS }: PostgresModule,
+  touch: (folder: FileNode, added?: string) => void,
+): void {
   const operations = MEMFS.ops_table.dir.node
-  const watch = (name: string, foldersOf: (...values: FileNode[]) => FileNode[]) => {
-    const operation = operations[name] as unknown as (...values: FileNode[]) => unknown
-    operations[name] = ((...values: FileNode[]) => {
-      for (const folder of foldersOf(...values)) touch(folder)
+  const watch = (name: string, before: (first: FileNode, second: never) => void) => {
+    const operation = operations[name] as unknown as (...values: unknown[]) => unknown
+    operations[name] = (...values: unknown[]) => {
+      before(values[0] as FileNode, values[1] as never)
       return operation(...values)
-    }) as never
+    }
   }
-  for (const name of ['mknod', 'unlink', 'rmdir', 'symlink']) watch(name, (folder) => [folder!])
-  watch('rename', (node, folder) => [node!.parent, folder!])
+  watch('mknod', touch)
+  for (const name of ['unlink', 'rmdir', 'symlink']) watch(name, (folder) => touch(folder))
+  watch('rename', (node, folder) => {
+    touch(node.parent)
+    touch(folder)
+  })
+}
+
+const creates = 64
+const noSuchFile = -44
+const currentFolder = -100
+
+/**
+ * Has a file that is not there be missed in a tenth of the time. Postgres looks for the maps of a
+ * table whenever it grows, and small tables have none.
+ */
+export function missQuickly(calls: SystemCalls, moduleOf: () => PostgresModule): void {
+  const open = calls.__syscall_openat
+  const quick: typeof open = (folder, at, flags, more) => {
+    const isMissing = folder === currentFolder && (flags & creates) === 0 && lacks(moduleOf(), at)
+    return isMissing ? noSuchFile : open(folder, at, flags, more)
+  }
+  calls.__syscall_openat = Object.assign(quick, open)
+}
+
+/** Whether the path at an address is that of a table's map, which its folder has not. */
+function lacks({ FS, HEAPU8 }: PostgresModule, at: number): boolean {
+  const path = Buffer.from(HEAPU8.buffer, at, HEAPU8.indexOf(0, at) - at).toString()
+  if (!/^base\/\d+\/\d+_(fsm|vm)$/.test(path)) return false
+  let node: FileNode | undefined = FS.root
+  for (const name of `${FS.currentPath}/${path}`.slice(1).split('/')) {
+    if (node === undefined || !FS.isDir(node.mode)) return false
+    node = (node.contents as Record<string, FileNode>)[name]
+  }
+  return node === undefined
 }
 
 /** Every file and folder there is. */

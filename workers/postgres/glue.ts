@@ -4,7 +4,7 @@ import { createRequire } from 'node:module'
 import path from 'node:path'
 import type { PGlite } from '@electric-sql/pglite'
 import { compileSparingly } from '../webassembly.ts'
-import { filePutter, growByDoubling } from './files.ts'
+import { filePutter, growByDoubling, missQuickly } from './files.ts'
 import { unpack } from './folder.ts'
 import {
   type PostgresModule,
@@ -133,6 +133,7 @@ async function create(
   const { MemoryFS, PGlite } = await import('@electric-sql/pglite')
   let exports: WasmInstance['exports'] | null = null
   let calls: SystemCalls | null = null
+  let own: PostgresModule
   const fs = new MemoryFS()
   let fail: (error: unknown) => void = () => {}
   const failed = new Promise<never>((_resolve, reject) => {
@@ -146,6 +147,7 @@ async function create(
         instantiateWasm: (imports, ready) => {
           replaceImports(imports, outside)
           calls = imports.env as unknown as SystemCalls
+          missQuickly(calls, () => own)
           wasm.instantiate(compiled, imports).then((instance) => {
             exports = instance.exports
             ready(instance, compiled)
@@ -155,6 +157,7 @@ async function create(
         preRun: [
           ...given.preRun,
           (module) => {
+            own = module
             replaceDevices(module, outside)
             growByDoubling(module)
             takeFiles(module)

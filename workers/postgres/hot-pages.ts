@@ -4,8 +4,8 @@
  */
 
 const pageBytes = 4_096
-/** So many pages behind a written one count with it: heaps, buffers and logs grow upwards. */
-const pagesAhead = 2
+/** So many pages behind one that was written count too: heaps, buffers and logs grow upwards. */
+const pagesAhead = 1
 
 /** Runs that begin from memory of which only hot pages were put back, until it is looked at. */
 export class Haste {

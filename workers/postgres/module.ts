@@ -33,6 +33,7 @@ type Operation = (...values: never[]) => unknown
 
 /** The emscripten file system. */
 export interface FileSystem {
+  readonly root: FileNode
   nameTable: (FileNode | null | undefined)[]
   streams: (FileStream | null | undefined)[]
   devices: { stream_ops: DeviceOperations }[]
@@ -46,6 +47,8 @@ export interface FileSystem {
   writeFile(path: string, bytes: Uint8Array, options?: { canOwn?: boolean }): void
   mkdirTree(path: string): void
   readFile(path: string): Uint8Array
+  /** Takes it out of {@link nameTable}. */
+  destroyNode(node: FileNode): void
   unlink(path: string): void
   open(path: string, flags: number): FileStream
   /** `isThere`: the file exists already, and only a library in it is made ready. */
@@ -103,6 +106,8 @@ export interface PostgresModule {
 
 /** Calls of Postgres to its system that leave something outside its memory. */
 export interface SystemCalls {
+  /** Answers a descriptor, or minus the number of an error. */
+  __syscall_openat(folder: number, pathAt: number, flags: number, more: number): number
   /** Writes two descriptors to an address. */
   __syscall_pipe2(at: number, flags: number): number
   /** `handle`: address of what is said of the library. */

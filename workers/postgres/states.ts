@@ -61,6 +61,8 @@ export class States {
   readonly #touched = new Set<FileNode>()
   /** The state in which every node has its name and place; null after one of them has changed. */
   #placed: State | null = null
+  /** Entries that have been made since, which moves no other. */
+  #added: { readonly folder: FileNode; readonly name: string }[] = []
 
   /** `breakAt` and `chunks` are those of {@link Memory}. */
   constructor(module: PostgresModule, breakAt: number, chunks: readonly Buffer[]) {
@@ -68,9 +70,10 @@ export class States {
     this.#memory = new Memory(module, breakAt, chunks)
     watchAttributes(module, (node) => this.#touched.add(node))
     watchWrites(module, (node, from, to) => this.#touch(node, from, to))
-    watchFolders(module, (folder) => {
+    watchFolders(module, (folder, name) => {
       this.#entries.delete(folder)
-      this.#placed = null
+      if (name === undefined) this.#placed = null
+      else this.#added.push({ folder, name })
     })
     this.first = this.#with(this.#memory.last())
   }
@@ -97,6 +100,7 @@ export class States {
       ownBytes: memory.ownBytes + pagedBytes,
     }
     this.#placed = state
+    this.#added = []
     this.#last = state
     this.#touched.clear()
     return state
@@ -111,7 +115,9 @@ export class States {
     }
     this.#last = state
     this.#touched.clear()
-    if (this.#placed !== state) this.#restorePlaces(state)
+    if (this.#placed === state) this.#removeAdded()
+    else this.#restorePlaces(state)
+    this.#added = []
     const { FS } = this.#module
     FS.nextInode = state.nextInode
     FS.currentPath = state.path
@@ -173,6 +179,15 @@ export class States {
     this.#restoreContent(content, pages)
     node.contents = content.live
     node.usedBytes = usedBytes
+  }
+
+  #removeAdded(): void {
+    for (const { folder, name } of this.#added.reverse()) {
+      const entries = folder.contents as Record<string, FileNode>
+      // Making it may have failed.
+      if (entries[name] !== undefined) this.#module.FS.destroyNode(entries[name])
+      delete entries[name]
+    }
   }
 
   #restorePlaces(state: State): void {

@@ -13,7 +13,7 @@ const asked = /\bquery\(\s*(?:\d+,\s*)?(?:'([^'\\\n]+)'|"([^"\\\n]+)"|`([^`\\$]+
  * of transactions and places of rows.
  */
 const looksInside =
-  /\bexplain\b|\bpg_(?!sleep)|\btxid_|\b(?:xmin|xmax|cmin|cmax|ctid|oid|tableoid)\b/i
+  /\bexplain\b|\bpg_(?!sleep)|\btxid_|\btrack_|\b(?:xmin|xmax|cmin|cmax|ctid|oid|tableoid)\b/i
 
 /** Numbers that go on from run to run on a server whose tables are only filled anew. */
 const numbers = /\btxid_|\bpg_(?:current_(?:xact|snapshot)|xact)|\b(?:xmin|xmax|cmin|cmax)\b/i

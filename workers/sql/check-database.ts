@@ -3,7 +3,7 @@
  * is there once: the tables, empty, and all that Postgres had to look up for the queries.
  */
 import type { RunSource } from '../../app/lab/run-rows.ts'
-import { runTables } from '../../app/trace/run-tables.ts'
+import { type RunTable, runTables } from '../../app/trace/run-tables.ts'
 import { bootPostgres, type Database } from '../postgres/boot.ts'
 import type { Haste } from '../postgres/hot-pages.ts'
 import type { State, States } from '../postgres/states.ts'
@@ -29,6 +29,26 @@ export interface Judged {
   readonly timeUs: number
 }
 
+/** Postgres' code for what the reader may not read. */
+const notAllowed = '42501'
+
+/** One of the run's own tables, and the columns that are filled and may be read, unless all. */
+interface Wanted {
+  readonly table: RunTable
+  readonly only: readonly string[] | undefined
+}
+
+/** A query can only mean the tables it names, and mostly means only the columns it names. */
+function wantedBy(queries: readonly string[], readsAll: boolean): Wanted[] {
+  const names = namesIn(queries.join('\n'))
+  return runTables
+    .filter(({ name }) => names.has(name))
+    .map((table) => {
+      const named = table.columns.filter(({ name }, i) => i === 0 || names.has(name))
+      return { table, only: readsAll ? undefined : named.map(({ name }) => name) }
+    })
+}
+
 /** One such Postgres. */
 export class CheckDatabase {
   readonly #database: Database
@@ -37,6 +57,9 @@ export class CheckDatabase {
   readonly #empty: State
   /** Queries by text → the names they are prepared by. */
   readonly #prepared = new Map<string, string>()
+  /** Queries that were refused a column they do not name, as `select *` is. */
+  readonly #readsAll = new Set<string>()
+  #wanted: readonly Wanted[] = []
   /** Where runs of one kind begin, and which kind that is. */
   #ready: { readonly kind: string; readonly state: State } | null = null
 
@@ -61,36 +84,46 @@ export class CheckDatabase {
   }
 
   /** Takes a run's tables in. The answer puts queries to them, until the next run. */
-  judge({ source, queries, tables, timeUs }: Judged, haste?: Haste): (sql: string) => Told {
-    const { port } = this.#database
-    port.clock(timeUs)
-    this.#prepare(queries, tables, haste)
-    const names = namesIn(queries.join('\n'))
-    for (const { name } of runTables) if (names.has(name)) fillTable(this.#database, name, source)
+  judge(judged: Judged, haste?: Haste): (sql: string) => Told {
+    const isSmall = judged.source.reader.count <= mostPlannedFor
+    const ask = (sql: string) => this.#ask(sql, isSmall ? this.#prepared.get(sql) : undefined)
+    this.#fill(judged, haste)
+    return (sql) => {
+      const told = ask(sql)
+      if (told.problem?.code !== notAllowed || this.#readsAll.has(sql)) return told
+      this.#readsAll.add(sql)
+      this.#fill(judged)
+      return ask(sql)
+    }
+  }
+
+  #fill({ source, queries, tables, timeUs }: Judged, haste?: Haste): void {
+    this.#database.port.clock(timeUs)
+    const readsAll = queries.some((sql) => this.#readsAll.has(sql))
+    const shapes = tables.map((table) => [placeOf(table), table.columns])
+    const kind = JSON.stringify([queries, readsAll, shapes])
+    if (this.#ready?.kind === kind) this.#restore(this.#ready.state, haste)
+    else {
+      this.#wanted = wantedBy(queries, readsAll)
+      this.#prepare(queries, tables)
+      this.#ready = this.isFit ? { kind, state: this.#states.take() } : null
+    }
+    for (const { table, only } of this.#wanted) fillTable(this.#database, table.name, source, only)
     for (const table of tables) copyIn(this.#database, placeOf(table), table.rows)
-    const isSmall = source.reader.count <= mostPlannedFor
-    return (sql) => this.#ask(sql, isSmall ? this.#prepared.get(sql) : undefined)
   }
 
   close(): void {
     this.#database.close()
   }
 
-  /** Goes to where such a run begins. */
-  #prepare(queries: readonly string[], tables: readonly CopiedTable[], haste?: Haste): void {
-    const kind = JSON.stringify([queries, tables.map((table) => [placeOf(table), table.columns])])
-    if (this.#ready?.kind === kind) {
-      this.#restore(this.#ready.state, haste)
-      return
-    }
+  /** Makes where such a run begins. */
+  #prepare(queries: readonly string[], tables: readonly CopiedTable[]): void {
     this.#restore(this.#empty)
-    // A query can only mean the tables it names, and a first run waits for each that is made.
-    const names = namesIn(queries.join('\n'))
-    const named = runTables.filter(({ name }) => names.has(name))
-    command(this.#database.port, [readerSql, ...named.map(tableSql)].join(';'))
+    const made = this.#wanted.map(({ table, only }) => tableSql(table, only))
+    command(this.#database.port, [readerSql, ...made].join(';'))
     const schemas = createTables(this.#database, tables, reader)
     command(this.#database.port, `set search_path to ${[whole, ...schemas].join(', ')}`)
-    const own = named.map(({ name }) => `${whole}.${name}`)
+    const own = this.#wanted.map(({ table }) => `${whole}.${table.name}`)
     for (const place of [...own, ...tables.map(placeOf)]) {
       copyIn(this.#database, place, new Uint8Array(0))
     }
@@ -102,7 +135,6 @@ export class CheckDatabase {
       this.#prepared.set(sql, `orrery_check_${i}`)
       this.#ask(sql, this.#prepared.get(sql))
     }
-    this.#ready = this.isFit ? { kind, state: this.#states.take() } : null
   }
 
   #ask(sql: string, prepared?: string): Told {

@@ -22,17 +22,20 @@ const maxMemoryBytes = 512 << 20
 /** Makes the reader, and the schema of the whole run. */
 export const readerSql = `create role ${reader}; create schema ${whole}; grant usage on schema ${whole} to ${reader}`
 
-/** Makes one of the run's own tables there, empty. */
-export function tableSql({ name, columns }: RunTable): string {
+/** Makes one of the run's own tables there, empty; all columns may be read, or those given. */
+export function tableSql({ name, columns }: RunTable, only?: readonly string[]): string {
   const typed = columns.map((column) => `${column.name} ${column.type}`).join(', ')
   const place = `${whole}.${name}`
-  return `create unlogged table ${place} (${typed}); grant select on ${place} to ${reader}`
+  const grant = `grant select ${listOf(only)} on ${place} to ${reader}`
+  return `create unlogged table ${place} (${typed}); ${grant}`
 }
+
+const listOf = (columns?: readonly string[]) => (columns ? `(${columns.join(', ')})` : '')
 
 const setUpSql = [
   readerSql,
   `create schema ${instant}; grant usage on schema ${instant} to ${reader}`,
-  ...runTables.map(tableSql),
+  ...runTables.map((table) => tableSql(table)),
   ...runTables.filter(({ name }) => !wholeRunTables.includes(name)).map(viewSql),
   `grant select on all tables in schema ${instant} to ${reader}`,
 ].join(';\n')
@@ -150,9 +153,17 @@ export class RunDatabase {
   }
 }
 
-/** Fills one of the run's own tables, which must be empty. */
-export function fillTable(database: Database, name: string, source: RunSource): void {
-  copyIn(database, `${whole}.${name}`, new TextEncoder().encode(copyText(name, source)))
+/** Fills one of the run's own tables, which must be empty; all columns, or those given. */
+export function fillTable(
+  database: Database,
+  name: string,
+  source: RunSource,
+  only?: readonly string[],
+): void {
+  const { columns } = runTables.find((table) => table.name === name)!
+  const places = only?.map((one) => columns.findIndex((column) => column.name === one))
+  const rows = Buffer.from(copyText(name, source, places))
+  copyIn(database, `${whole}.${name} ${listOf(only)}`, rows)
 }
 
 /** Every name a query may mean, and more: what stands in its strings and comments too. */
