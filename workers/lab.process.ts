@@ -45,7 +45,8 @@ const desk = new SqlDesk(new URL('./sql.worker.js', import.meta.url), files.imag
 let shared: SharedForwarder | null = null
 const worker = new Worker(new URL('./simulation.worker.js', import.meta.url), {
   workerData: files,
-  resourceLimits: { maxOldGenerationSizeMb: 4_096 },
+  // The young grow only where many survive: large runs then copy their open calls half as often.
+  resourceLimits: { maxOldGenerationSizeMb: 4_096, maxYoungGenerationSizeMb: 96 },
   env: { TZ: 'UTC' },
 })
 

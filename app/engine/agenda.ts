@@ -1,6 +1,7 @@
 /** What happens next: events ordered by (time, order of scheduling). */
 import { Deque } from './deque.ts'
-import { type Awaited, Event, EventQueue, queueFor } from './event.ts'
+import { type Awaited, Delayed, Event, type EventQueue, queueFor } from './event.ts'
+import { foresee, foreseen } from './foresight.ts'
 import { rise, sink } from './heap.ts'
 
 /** With so many events ahead, those that are put off equally long are worth a queue. */
@@ -20,7 +21,7 @@ export class Agenda {
   #free: Event | null = null
   #order = 0
   readonly #deadlines: EventQueue[] = []
-  readonly #delayed: (EventQueue | undefined)[] = []
+  readonly #delayed: (Delayed | undefined)[] = []
   /** Events behind the first of their queue. */
   #waiting = 0
   /** The present, virtual µs. */
@@ -53,16 +54,18 @@ export class Agenda {
 
   #addAmongMany(event: Event): void {
     const place = Math.imul(event.time - this.now, 0x9e3779b9) >>> (32 - delayBits)
-    this.#delayed[place] ??= new EventQueue()
-    const queue = this.#delayed[place]
-    if (queue.last !== null && queue.last.time > event.time) rise(this.#heap, event)
-    else this.#append(queue, event)
-  }
-
-  #append(queue: EventQueue, event: Event): void {
-    queue.append(event)
-    if (queue.first === event) rise(this.#heap, event)
-    else this.#waiting++
+    this.#delayed[place] ??= new Delayed()
+    const delayed = this.#delayed[place]
+    if (delayed.latest > event.time) rise(this.#heap, event)
+    else {
+      event.delayed = delayed
+      if (delayed.latest < 0) rise(this.#heap, event)
+      else {
+        delayed.behind.push(event)
+        this.#waiting++
+      }
+      delayed.latest = event.time
+    }
   }
 
   /** Schedules what happens if `subject` does not come within `us`: see {@link met}. */
@@ -80,7 +83,9 @@ export class Agenda {
       return
     }
     const event = this.#make(this.now + us, action, owner, subject, null, span, request)
-    this.#append(queue, event)
+    queue.append(event)
+    if (queue.first === event) rise(this.#heap, event)
+    else this.#waiting++
     subject.deadline = event
     subject.deadlineOrder = event.order
   }
@@ -133,12 +138,11 @@ export class Agenda {
     const heap = this.#heap
     while (heap.length !== 0 && (this.#instant.length === 0 || heap[0]!.time === this.now)) {
       const event = heap[0]!
-      const { queue } = event
-      queue?.remove(event)
+      const next = behind(event)
       // The next of its queue takes its place.
-      if (queue !== null && queue.first !== null) {
+      if (next !== null) {
         this.#waiting--
-        sink(heap, queue.first)
+        sink(heap, next)
       } else {
         const last = heap.pop()!
         if (heap.length !== 0) sink(heap, last)
@@ -157,4 +161,18 @@ export class Agenda {
     event.next = this.#free
     this.#free = event
   }
+}
+
+/** Takes the first of a queue out of it, and answers the next; null for none, or no queue. */
+function behind(event: Event): Event | null {
+  const { queue, delayed } = event
+  if (delayed === null) {
+    queue?.remove(event)
+    return queue?.first ?? null
+  }
+  event.delayed = null
+  const { behind } = delayed
+  if (behind.length === 0) delayed.latest = -1
+  else if (behind.length >= foreseen && ++delayed.taken % foreseen === 0) foresee(behind)
+  return behind.shift() ?? null
 }

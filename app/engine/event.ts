@@ -2,6 +2,7 @@
  * An event of the agenda. Deadlines among them are mostly met: whoever set one takes it back long
  * before it is due, so they have queues of their own.
  */
+import { Deque } from './deque.ts'
 
 /** A scheduled event. `action` says what it does; the rest is for the action. Pooled. */
 export class Event {
@@ -17,10 +18,20 @@ export class Event {
   /** Request it is work for. */
   request = 0
   next: Event | null = null
-  /** The queue it waits in, and its neighbour there; null for none. */
+  /** Those it was put off with; null for none. */
+  delayed: Delayed | null = null
+  /** The deadlines it waits among, and its neighbour there; null for none. */
   queue: EventQueue | null = null
   previous: Event | null = null
   isWithdrawn = false
+}
+
+/** Events that were put off equally long. The agenda has the first; none is ever taken back. */
+export class Delayed {
+  readonly behind = new Deque<Event>()
+  /** Time of the last; −1 while there is not even a first. */
+  latest = -1
+  taken = 0
 }
 
 /** An event put off while its instance is paused. */
@@ -43,14 +54,14 @@ export interface Awaited {
 /** Lengths with a queue of their own. Deadlines of further ones lie in the agenda like all else. */
 const mostQueues = 16
 
-/** Events that are due in the order they were added, so the agenda waits for the first. */
+/** Deadlines that are due in the order they were added, so the agenda waits for the first. */
 export class EventQueue {
-  /** The length of its deadlines; 0 where it holds other events. */
+  /** Their length. */
   readonly us: number
   first: Event | null = null
   last: Event | null = null
 
-  constructor(us = 0) {
+  constructor(us: number) {
     this.us = us
   }
 
