@@ -37,13 +37,13 @@ test('readiness: who asks waits for one step at most, and what is unused is give
   // A Postgres is being started: the steps after it come behind this.
   await inTurn(async () => expect(warm).toHaveBeenCalledTimes(1))
   await ready
-  expect(warm).toHaveBeenCalledTimes(2)
+  expect(warm).toHaveBeenCalledTimes(3)
   // Unused for 50 ms, all is given back, and asked for again it is made again.
   const close = vi.spyOn(host.pool, 'close')
   await vi.waitFor(() => expect(close).toHaveBeenCalled(), timeout)
   await working
   await readiness.asked()
-  expect(warm).toHaveBeenCalledTimes(4)
+  expect(warm).toHaveBeenCalledTimes(5)
   host.pool.close()
 })
 

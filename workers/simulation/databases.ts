@@ -25,6 +25,8 @@ interface Kept {
   readonly prepared: PreparedDatabase
   /** Its tables, where many runs begin. */
   readonly listed: Listed | undefined
+  /** What preparing it took, ms. */
+  readonly tookMs: number
 }
 
 /** A database of the run, whose tables stand as they ended. */
@@ -34,6 +36,9 @@ interface EndedDatabase extends Owners, Pick<Kept, 'database' | 'listed'> {}
 const keptDatabases = 6
 /** The same where they are large: with more memory in use than this none is started beside them. */
 const crowdedBytes = 450 << 20
+
+/** One that is prepared again within this time may be given away for a start that is saved, ms. */
+const quickMs = 250
 
 /** Postgres instances that outlive a run: started ahead of time, prepared once a lab, restored. */
 export class DatabasePool {
@@ -80,14 +85,23 @@ export class DatabasePool {
     for (const database of this.#fresh.splice(0)) database.close()
   }
 
-  /** What every Postgres is started over. */
-  image(): Uint8Array {
+  #boot(): Promise<Database> {
     this.#image ??= readFileSync(this.#imageFile)
-    return this.#image
+    return bootPostgres(this.#image)
   }
 
-  #boot(): Promise<Database> {
-    return bootPostgres(this.image())
+  /**
+   * One that holds nothing and is the pool's no longer: started ahead, else one of a run that has
+   * `ended` begun anew, else started now.
+   */
+  async giveAway(ended: readonly PreparedDatabase[] = []): Promise<Database> {
+    const ready = this.#fresh.pop()
+    if (ready !== undefined) return ready
+    const at = this.#kept.findLastIndex(
+      (one) => ended.includes(one.prepared) && one.tookMs < quickMs,
+    )
+    if (at >= 0) this.#renew(this.#kept.splice(at, 1)[0]!.database)
+    return this.#fresh.pop() ?? this.#boot()
   }
 
   /** One that holds nothing yet: started ahead, the oldest kept one begun anew, or started now. */
@@ -133,6 +147,7 @@ export class DatabasePool {
         continue
       }
       const database = await this.#empty(keys)
+      const began = performance.now()
       for (const bundle of plan.extensions) database.addExtension(bundle)
       const made = realm.prepareDatabase(plan, database.port, {
         migrations: ownOf(plan),
@@ -148,7 +163,7 @@ export class DatabasePool {
       const listed = isForMany ? expectCopies(database) : undefined
       if (isForMany) database.expectSeeds()
       database.snapshot()
-      this.#kept.push({ key, database, prepared: made, listed })
+      this.#kept.push({ key, database, prepared: made, listed, tookMs: performance.now() - began })
       prepared.push(made)
     }
     this.#tidy(prepared)

@@ -14,7 +14,7 @@ import type { Doing, Problem, RunSpec } from '../../app/lab/run.ts'
 import type { Recording, RunParts } from '../../app/lab/run-parts.ts'
 import type { Session } from '../../app/lab/session.ts'
 import type { Haste } from '../postgres/hot-pages.ts'
-import { namesAsked, SqlChecks } from '../sql/checks.ts'
+import { type Asking, namesAsked, SqlChecks } from '../sql/checks.ts'
 import { DatabasePool } from './databases.ts'
 import { withDrain } from './drain.ts'
 import { isProblem, partsOf } from './lab.ts'
@@ -66,7 +66,7 @@ export class Host {
     this.files = files
     this.realm = openRealm(files.realm)
     this.pool = new DatabasePool(files.image, files.servers)
-    this.checks = new SqlChecks(() => this.pool.image())
+    this.checks = new SqlChecks(() => this.pool.giveAway())
     process.on('unhandledRejection', (reason, promise) => {
       const { current } = this
       if (current !== null) current.sim.uncaught(reason, current.sim.current)
@@ -133,7 +133,7 @@ export class Host {
     return this.#guarded(parts, () => this.realm.api.makeRun(parts, databases, recording))
   }
 
-  /** Judges a run that is over, and reads its final tables. */
+  /** Judges a run that is over, and reads its final tables. It is prepared anew for the next. */
   async finish(
     prepared: Prepared,
     { session, tables, shownTables }: ReadyRun,
@@ -141,7 +141,9 @@ export class Host {
     doing: (what: Doing) => void,
   ) {
     const shown = shownTables()
-    const ask = await this.#askOf(prepared, session, exercise)
+    // All of them have been read, so its databases are done with.
+    const start = () => this.pool.giveAway(prepared.databases)
+    const ask = await this.#askOf(prepared, session, { exercise, start })
     return { outcome: session.finish(tables(), { exercise, ask, doing }), tables: shown }
   }
 
@@ -151,13 +153,13 @@ export class Host {
     { session, tables }: ReadyRun,
     exercise?: string,
   ): Promise<Outcome> {
-    const ask = await this.#askOf(prepared, session, exercise)
+    const ask = await this.#askOf(prepared, session, { exercise, haste: prepared.haste })
     return session.finish(tables(), { exercise, ask })
   }
 
-  #askOf({ databases, haste }: Prepared, session: Session, exercise?: string) {
-    const tables = this.pool.copies(databases, namesAsked(session, exercise))
-    return this.checks.of(session, tables, exercise, haste)
+  #askOf({ databases }: Prepared, session: Session, asking: Asking) {
+    const tables = this.pool.copies(databases, namesAsked(session, asking.exercise))
+    return this.checks.of(session, tables, asking)
   }
 
   #guarded<T extends object>(parts: RunParts, make: () => T): T | Problem {

@@ -34,8 +34,8 @@ export class Readiness {
     this.#unusedMs = unusedMs
     const database = () => host.pool.warm()
     const run = (hasDatabase: boolean) => () => warmRun(host, hasDatabase)
-    // Most labs with a database have two.
-    this.#steps = [run(false), database, database, run(true)]
+    // Most labs with a database have two, and one for their checks.
+    this.#steps = [run(false), database, database, database, run(true)]
   }
 
   /** Something is asked, or will be soon. Answers when all is ready for what comes after it. */

@@ -4,7 +4,7 @@
  */
 import type { RunSource } from '../../app/lab/run-rows.ts'
 import { type RunTable, runTables } from '../../app/trace/run-tables.ts'
-import { bootPostgres, type Database } from '../postgres/boot.ts'
+import type { Database } from '../postgres/boot.ts'
 import type { Haste } from '../postgres/hot-pages.ts'
 import type { State, States } from '../postgres/states.ts'
 import { ask, nothing, type Told } from './ask.ts'
@@ -63,18 +63,13 @@ export class CheckDatabase {
   /** Where runs of one kind begin, and which kind that is. */
   #ready: { readonly kind: string; readonly state: State } | null = null
 
-  private constructor(database: Database) {
+  /** `database` holds nothing yet. */
+  constructor(database: Database) {
+    database.port.watch = null
     this.#database = database
     this.#states = database.states
     this.#random = database.port.outside.takeRandom()
     this.#empty = this.#states.first
-  }
-
-  /** Starts one. */
-  static async boot(image: Uint8Array): Promise<CheckDatabase> {
-    const database = await bootPostgres(image)
-    database.port.watch = null
-    return new CheckDatabase(database)
   }
 
   /** False once it can no longer be put back. */

@@ -1,6 +1,7 @@
 /** Puts the queries of a lab's checks to the run that has just ended, in its own thread. */
 import type { Session } from '../../app/lab/session.ts'
 import type { AskSql } from '../../app/lab/sql-check.ts'
+import type { Database } from '../postgres/boot.ts'
 import type { Haste } from '../postgres/hot-pages.ts'
 import { CheckDatabase } from './check-database.ts'
 import type { CopiedTable } from './copied.ts'
@@ -14,13 +15,25 @@ export function namesAsked(session: Session, exercise?: string): ReadonlySet<str
   return namesIn(queriesOf(session, exercise).join('\n'))
 }
 
+/** Answers a Postgres that holds nothing yet. */
+type Start = () => Promise<Database>
+
+/** How a run is judged. */
+export interface Asking {
+  /** Id of an exercise to judge too. */
+  readonly exercise?: string | undefined
+  readonly haste?: Haste | undefined
+  /** In place of the usual way, if one is needed. */
+  readonly start?: Start
+}
+
 /** The Postgres for such queries, started with the first run that has one: others pay nothing. */
 export class SqlChecks {
-  readonly #image: () => Uint8Array
+  readonly #start: Start
   #database: CheckDatabase | null = null
 
-  constructor(image: () => Uint8Array) {
-    this.#image = image
+  constructor(start: Start) {
+    this.#start = start
   }
 
   /** Gives it back; the next check in SQL starts one. */
@@ -36,13 +49,12 @@ export class SqlChecks {
   async of(
     session: Session,
     tables: readonly CopiedTable[],
-    exercise?: string,
-    haste?: Haste,
+    { exercise, haste, start = this.#start }: Asking,
   ): Promise<AskSql | undefined> {
     const queries = queriesOf(session, exercise)
     if (queries.length === 0) return undefined
     if (this.#database?.isFit === false) this.close()
-    this.#database ??= await CheckDatabase.boot(this.#image())
+    this.#database ??= new CheckDatabase(await start())
     const metrics = namesAsked(session, exercise).has('metrics') ? session.totals() : {}
     const source = { reader: session.reader(session.sim.recorder.shown), checks: [], metrics }
     return this.#database.judge({ source, queries, tables, timeUs: session.sim.now }, haste)

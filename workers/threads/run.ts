@@ -95,7 +95,7 @@ async function runParts(
   const { tables, shown, shapes, changes, remarks, copied } = await park.results(patienceMs, names)
   await park.close()
   trace.settle()
-  const ask = await host.checks.of(session, copied, spec.exercise)
+  const ask = await host.checks.of(session, copied, { exercise: spec.exercise })
   const judging = { exercise: spec.exercise, ask }
   const outcome = { ...session.finish(tables, judging), remarks }
   const result = resultOf(spec, outcome, '', session.knobs, shown, began)
