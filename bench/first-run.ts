@@ -19,11 +19,14 @@ const lab = () =>
 interface Took {
   readonly waitMs: number
   readonly cpuMs: number
+  /** Until the process could be asked. */
+  readonly startMs: number
 }
 
-/** The first run of a new lab process. Who asks at once waits for its start too. */
+/** The first run of a new lab process. It starts with the app, long before a window can ask. */
 function firstRun(isAtOnce: boolean): Promise<Took> {
-  let [askedAt, waitMs] = [performance.now(), 0]
+  const forkedAt = performance.now()
+  let [askedAt, startMs, waitMs] = [0, 0, 0]
   const child = nodeFork(path.join(root, 'out', 'workers', 'lab.process.js'))()
   const spec = { lab: lab(), variant: 'pattern', scenario: 'crash-between', seed: 1, knobs: {} }
   return new Promise((resolve, reject) => {
@@ -31,10 +34,12 @@ function firstRun(isAtOnce: boolean): Promise<Took> {
     let [beforeMs, workedMs, workedAt] = [0, 0, performance.now()]
     const begin = () => {
       stage = 'running'
+      askedAt = performance.now()
       child.send({ type: 'run', run: 1, spec })
     }
     child.onExit(({ said }) => reject(new Error(`The lab process ended: ${said}`)))
     child.onReport((report: Report) => {
+      if (report.type === 'ready') startMs = performance.now() - forkedAt
       if (report.type === 'ready' && isAtOnce) begin()
       if (report.type === 'done') {
         const { error } = report.result
@@ -45,14 +50,13 @@ function firstRun(isAtOnce: boolean): Promise<Took> {
       if (report.type !== 'alive') return
       const { cpuMs = 0 } = report
       if (stage === 'done') {
-        resolve({ waitMs, cpuMs: cpuMs - beforeMs })
+        resolve({ waitMs, cpuMs: cpuMs - beforeMs, startMs })
         child.kill()
       }
       // Its heartbeat alone takes a little.
       if (cpuMs - workedMs > 50) [workedMs, workedAt] = [cpuMs, performance.now()]
       if (stage !== 'waiting' || performance.now() - workedAt < quietMs) return
       beforeMs = cpuMs
-      askedAt = performance.now()
       begin()
     })
   })
@@ -63,13 +67,15 @@ export async function firstRunFigures(): Promise<Figure[]> {
   const figure = async (what: string, isAtOnce: boolean): Promise<Figure> => {
     const samples: Took[] = []
     for (let i = 0; i < rounds; i++) samples.push(await firstRun(isAtOnce))
-    const ms = median(samples.map(({ waitMs }) => waitMs))
-    const baseline = `${median(samples.map(({ cpuMs }) => cpuMs)).toFixed(0)} ms of processor time`
+    const middle = (of: keyof Took) => median(samples.map((sample) => sample[of]))
+    const ms = middle('waitMs')
+    const start = isAtOnce ? `, with the ${middle('startMs').toFixed(0)} ms of its start` : ''
+    const baseline = `${middle('cpuMs').toFixed(0)} ms of processor time${start}`
     const row = { baseline, ratio: null, budget: `≤ ${budgetMs} ms` }
     return { what, value: `${ms.toFixed(0)} ms`, ...row, met: ms <= budgetMs }
   }
   return [
     await figure('first run of transactional-outbox, a moment after the start', false),
-    await figure('the same at once, with the start of its process', true),
+    await figure('the same, asked the moment its process can hear', true),
   ]
 }

@@ -136,3 +136,23 @@ test('judging: a check in SQL reads the totals of the run it judges', async () =
     witness: { because: `order.placeOrder ${stored}` },
   })
 })
+
+test.each([
+  'select m.* from messages m',
+  'select to_jsonb(m) as whole from messages m',
+  'select d from messages m(a, b, c, d)',
+])('judging: a check in SQL has the columns that it does not name: %s', async (query) => {
+  const checks = `import { always, sql } from 'orrery'
+export default [
+  always('named', sql\`select event, kind from messages order by event limit 1\`),
+  always('unnamed', sql\`select one::text as because from (${query} limit 1) one\`),
+]`
+  const { 'exercises.ts': _, ...files } = lab.files
+  const own = { ...lab, files: { ...files, 'checks.ts': checks } }
+  const spec = { lab: own, variant: 'pattern', scenario: 'bad-order', seed: 1, knobs: {} }
+  const { result } = await supervisor.run(spec).done
+  expect(result.checks).toMatchObject([
+    { judged: true, witness: { because: 'kind = call' } },
+    { judged: true, witness: { because: expect.stringContaining('placeOrder') } },
+  ])
+})

@@ -62,3 +62,33 @@ test('long runs: a cut trace still tells when each request was made and how it e
     expect(check.witness!.because).toMatch(/^the trace was kept until .* of \d/)
   }
 })
+
+const crowdedLab = `import { lab, poisson, scenario } from 'orrery'
+export default lab({
+  services: { shop: { replicas: 40, restartAfterMs: 5 }, stock: { replicas: 40, cores: 4 } },
+  links: [{ from: '*', to: '*', latencyMs: 3 }],
+  scenarios: {
+    busy: scenario({ title: 'Busy', about: 'Hundreds on their way.', endMs: 200, load: [
+      poisson({ to: 'shop', method: 'buy', rate: 60_000, timeoutMs: 15 }),
+    ], faults: [
+      { kind: 'crash', target: 'shop', when: { atMs: 60 } },
+      { kind: 'crash', target: 'stock#2', when: { atMs: 90 } },
+      { kind: 'pause', target: 'shop#3', fromMs: 100, untilMs: 120 },
+    ] }),
+  },
+})`
+
+test('long runs: reading ahead among many events changes none of them', async () => {
+  const shop = `import { call, handle, sleep } from 'orrery'
+handle('buy', async ({ n }: { n: number }) => {
+  await sleep(3)
+  return call('stock', 'take', n, { timeoutMs: 8 })
+})`
+  const own = { 'lab.ts': crowdedLab, 'services/shop.ts': shop, 'checks.ts': 'export default []' }
+  const lab = { id: 'crowded', files: { ...files, ...own } }
+  const spec = { lab, variant: 'pattern', scenario: 'busy', seed: 1, knobs: {} }
+  const { error, fingerprint } = (await supervisor.run(spec).done).result
+  expect(error).toBeNull()
+  // As an engine made it that read nothing ahead.
+  expect(fingerprint.slice(0, 16)).toBe('964de2f9505793d1')
+})

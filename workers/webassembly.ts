@@ -6,7 +6,7 @@ import { setFlagsFromString } from 'node:v8'
  * code passed, so that a huge `switch` like Postgres' parser seems hot after a few statements and
  * takes longer to compile than a whole run does. What is hot in earnest still gets there.
  */
-const optimizedAfter = { runs: 1_000_000_000, sweeps: 20_000_000 }
+const optimizedAfter = { runs: 1_000_000_000, sweeps: 5_000_000 }
 let budget = optimizedAfter.runs
 
 /** Has nothing checked or compiled before it is needed. Call it before a module is compiled. */

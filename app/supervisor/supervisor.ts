@@ -238,6 +238,7 @@ class ProcessSupervisor implements Supervisor {
     const { job } = seat
     // What it did before may have been its end: work of which nothing was told yet is begun anew.
     if (job !== null && seat.isUsed && !job.hasTold && job.stopping === null) this.#give(job)
+    else if (job?.becomeCareful()) this.#give(job)
     else if (job !== null) {
       const problem = job.stopping ?? exitProblem(exit, job)
       job.abandon(problem, this.#options.clock.now())

@@ -4,22 +4,36 @@
  */
 
 const pageBytes = 4_096
-/** So many pages behind one that was written count too: heaps, buffers and logs grow upwards. */
-const pagesAhead = 1
+/** Behind a page that the first run did not write to, so many count as hot: something grows. */
+const pagesAhead = 3
+/** One run in so many may be in doubt, of those since a page was last found; and at most. */
+const calmPerDoubt = 6
+const mostDoubts = 32
+
+/** A memory that can be compared whole. */
+interface Audited {
+  /** Runs since a page was last found changed that was not known to. */
+  readonly calm: number
+  audit(): void
+}
 
 /** Runs that begin from memory of which only hot pages were put back, until it is looked at. */
 export class Haste {
-  readonly #audits = new Set<() => void>()
+  readonly #memories = new Set<Audited>()
   #isSound = true
 
-  /** No memory was put back since the last {@link audit}. */
-  get isIdle(): boolean {
-    return this.#audits.size === 0
+  /**
+   * Whether so many runs since the last {@link audit} call for the next. If it finds a page, they
+   * are made again: so they are few while pages are still being found.
+   */
+  isDue(runs: number): boolean {
+    if (!this.#isSound || runs >= mostDoubts || this.#memories.size === 0) return true
+    return [...this.#memories].some(({ calm }) => (runs + 1) * calmPerDoubt > calm)
   }
 
-  /** A memory was put back; `audit` compares all of it. */
-  watch(audit: () => void): void {
-    this.#audits.add(audit)
+  /** A memory was put back. */
+  watch(memory: Audited): void {
+    this.#memories.add(memory)
   }
 
   /** A page was found changed that would not have been put back. */
@@ -32,8 +46,8 @@ export class Haste {
    * case. The last one's databases are of no use afterwards.
    */
   audit(): boolean {
-    for (const audit of this.#audits) audit()
-    this.#audits.clear()
+    for (const memory of this.#memories) memory.audit()
+    this.#memories.clear()
     const wasSound = this.#isSound
     this.#isSound = true
     return wasSound
@@ -48,47 +62,64 @@ interface Piece {
 /** What is known to change of one state, which is given in chunks of one size. */
 export class HotPages {
   readonly chunks: readonly Buffer[]
-  /** For each chunk that has any, a bit a page. */
-  readonly #hot = new Map<number, number>()
-  /** Neighbouring pages as one piece each; null after more have been found. */
-  #pieces: Piece[] | null = null
+  /** Times it was put back since a page was found. */
+  calm = 0
+  readonly #perChunk: number
+  /** By their numbers. */
+  readonly #hot = new Set<number>()
+  /** When it was last put back. */
+  #hasKnownAny = false
+  /** Neighbours as one piece each, and the page behind each; null after more have been found. */
+  #laid: { readonly pieces: Piece[]; readonly borders: Piece[] } | null = null
 
   constructor(chunks: readonly Buffer[]) {
     this.chunks = chunks
+    this.#perChunk = chunks[0]!.length / pageBytes
   }
 
-  putBack(memory: Buffer): void {
-    this.#pieces ??= [...this.#hot].flatMap(([chunk, pages]) => this.#piecesOf(chunk, pages))
-    for (const { at, bytes } of this.#pieces) memory.set(bytes, at)
+  /**
+   * False where others have surely changed too. Heaps, buffers and logs grow upwards, so a run
+   * that needs more than those before it nearly always writes right behind hot pages.
+   */
+  putBack(memory: Buffer): boolean {
+    this.#hasKnownAny = this.#hot.size > 0
+    this.calm++
+    this.#laid ??= this.#lay()
+    for (const { at, bytes } of this.#laid.pieces) if (bytes.length > 0) memory.set(bytes, at)
+    return this.#laid.borders.every((border) => lies(memory, border))
   }
 
   /** Notes where a chunk differs from what memory holds. */
-  learn(memory: Buffer, index: number): void {
-    const chunk = this.chunks[index]!
-    const start = index * this.chunks[0]!.length
-    const perChunk = this.chunks[0]!.length / pageBytes
-    for (let from = 0; from < chunk.length; from += pageBytes) {
-      const to = Math.min(from + pageBytes, chunk.length)
-      if (memory.compare(chunk, from, to, start + from, start + to) === 0) continue
-      const first = (start + from) / pageBytes
-      for (let page = first; page <= first + pagesAhead; page++) {
-        const of = Math.floor(page / perChunk)
-        if (of >= this.chunks.length) break
-        this.#hot.set(of, (this.#hot.get(of) ?? 0) | (1 << (page % perChunk)))
-      }
+  learn(memory: Buffer, chunk: number): void {
+    const ahead = this.#hasKnownAny ? pagesAhead : 0
+    for (let page = chunk * this.#perChunk; page < (chunk + 1) * this.#perChunk; page++) {
+      if (lies(memory, this.#piece(page, page + 1))) continue
+      for (let i = 0; i <= ahead; i++) this.#hot.add(page + i)
     }
-    this.#pieces = null
+    this.calm = 0
+    this.#laid = null
   }
 
-  #piecesOf(index: number, pages: number): Piece[] {
+  #lay(): { pieces: Piece[]; borders: Piece[] } {
     const pieces: Piece[] = []
-    const start = index * this.chunks[0]!.length
-    for (let page = 0; pages >>> page !== 0; page++) {
-      const from = page * pageBytes
-      while ((pages >>> page) & 1) page++
-      const bytes = this.chunks[index]!.subarray(from, page * pageBytes)
-      if (bytes.length > 0) pieces.push({ at: start + from, bytes })
+    const borders: Piece[] = []
+    const begins = (page: number) => page % this.#perChunk === 0 || !this.#hot.has(page - 1)
+    for (const first of [...this.#hot].filter(begins).sort((a, b) => a - b)) {
+      let end = first + 1
+      while (this.#hot.has(end) && !begins(end)) end++
+      pieces.push(this.#piece(first, end))
+      if (!this.#hot.has(end)) borders.push(this.#piece(end, end + 1))
     }
-    return pieces
+    return { pieces, borders }
+  }
+
+  /** Pages of one chunk; empty beyond the last. */
+  #piece(first: number, end: number): Piece {
+    const chunk = this.chunks[Math.floor(first / this.#perChunk)] ?? Buffer.alloc(0)
+    const from = (first % this.#perChunk) * pageBytes
+    return { at: first * pageBytes, bytes: chunk.subarray(from, from + (end - first) * pageBytes) }
   }
 }
+
+const lies = (memory: Buffer, { at, bytes }: Piece): boolean =>
+  bytes.length === 0 || memory.compare(bytes, 0, bytes.length, at, at + bytes.length) === 0

@@ -31,9 +31,11 @@ export class Memory {
   #deepest: number
   /** Of the state it was last put back to, if that was ever done in haste. */
   #hot: HotPages | null = null
-  /** In which it was last put back. */
+  /** In which it was last put back, and to what. */
   #haste: Haste | undefined
-  #audit: () => void = () => {}
+  #state: MemoryState | null = null
+  /** Runs that have begun from memory that was not compared, since all of it last was. */
+  #doubts = 0
 
   /** `breakAt`: address of the word that says where used memory ends. `chunks`: what it holds. */
   constructor(module: PostgresModule, breakAt: number, chunks: readonly Buffer[]) {
@@ -64,19 +66,29 @@ export class Memory {
     return { chunks, stack: this.#module.stackSave(), ownBytes }
   }
 
-  /** Of several times in a row within one haste, only the first compares all. */
+  /** Of several times in a row within one haste, only the first is sure to compare all. */
   restore(state: MemoryState, haste?: Haste): void {
     if (state.chunks !== this.#hot?.chunks) {
-      // What was left behind is not found out any more.
-      this.#haste?.missed()
+      this.audit()
       this.#haste = undefined
       this.#hot = haste === undefined ? null : new HotPages(state.chunks)
     }
-    const isKnown = haste !== undefined && haste === this.#haste
-    this.#putBack(state, !isKnown)
+    this.#putBack(state, haste === undefined || haste !== this.#haste)
     this.#haste = haste
-    if (!isKnown) this.#audit = () => this.#haste === haste && this.#putBack(state, true)
-    haste?.watch(this.#audit)
+    this.#state = state
+    haste?.watch(this)
+  }
+
+  get calm(): number {
+    return this.#hot?.calm ?? 0
+  }
+
+  /** Compares all, if the last time was in haste, which is told of what it would have missed. */
+  audit(): void {
+    if (this.#haste === undefined) return
+    this.#putBack(this.#state!, true)
+    // Nothing runs before it is put back once more, so that time leaves no doubt.
+    this.#doubts = -1
   }
 
   #putBack({ chunks, stack }: MemoryState, comparesAll: boolean): void {
@@ -84,18 +96,30 @@ export class Memory {
     const used = this.#usedBytes()
     const bytes = (chunks.length - 1) * chunkBytes + chunks.at(-1)!.length
     const memory = this.#view(bytes)
-    this.#hot?.putBack(memory)
-    if (comparesAll) {
-      this.#eachWritable(bytes, (i, at) => {
-        if (holds(memory, at, chunks[i]!)) return
-        this.#haste?.missed()
-        this.#hot?.learn(memory, i)
-        memory.set(chunks[i]!, at)
-      })
-    }
+    const seemsWhole = this.#hot?.putBack(memory) === true
+    if (comparesAll || !seemsWhole) this.#compare(memory, chunks)
+    else this.#doubts++
     this.#module.HEAPU8.fill(0, bytes, Math.max(bytes, used))
     this.#module.stackRestore(stack)
     this.#chunks = chunks
+  }
+
+  #compare(memory: Buffer, chunks: readonly Buffer[]): void {
+    let hasDiffered = false
+    this.#eachWritable(memory.length, (i, at) => {
+      if (holds(memory, at, chunks[i]!)) return
+      hasDiffered = true
+      this.#hot?.learn(memory, i)
+      memory.set(chunks[i]!, at)
+    })
+    if (hasDiffered) this.#haste?.missed()
+    // A Postgres that began beside a missed page may have written anywhere, even to constants.
+    if (hasDiffered && this.#doubts > 0) {
+      for (const [i, chunk] of chunks.entries()) {
+        if (!holds(memory, i * chunkBytes, chunk)) memory.set(chunk, i * chunkBytes)
+      }
+    }
+    this.#doubts = 0
   }
 
   /** All chunks but those of constants, and of the stack where it has never been: 10 of 24 MB. */

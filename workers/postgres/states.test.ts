@@ -86,3 +86,19 @@ test('states: one shares with its neighbours what has not changed', () => {
   raw(database, 'create table small (a int); insert into small values (1)')
   expect(states.take().ownBytes).toBeLessThan(6 << 20)
 })
+
+test('states: files that were only added are gone, and a map that was missing is found', () => {
+  const states = database.states
+  raw(database, 'create table growing (a int)')
+  const [before, hash] = [states.take(), stateHash(database)]
+  const mapBytes = () =>
+    /(\d+)C\|/.exec(said(database, "select pg_relation_size('growing', 'fsm')"))
+  for (let again = 0; again < 2; again++) {
+    raw(database, 'insert into growing values (1)')
+    expect(mapBytes()?.[1]).toBe('0')
+    raw(database, 'insert into growing select generate_series(1, 1000)')
+    expect(mapBytes()?.[1]).toBe('24576')
+    states.restore(before)
+    expect(stateHash(database)).toBe(hash)
+  }
+})

@@ -13,8 +13,7 @@ import { isProblem } from './lab.ts'
 import { type Asked, brokeOff, one, type Ran } from './one-schedule.ts'
 import type { SweepMemory } from './sweep-memory.ts'
 
-/** Runs of a batch at most. It begins with one, and doubles whenever nothing was missed. */
-const mostRuns = 32
+const spoilt: Problem = { code: 'lab', message: 'The run began beside a missed page.' }
 
 /** Who has schedules made. */
 export interface Customer {
@@ -34,7 +33,6 @@ export class Batches {
   readonly #customer: Customer
   readonly #haste = new Haste()
   #open: { readonly schedule: Schedule; readonly outcome: Outcome | Problem }[] = []
-  #size = 1
   #hasHurried = false
 
   constructor(host: Host, prepared: Prepared, memory: SweepMemory, customer: Customer) {
@@ -55,11 +53,17 @@ export class Batches {
       this.#hasHurried = true
       this.#customer.hurries()
     }
-    const outcome = await this.#outcomeOf(schedule)
+    const outcome = await this.#outcomeOf(schedule).catch((error: unknown) => {
+      // Beside a missed page even our own statements fail; it is made again then.
+      if (this.#open.length === 0 || this.#haste.audit()) throw error
+      this.#haste.missed()
+      return spoilt
+    })
     if (this.#host.stopping) return null
     this.#open.push({ schedule, outcome })
     const isOdd = isProblem(outcome) || brokeOff(outcome) !== null
-    return isOdd || this.#haste.isIdle || this.#open.length >= this.#size ? this.settle() : null
+    const isDue = isOdd || this.#customer.isCareful || this.#haste.isDue(this.#open.length)
+    return isDue ? this.settle() : null
   }
 
   /** Makes a run that is certain at once, for whoever plans others by it. It is not taken. */
@@ -76,7 +80,6 @@ export class Batches {
     const open = this.#open.splice(0)
     if (open.length === 0) return null
     const isSound = this.#haste.audit()
-    this.#size = isSound && !this.#customer.isCareful ? Math.min(mostRuns, 2 * this.#size) : 1
     for (let [i, { schedule, outcome }] of open.entries()) {
       if (!isSound && i > 0) {
         outcome = await this.#outcomeOf(schedule)

@@ -2,6 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import type { PostgresPort } from '../../app/database/port.ts'
+import type { PreparedDatabase } from '../../app/database/prepared.ts'
 import { executeText } from '../../app/database/text-answer.ts'
 import { Wire } from '../../app/database/wire.ts'
 import * as realm from '../../app/lab/realm.ts'
@@ -32,6 +34,27 @@ test('databases: a run has all of its own, those kept from before and however ma
   expect((await run('order', 'parcels'))[0]).toBe(order)
   expect(await run('1', '2', '3', '4', '5', '6', '7')).toHaveLength(7)
   rss.mockRestore()
+})
+
+test('databases: one that is given away holds nothing, and the next run has another', async () => {
+  const pool = new DatabasePool(image)
+  const plan = { name: 'order', services: ['order'], isShared: false, extensions: [] }
+  const migrations = [{ service: 'order', sql: 'create table orders (id int)', line: 1 }]
+  const limits = { rows: 9, bytes: 999, cellBytes: 99 }
+  const hasTable = (port: PostgresPort) =>
+    executeText(port, new Wire(port), 'select * from public.orders', limits).error === null
+  const prepare = async () =>
+    (await pool.prepare(realm, [plan], { migrations })) as PreparedDatabase[]
+  // However long it takes here, it counts as quickly prepared.
+  const clock = vi.spyOn(performance, 'now').mockReturnValue(0)
+  const ended = await prepare()
+  clock.mockRestore()
+  const { port } = await pool.giveAway(ended)
+  expect(port).toBe(ended[0]!.port)
+  expect(hasTable(port)).toBe(false)
+  const [next] = await prepare()
+  expect(next!.port).not.toBe(port)
+  expect(hasTable(next!.port)).toBe(true)
 })
 
 test('databases: where many runs begin no trigger tells of rows, also not on tables to come', async () => {

@@ -15,6 +15,7 @@ import type { Recording, RunParts } from '../../app/lab/run-parts.ts'
 import type { Session } from '../../app/lab/session.ts'
 import type { Haste } from '../postgres/hot-pages.ts'
 import { type Asking, namesAsked, SqlChecks } from '../sql/checks.ts'
+import { compileForSweeps } from '../webassembly.ts'
 import { DatabasePool } from './databases.ts'
 import { withDrain } from './drain.ts'
 import { isProblem, partsOf } from './lab.ts'
@@ -75,8 +76,15 @@ export class Host {
     })
   }
 
+  /** Hundreds of runs will follow: databases that are started for them get faster code. */
+  expectSweep(spec: RunSpec): void {
+    const parts = partsOf(this.realm, spec)
+    const plans = isProblem(parts) ? parts : this.plansOf(parts)
+    if (!isProblem(plans) && plans.length > 0 && compileForSweeps()) this.pool.closeSpares()
+  }
+
   /**
-   * The same for many runs: their statements are parsed and planned once, before the snapshot that
+   * Prepares for many runs: their statements are parsed and planned once, before the snapshot that
    * all of them begin from. What they answer stays the same.
    */
   prepareMany(spec: RunSpec): Promise<Prepared | Problem> {

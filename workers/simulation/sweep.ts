@@ -6,7 +6,6 @@ import type { SweepResult, SweepSpec } from '../../app/lab/sweep.ts'
 import { Findings } from '../../app/sweep/findings.ts'
 import type { Schedule, Share, Source } from '../../app/sweep/schedule.ts'
 import { mostOf, needsRun, sourceOf, type Undisturbed } from '../../app/sweep/sources.ts'
-import { compileForSweeps } from '../webassembly.ts'
 import { Batches } from './batches.ts'
 import { compareRuns } from './compare.ts'
 import type { Host } from './host.ts'
@@ -79,7 +78,7 @@ class Walk {
 
   async all(): Promise<Problem | null> {
     const { base, seeds } = this.#spec
-    if (compileForSweeps()) this.#host.pool.closeSpares()
+    this.#host.expectSweep(base)
     const prepared = await this.#host.prepareMany(base)
     if (isProblem(prepared)) return prepared
     const batches = new Batches(this.#host, prepared, new SweepMemory(this.#run, this.#tell), {

@@ -99,6 +99,7 @@ export class CheckDatabase {
     const kind = JSON.stringify([queries, readsAll, shapes])
     if (this.#ready?.kind === kind) this.#restore(this.#ready.state, haste)
     else {
+      this.#ready = null
       this.#wanted = wantedBy(queries, readsAll)
       this.#prepare(queries, tables)
       this.#ready = this.isFit ? { kind, state: this.#states.take() } : null
