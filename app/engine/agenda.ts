@@ -138,7 +138,7 @@ export class Agenda {
     const heap = this.#heap
     while (heap.length !== 0 && (this.#instant.length === 0 || heap[0]!.time === this.now)) {
       const event = heap[0]!
-      const next = behind(event)
+      const next = event.queue === null && event.delayed === null ? null : behind(event)
       // The next of its queue takes its place.
       if (next !== null) {
         this.#waiting--
@@ -163,12 +163,12 @@ export class Agenda {
   }
 }
 
-/** Takes the first of a queue out of it, and answers the next; null for none, or no queue. */
+/** Takes the first of a queue out of it, and answers the next; null for none. */
 function behind(event: Event): Event | null {
   const { queue, delayed } = event
   if (delayed === null) {
-    queue?.remove(event)
-    return queue?.first ?? null
+    queue!.remove(event)
+    return queue!.first
   }
   event.delayed = null
   const { behind } = delayed
