@@ -1,5 +1,6 @@
 /** Runs simulations in this thread: rehearse, prepare databases, advance, finish. */
 import { createHash } from 'node:crypto'
+import { setFlagsFromString } from 'node:v8'
 import type { PreparedDatabase } from '../../app/database/prepared.ts'
 import type { Hash } from '../../app/engine/recording.ts'
 import type { Outcome } from '../../app/lab/outcome.ts'
@@ -80,7 +81,10 @@ export class Host {
   expectSweep(spec: RunSpec): void {
     const parts = partsOf(this.realm, spec)
     const plans = isProblem(parts) ? parts : this.plansOf(parts)
-    if (!isProblem(plans) && plans.length > 0 && compileForSweeps()) this.pool.closeSpares()
+    if (isProblem(plans) || plans.length === 0 || !compileForSweeps()) return
+    this.pool.closeSpares()
+    // Else V8 goes through all that the databases hold every second, for 4 MB of garbage.
+    setFlagsFromString('--heap-growing-percent=100')
   }
 
   /**
