@@ -171,7 +171,6 @@ async function sweepFigure(
 async function outboxFigure(host: Host): Promise<Figure> {
   const [lab, seeds, least] = [outbox(), 40, 120]
   const scenario = firstScenario(lab)
-  host.expectSweep(spec(lab, scenario))
   const prepared = await host.prepareMany(spec(lab, scenario))
   if (isProblem(prepared)) throw new Error(prepared.message)
   const straight = await statementsAlone(host, prepared, () => swept(host, lab, scenario, 1))

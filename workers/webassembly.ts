@@ -5,25 +5,14 @@ import { setFlagsFromString } from 'node:v8'
  * So much of a function runs before it is compiled a second time, for speed. V8 counts in bytes of
  * code passed, so that a huge `switch` like Postgres' parser seems hot after a few statements and
  * takes longer to compile than a whole run does. What is hot in earnest still gets there.
+ * Sooner would make a long sweep a tenth faster, and cost more than that in its first 1,000 runs.
  */
-const optimizedAfter = { runs: 1_000_000_000, sweeps: 5_000_000 }
-let budget = optimizedAfter.runs
+const optimizedAfter = 1_000_000_000
 
 /** Has nothing checked or compiled before it is needed. Call it before a module is compiled. */
 export function compileSparingly(): void {
-  setFlagsFromString(`--wasm-tiering-budget=${budget}`)
+  setFlagsFromString(`--wasm-tiering-budget=${optimizedAfter}`)
   setFlagsFromString('--wasm-lazy-validation')
-}
-
-/**
- * In a sweep the second compiling pays, by a tenth. It holds for instances that are made from now
- * on; true if those so far were made otherwise.
- */
-export function compileForSweeps(): boolean {
-  if (budget === optimizedAfter.sweeps) return false
-  budget = optimizedAfter.sweeps
-  compileSparingly()
-  return true
 }
 
 /**

@@ -1,6 +1,6 @@
 /**
  * The pages of a Postgres' memory that runs from one state have written to. They are nearly the
- * same in every run, 1 of 14 MB, and are put back ten times as fast as all is compared.
+ * same in every run, 1 of 14 MB, and are put back in a quarter of the time that comparing takes.
  */
 
 const pageBytes = 4_096

@@ -42,11 +42,6 @@ export class Batches {
     this.#customer = customer
   }
 
-  /** Runs that are made, and not yet vouched for. */
-  get open(): number {
-    return this.#open.length
-  }
-
   /** Makes a run; its outcome is taken now or later. */
   async add(schedule: Schedule): Promise<Problem | null> {
     if (this.#open.length > 0 && !this.#hasHurried) {

@@ -77,11 +77,6 @@ export class DatabasePool {
   close(): void {
     this.forget()
     this.#servers.close()
-    this.closeSpares()
-  }
-
-  /** Gives back those that were started ahead of time. */
-  closeSpares(): void {
     for (const database of this.#fresh.splice(0)) database.close()
   }
 

@@ -1,6 +1,5 @@
 /** Runs simulations in this thread: rehearse, prepare databases, advance, finish. */
 import { createHash } from 'node:crypto'
-import { setFlagsFromString } from 'node:v8'
 import type { PreparedDatabase } from '../../app/database/prepared.ts'
 import type { Hash } from '../../app/engine/recording.ts'
 import type { Outcome } from '../../app/lab/outcome.ts'
@@ -16,7 +15,6 @@ import type { Recording, RunParts } from '../../app/lab/run-parts.ts'
 import type { Session } from '../../app/lab/session.ts'
 import type { Haste } from '../postgres/hot-pages.ts'
 import { type Asking, namesAsked, SqlChecks } from '../sql/checks.ts'
-import { compileForSweeps } from '../webassembly.ts'
 import { DatabasePool } from './databases.ts'
 import { withDrain } from './drain.ts'
 import { isProblem, partsOf } from './lab.ts'
@@ -77,18 +75,8 @@ export class Host {
     })
   }
 
-  /** Hundreds of runs will follow: databases that are started for them get faster code. */
-  expectSweep(spec: RunSpec): void {
-    const parts = partsOf(this.realm, spec)
-    const plans = isProblem(parts) ? parts : this.plansOf(parts)
-    if (isProblem(plans) || plans.length === 0 || !compileForSweeps()) return
-    this.pool.closeSpares()
-    // Else V8 goes through all that the databases hold every second, for 4 MB of garbage.
-    setFlagsFromString('--heap-growing-percent=100')
-  }
-
   /**
-   * Prepares for many runs: their statements are parsed and planned once, before the snapshot that
+   * The same for many runs: their statements are parsed and planned once, before the snapshot that
    * all of them begin from. What they answer stays the same.
    */
   prepareMany(spec: RunSpec): Promise<Prepared | Problem> {

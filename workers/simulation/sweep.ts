@@ -1,5 +1,6 @@
 /** Many schedules of one lab, one after another over restored databases; no fingerprints. */
 
+import { setFlagsFromString } from 'node:v8'
 import type { Outcome } from '../../app/lab/outcome.ts'
 import type { Problem } from '../../app/lab/run.ts'
 import type { SweepResult, SweepSpec } from '../../app/lab/sweep.ts'
@@ -78,9 +79,10 @@ class Walk {
 
   async all(): Promise<Problem | null> {
     const { base, seeds } = this.#spec
-    this.#host.expectSweep(base)
     const prepared = await this.#host.prepareMany(base)
     if (isProblem(prepared)) return prepared
+    // Else V8 goes through all that the databases hold every second, for 4 MB of garbage.
+    if (prepared.databases.length > 0) setFlagsFromString('--heap-growing-percent=100')
     const batches = new Batches(this.#host, prepared, new SweepMemory(this.#run, this.#tell), {
       isCareful: this.#spec.isCareful === true,
       take: (schedule, outcome) => this.#take(schedule, outcome),
@@ -116,7 +118,7 @@ class Walk {
         : batches.add(schedule))
       if (problem !== null) return problem
       if (this.#host.stopping) return stopped
-      this.#progress(source, batches.open)
+      this.#progress(source)
     }
     this.#total += source.total
     this.pruned += source.pruned
@@ -142,13 +144,11 @@ class Walk {
     return null
   }
 
-  /** `open`: runs that are made and not counted yet. */
-  #progress(source: Source, open: number): void {
+  #progress(source: Source): void {
     const now = performance.now()
     if (now - this.#toldAt < progressMs) return
     this.#toldAt = now
-    const { schedules, violations } = this.#found
-    const done = schedules + open
+    const { schedules: done, violations } = this.#found
     const known = this.#total + source.total
     const mine = seedsOf(this.#spec)
     // Other seeds have about as many schedules as those that are known.
