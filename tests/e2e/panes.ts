@@ -135,10 +135,11 @@ export class Panes {
 
   /** Takes the focus out of the editor and of every control. */
   async away(): Promise<void> {
+    // Nearer to its edge the click takes hold of a separator, whose keys are its own.
     await this.page
       .locator('.map')
       .first()
-      .click({ position: { x: 4, y: 4 } })
+      .click({ position: { x: 12, y: 12 } })
   }
 
   /** Presses a lab in the list of labs; at a first start its chapter before. */
