@@ -5,6 +5,7 @@ import { type belongingsMethods, isDataFile } from '../app/contract/belongings.t
 import type { Handlers } from '../app/contract/host.ts'
 import { textOfFile } from '../app/formats/file-text.ts'
 import type { Writer } from './durable.ts'
+import type { ImportHook } from './import-hook.ts'
 import { joined } from './joined.ts'
 
 /** Makes the handlers. `flush` puts on the disk what is still on its way there. */
@@ -12,6 +13,7 @@ export function belongingsHandlers(
   folder: string,
   writer: Writer,
   flush: () => Promise<unknown>,
+  beforeImport: ImportHook = () => {},
 ): Pick<Handlers, keyof typeof belongingsMethods> {
   const textOf = (file: string): string | null => {
     try {
@@ -35,6 +37,7 @@ export function belongingsHandlers(
       await flush()
       const target = path.join(folder, file)
       const there = textOf(file)
+      await beforeImport([{ file, text, existingText: there }])
       if (there === text) return { did: 'same' }
       const both = there === null ? null : joined(file, there, text)
       // A file that is there and can't be read, or can't be joined, stays beside the new one.
