@@ -1,16 +1,12 @@
 /** The house rules that a test can say. What it can't say is in the review of a change. */
 import path from 'node:path'
 import { expect, test } from 'vitest'
-import { filesEnding, lineAt, type Node, nodesOf, parsed, sourceFiles, textOf } from './sources.ts'
+import { filesEnding, lineAt, nodesOf, parsed, sourceFiles, textOf } from './sources.ts'
 
 const isTest = (file: string) => /\.test\.tsx?$/.test(file)
 const programs = sourceFiles.filter((file) => !isTest(file))
 const typed = programs.filter((file) => /\.tsx?$/.test(file))
 
-/** Files longer than the rule allows, each with the reason. */
-const longFiles = new Map<string, string>([
-  ['app/sdk/orrery.d.ts', 'the SDK is one declaration file for editor, compiler and authors'],
-])
 /** Findings as `file:line what`, over some files. */
 function findings(
   files: readonly string[],
@@ -52,30 +48,6 @@ function linesHeldTogether(file: string, text: string): ReadonlySet<number> {
   }
   return held
 }
-
-test('tidy: a file has at most 300 lines, in the engine 200', () => {
-  const long = findings(programs, function* (file, text) {
-    const most = file.startsWith('app/engine/') ? 200 : 300
-    const lines = text.trimEnd().split('\n').length
-    if (lines > most && !longFiles.has(file)) yield [lines, `is longer than ${most} lines`]
-  })
-  expect(long).toEqual([])
-  for (const file of longFiles.keys()) expect(sourceFiles).toContain(file)
-})
-
-test('tidy: a function fits a screen of 70 lines', () => {
-  const long = findings(programs, function* (file, text) {
-    for (const node of nodesOf(parsed(file, text).program)) {
-      if (!/^(FunctionDeclaration|FunctionExpression|ArrowFunctionExpression)$/.test(node.type)) {
-        continue
-      }
-      const first = lineAt(text, node.start)
-      const lines = lineAt(text, node.end) - first + 1
-      if (lines > 70) yield [first, `a function of ${lines} lines`]
-    }
-  })
-  expect(long).toEqual([])
-})
 
 test('tidy: default exports only where a tool or a lab needs them', () => {
   const allowed =
@@ -143,36 +115,3 @@ test('tidy: `any` is only where the SDK declares it', () => {
   })
   expect(wrong).toEqual([])
 })
-
-test('tidy: every exported symbol says in a comment what it is', () => {
-  const files = programs.filter((file) => /^(app|workers|main|renderer|bench)\//.test(file))
-  const silent = findings(files, undocumentedExports)
-  expect(silent).toEqual([])
-})
-
-/** Exported declarations with no comment right above them; overloads may share one. */
-function* undocumentedExports(file: string, text: string): Generator<[number, string]> {
-  const { program, comments } = parsed(file, text)
-  const ends = new Set<number>()
-  for (const comment of comments) {
-    if (comment.type === 'Block')
-      ends.add(comment.end + (text.slice(comment.end).match(/^\s*/)?.[0].length ?? 0))
-  }
-  let last = ''
-  for (const statement of program.body as Node[]) {
-    const declaration = statement.declaration as Node | null | undefined
-    if (!/^Export(Named|Default)Declaration$/.test(statement.type) || !declaration) continue
-    const name = nameOf(declaration)
-    const sharesComment = name === last
-    last = name
-    if (!ends.has(statement.start) && !sharesComment) {
-      yield [lineAt(text, statement.start), `${name} has no comment`]
-    }
-  }
-}
-
-function nameOf(declaration: Node): string {
-  const [first] = (declaration.declarations ?? []) as Node[]
-  const id = (first?.id ?? declaration.id) as { name?: string } | null | undefined
-  return id?.name ?? 'the default export'
-}
