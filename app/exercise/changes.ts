@@ -31,6 +31,11 @@ export function changesOf(
   )
 }
 
+/** Returns the places where two versions of one file differ. */
+export function diffTexts(before: string, after: string): Omit<Change, 'file'>[] {
+  return places(aligned(before.split('\n'), after.split('\n')))
+}
+
 /** Both texts in one, with as few lines that go or come as there can be. */
 function aligned(before: readonly string[], after: readonly string[]): DiffLine[] {
   const shorter = Math.min(before.length, after.length)
