@@ -4,6 +4,8 @@ import { createWindows, type Host } from '../app/contract/host.ts'
 import type { LabProcess } from '../app/supervisor/ports.ts'
 import { createSupervisor } from '../app/supervisor/supervisor.ts'
 import { Catalogue } from './catalogue.ts'
+import { Consent } from './consent/consent.ts'
+import { guardSupervisor } from './consent/guard.ts'
 import { UserFiles } from './files.ts'
 import { Given } from './given.ts'
 import { History } from './history.ts'
@@ -41,7 +43,7 @@ export interface App {
 export function startApp(options: AppOptions): App {
   const { dataFolder } = options
   const windows = createWindows()
-  const supervisor = createSupervisor({ fork: options.fork, clock: realClock })
+  const unguarded = createSupervisor({ fork: options.fork, clock: realClock })
   const files = new UserFiles(dataFolder, windows.broadcast)
   const ownLabs = new OwnLabs(dataFolder)
   const replays = new Replays(dataFolder)
@@ -49,12 +51,18 @@ export function startApp(options: AppOptions): App {
   const study = new Study(dataFolder)
   const kept = [files, ownLabs, replays, history, study]
   const given = new Given(windows.broadcast)
-  const catalogue = new Catalogue(
+  const catalogue: Catalogue = new Catalogue(
     options.patternsFolder,
     path.join(dataFolder, 'cache', 'descriptions.json'),
     (lab) => supervisor.describe(lab),
     ownLabs,
   )
+  const shippedLabs = {
+    all: () => catalogue.allShipped().map((lab) => lab.files),
+    has: (id: string) => catalogue.shipped(id) !== null,
+  }
+  const consent = new Consent(dataFolder, shippedLabs, windows.broadcast)
+  const supervisor = guardSupervisor(unguarded, consent)
   if (options.descriptionsFile !== undefined) catalogue.learnFrom(options.descriptionsFile)
   catalogue.readAhead()
   const about = {
@@ -66,6 +74,7 @@ export function startApp(options: AppOptions): App {
   const { broadcast } = windows
   const handlers = createServices({
     ...{ catalogue, files, ownLabs, replays, history, given, study, supervisor, about, broadcast },
+    consent,
   })
   return {
     host: windows.serve(handlers),

@@ -81,7 +81,8 @@ export class Catalogue {
 
   #ownNow(): readonly Lab[] {
     try {
-      return this.#ownLabs?.all() ?? []
+      // A folder with the ID of a shipped lab can never be opened, so it is not listed.
+      return (this.#ownLabs?.all() ?? []).filter(({ id }) => this.shipped(id) === null)
     } catch {
       // Their folder comes with the first of them.
       return []
@@ -97,6 +98,21 @@ export class Catalogue {
   /** One lab as it lies there now; null if there is none of that id. */
   async lab(id: string): Promise<Lab | null> {
     return this.#shippedLabs.one(id) ?? this.#ownLabs?.one(id) ?? null
+  }
+
+  /** Returns the shipped lab with this ID, or null if there is none. */
+  shipped(id: string): Lab | null {
+    return this.#shippedLabs.one(id)
+  }
+
+  allShipped(): Lab[] {
+    return this.#shippedLabs.all()
+  }
+
+  /** Returns the shipped lab that a custom lab was copied from, judging by the copy's ID. */
+  originalOf(id: string): Lab | null {
+    const name = id.replace(/^my-+/, '')
+    return this.shipped(name) ?? this.shipped(name.replace(/-+\d+$/, ''))
   }
 
   /** Terms and meanings; none if the glossary can't be read. */

@@ -9,6 +9,8 @@ import type { LabDescription } from '../app/lab/description.ts'
 import type { Attempt } from '../app/lab/exercise.ts'
 import type { RunSpec } from '../app/lab/run.ts'
 import type { Catalogue, Description } from './catalogue.ts'
+import type { Consent } from './consent/consent.ts'
+import { consentError } from './consent/guard.ts'
 import type { UserFiles } from './files.ts'
 import type { Lab } from './lab-folders.ts'
 
@@ -25,6 +27,7 @@ type Texts = Readonly<Record<string, string>>
 export interface DeskOptions {
   readonly catalogue: Catalogue
   readonly files: UserFiles
+  readonly consent: Consent
   /** To every window. */
   readonly broadcast: Emit
 }
@@ -33,6 +36,7 @@ export interface DeskOptions {
 export class Desk {
   readonly #catalogue: Catalogue
   readonly #files: UserFiles
+  readonly #consent: Consent
   readonly #broadcast: Emit
   /** Labs whose description is on its way, so that they are asked for once. */
   readonly #underWay = new Set<string>()
@@ -42,9 +46,10 @@ export class Desk {
   #orderOf: ReadonlyMap<string, number> = new Map()
   #turn: Promise<unknown> = Promise.resolve()
 
-  constructor({ catalogue, files, broadcast }: DeskOptions) {
+  constructor({ catalogue, files, consent, broadcast }: DeskOptions) {
     this.#catalogue = catalogue
     this.#files = files
+    this.#consent = consent
     this.#broadcast = broadcast
   }
 
@@ -61,7 +66,39 @@ export class Desk {
     const lab = await this.#catalogue.lab(id)
     if (lab === null) throw fail('not-found', `There is no lab “${id}”.`)
     this.#serviceFiles.set(id, new Set(Object.keys(servicesOf(lab.files.files, 'pattern') ?? {})))
+    // A lab that holds pending code must be restricted before any change to it is saved or run.
+    if (lab.own) this.#consent.inspectLab(lab.files)
     return lab
+  }
+
+  /** Returns the user's edits of a lab that were imported and are not approved. */
+  async pendingEdits(lab: Lab): Promise<Texts> {
+    return this.#consent.hasPending ? this.#pendingAmong(lab, await this.#files.edits(lab.id)) : {}
+  }
+
+  #pendingAmong({ id, files }: Lab, edits: Texts): Texts {
+    const services = servicesOf(files.files, 'pattern') ?? {}
+    return known(services, this.#consent.inspectWorkspace(id, edits))
+  }
+
+  /**
+   * Throws `consent` if the stored lab or the stored edits are not approved. The supervisor's own
+   * check cannot replace this one, because an unsaved change hides a pending file from it.
+   */
+  requireConsent(lab: Lab, edits: Texts = {}): void {
+    const pending = this.#pendingFiles(lab, edits)
+    if (pending.length > 0) throw consentError(pending)
+  }
+
+  #pendingFiles(lab: Lab, edits: Texts): string[] {
+    const inLab = this.#consent.findPendingInLab(lab.files)
+    return Object.keys({ ...inLab, ...this.#pendingAmong(lab, edits) })
+  }
+
+  /** Must be called before an edit is saved, so that editing pending code does not approve it. */
+  async beforeSaveEdit(id: string, file: string, text: string): Promise<void> {
+    if (!this.#consent.hasPending) return
+    this.#consent.beforeSaveEdit(id, file, text, await this.#files.edits(id))
   }
 
   /** What a window asks to be run, over the files as they are. */
@@ -71,6 +108,7 @@ export class Desk {
     const services = servicesOf(lab.files.files, variant)
     if (services === null) throw fail('not-found', `${lab.id} has no variant ${variant}.`)
     const edits = params.variant === mine ? await this.#files.edits(lab.id) : {}
+    this.requireConsent(lab, edits)
     const { scenario, seed, knobs, faults, withoutScenarioFaults = false } = params
     const code = known(services, { ...edits, ...params.code })
     const settings = { scenario, seed, knobs, faults, withoutScenarioFaults, code }
@@ -131,6 +169,7 @@ export class Desk {
       definition: pick(all, lab.own ? definitionParts : ['lab.ts', 'checks.ts']),
       edits,
       unsaved: this.#files.unsaved(id),
+      needsConsent: this.#pendingFiles(lab, edits).length > 0,
       faults: [...lab.faults],
       cards: lab.cards.map((card) => ({ ...card })),
       ownNote,
@@ -156,9 +195,12 @@ export class Desk {
 
   /** The reader's own files as an answer, with what is not yet saved. */
   async attempt(id: string, exercise: string, unsaved: Texts = {}): Promise<Attempt> {
-    const { files: lab } = await this.lab(id)
+    const stored = await this.lab(id)
+    const edits = await this.#files.edits(id)
+    this.requireConsent(stored, edits)
+    const lab = stored.files
     const services = servicesOf(lab.files, 'pattern') ?? {}
-    const code = known(services, { ...(await this.#files.edits(id)), ...unsaved })
+    const code = known(services, { ...edits, ...unsaved })
     // The reader's files lie over the pattern, whatever they were begun from. None of them is the
     // code as the exercise ships it.
     const isBegun = Object.keys(code).length > 0

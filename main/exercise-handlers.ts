@@ -19,6 +19,7 @@ export function exerciseHandlers(
   { results }: Study,
 ): Pick<Handlers, keyof typeof exerciseMethods> {
   const known = async (lab: string, exercise: string) => {
+    desk.requireConsent(await desk.lab(lab))
     const found = (await desk.exercises(lab)).find(({ id }) => id === exercise)
     if (found === undefined) throw fail('not-found', `${lab} has no exercise ${exercise}.`)
     return found

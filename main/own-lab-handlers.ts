@@ -2,6 +2,7 @@
 import { fail } from '../app/contract/failure.ts'
 import type { Handlers } from '../app/contract/host.ts'
 import type { ownLabMethods } from '../app/contract/own-labs.ts'
+import type { Consent } from './consent/consent.ts'
 import type { Desk } from './desk.ts'
 import type { UserFiles } from './files.ts'
 import type { OwnLabs } from './own-labs.ts'
@@ -11,6 +12,7 @@ export function ownLabHandlers(
   desk: Desk,
   files: UserFiles,
   own: OwnLabs,
+  consent: Consent,
 ): Pick<Handlers, keyof typeof ownLabMethods> {
   const owned = (id: string) => {
     if (own.has(id)) return
@@ -19,14 +21,25 @@ export function ownLabHandlers(
   return {
     copyLab: ({ lab }) =>
       desk.inTurn(async () => {
-        const { files: copied } = await desk.lab(lab)
-        return own.copy(copied, await files.edits(lab), (id) => files.knows(id))
+        const original = await desk.lab(lab)
+        const edits = await files.edits(lab)
+        desk.requireConsent(original, edits)
+        // An edit of a file that the lab lacks cannot be reviewed, so a pending one is not copied.
+        const pending = consent.inspectWorkspace(lab, edits)
+        const approved = Object.entries(edits).filter(([file]) => !(file in pending))
+        const copy = await own.copy(original.files, Object.fromEntries(approved), (id) =>
+          files.knows(id),
+        )
+        consent.releaseLab(copy.lab)
+        return copy
       }),
     saveLabFile: async ({ lab, file, text }) => {
       owned(lab)
       if (text === null && !file.startsWith('services/')) {
         throw fail('invalid', `A lab can’t be without ${file}.`)
       }
+      // Loading the lab restricts it if it holds pending code, so this change stays pending too.
+      if (consent.hasPending) await desk.inTurn(() => desk.lab(lab))
       await own.save(lab, file, text)
       // Behind the answer: the file is safe, whatever is wrong with it.
       void desk.describeAnew(lab)
@@ -41,10 +54,13 @@ export function ownLabHandlers(
     },
     removeLab: async ({ lab }) => {
       owned(lab)
+      consent.beforeMoveLab(lab, 'bin')
       return { folder: await own.remove(lab) }
     },
     restoreLab: async ({ lab }) => {
+      consent.beforeMoveLab(lab, 'labs')
       await own.restore(lab)
+      consent.afterRestoreLab(lab)
       return {}
     },
   }

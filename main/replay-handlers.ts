@@ -3,33 +3,52 @@ import { fail } from '../app/contract/failure.ts'
 import type { historyMethods } from '../app/contract/history.ts'
 import type { Handlers } from '../app/contract/host.ts'
 import type { replayMethods } from '../app/contract/replays.ts'
+import { readReplay } from '../app/replay/read.ts'
 import {
   labHasChanged,
+  type Replay,
   replayCharacters,
   replayName,
   replayOf,
   specOf,
   writeReplay,
 } from '../app/replay/replay.ts'
+import type { Consent } from './consent/consent.ts'
+import type { Desk } from './desk.ts'
+import type { UserFiles } from './files.ts'
 import type { Given } from './given.ts'
 import type { History } from './history.ts'
-import type { Lab } from './lab-folders.ts'
 import type { Replays } from './replays.ts'
 import type { Runs } from './runs.ts'
 
-/** Makes the handlers; `labOf` throws `not-found`. */
+export interface ReplayOptions {
+  readonly replays: Replays
+  readonly history: History
+  readonly given: Given
+  readonly files: UserFiles
+  readonly consent: Consent
+}
+
+/** Makes the handlers. */
 export function replayHandlers(
-  replays: Replays,
-  history: History,
-  given: Given,
+  { replays, history, given, files: userFiles, consent }: ReplayOptions,
+  desk: Desk,
   runs: Runs,
-  labOf: (id: string) => Promise<Lab>,
 ): Pick<Handlers, keyof typeof replayMethods | keyof typeof historyMethods> {
+  /** Must finish before a window receives a replay. */
+  const recordCode = async ({ lab, code }: Replay): Promise<void> => {
+    if (Object.keys(code).length === 0) return
+    const edits = await userFiles.edits(lab)
+    const pending = consent.inspectWorkspace(lab, edits)
+    const own = Object.entries(edits).flatMap(([file, text]) => (file in pending ? [] : [text]))
+    consent.recordReplay(code, own)
+  }
   return {
     replayText: ({ run, rows }, caller) => {
       const { spec, known } = runs.ended(run, caller)
       const replay = replayOf(spec, known)
       if (typeof replay === 'string') throw fail('invalid', replay)
+      consent.recordSavedRun(replay.code)
       const whole = writeReplay({ ...replay, rows })
       // Rows are for convenience; a file that can't be read again is for nobody.
       const text = whole.length > replayCharacters ? writeReplay(replay) : whole
@@ -39,9 +58,10 @@ export function replayHandlers(
     keptReplays: () => replays.list(),
     readReplay: async (source) => {
       const replay = await replays.read('at' in source ? { text: history.text(source.at) } : source)
-      const { files } = await labOf(replay.lab)
+      const { files } = await desk.lab(replay.lab)
       const spec = specOf(replay, files)
       if (typeof spec === 'string') throw fail('invalid', spec)
+      await recordCode(replay)
       return { replay, labChanged: labHasChanged(replay, files) }
     },
     pastRuns: ({ lab, most }) => ({ runs: history.list(lab, most) }),
@@ -52,7 +72,12 @@ export function replayHandlers(
       if (typeof replay !== 'string') await history.keep(replay, told)
       return {}
     },
-    takeReplay: () => ({ replay: given.take() }),
+    takeReplay: async () => {
+      const file = given.take()
+      const replay = readReplay(file?.text ?? '')
+      if (typeof replay !== 'string') await recordCode(replay)
+      return { replay: file }
+    },
     removeReplay: async ({ file }) => ({ text: await replays.remove(file) }),
   }
 }

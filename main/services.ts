@@ -6,6 +6,7 @@ import type { RunSpec } from '../app/lab/run.ts'
 import type { SweepSpec } from '../app/lab/sweep.ts'
 import type { Supervisor } from '../app/supervisor/supervisor.ts'
 import { belongingsHandlers } from './belongings.ts'
+import { consentHandlers } from './consent/handlers.ts'
 import { Desk, type DeskOptions } from './desk.ts'
 import { Writer } from './durable.ts'
 import { exerciseHandlers } from './exercise-handlers.ts'
@@ -33,7 +34,7 @@ export interface ServicesOptions extends DeskOptions {
 
 /** Makes the handlers. */
 export function createServices(options: ServicesOptions): Handlers {
-  const { files, about } = options
+  const { files, consent, about } = options
   const desk = new Desk(options)
   const runs = new Runs(options.supervisor)
   const find = new Find(options.catalogue, files, options.study)
@@ -46,7 +47,8 @@ export function createServices(options: ServicesOptions): Handlers {
     simulationPage: async () => ({ markdown: await options.catalogue.simulationPage() }),
     openLab: ({ lab }) => desk.open(lab),
     ...writing(desk, files),
-    ...ownLabHandlers(desk, files, options.ownLabs),
+    ...ownLabHandlers(desk, files, options.ownLabs, consent),
+    ...consentHandlers(consent, desk, options.catalogue),
 
     startRun: async (params, caller) => {
       const { history, exercise, host } = params
@@ -63,15 +65,19 @@ export function createServices(options: ServicesOptions): Handlers {
     },
     queryTables: ({ run, ...question }, caller) => runs.query(run, question, caller),
     ...exerciseHandlers(desk, files, runs, options.supervisor, options.study),
-    ...replayHandlers(options.replays, options.history, options.given, runs, (id) => desk.lab(id)),
+    ...replayHandlers(options, desk, runs),
     ...studyHandlers(desk, files, options.study),
     find: (asked) => find.find(asked),
-    ...belongingsHandlers(about.dataFolder, new Writer(), () =>
-      Promise.all(
-        [options.ownLabs, files, options.study, options.replays, options.history].map((it) =>
-          it.flush(),
+    ...belongingsHandlers(
+      about.dataFolder,
+      new Writer(),
+      () =>
+        Promise.all(
+          [options.ownLabs, files, options.study, options.replays, options.history].map((it) =>
+            it.flush(),
+          ),
         ),
-      ),
+      (imported) => consent.recordImport(imported),
     ),
     ...preferenceHandlers(files),
   }
@@ -85,6 +91,7 @@ const writing = (desk: Desk, files: UserFiles): WritingHandlers => ({
     const { saved } = await desk.inTurn(async () => {
       const known = await desk.serviceFiles(lab)
       if (!known.has(file)) throw fail('not-found', `${lab} has no service file ${file}.`)
+      await desk.beforeSaveEdit(lab, file, text)
       const wasEdited = files.isEdited(lab)
       const saved = files.saveEdit(lab, file, text)
       if (!wasEdited) desk.changed(lab)

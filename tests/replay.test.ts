@@ -36,6 +36,28 @@ test('replay: a crash-point run with code, knobs and faults is the same run agai
   expect(out).toContain(`fingerprint  ${file.fingerprint}`)
 })
 
+test('replay: replay and compare print a notice on stderr only for a file with code', async () => {
+  const file = await kept('plain.orrery', 'retry')
+  const shipped = readFileSync('patterns/retry/services/shop.ts', 'utf8')
+  const code = { 'shop.ts': [...shipped.split('\n'), '// A comment leaves the run unchanged.'] }
+  const [plain, edited] = [at('plain.orrery'), at('edited.orrery')]
+  const run = await kept('edited.orrery', 'retry', '--variant', 'pattern')
+  writeFileSync(edited, JSON.stringify({ ...run, code }))
+  const notice = `Notice: ${edited} contains code (shop.ts), and this command runs it.`
+
+  const silent = await orrery('replay', plain, '--json')
+  expect(silent).toMatchObject({ code: 0, error: '' })
+  expect(JSON.parse(silent.out).expected.fingerprint).toBe(file.fingerprint)
+
+  const replayed = await orrery('replay', edited, '--json')
+  expect(replayed).toMatchObject({ code: 0, error: expect.stringContaining(notice) })
+  expect(JSON.parse(replayed.out).verdict).toBe('identical')
+
+  const compared = await orrery('compare', plain, edited, '--json')
+  expect(compared.error.match(/Notice: .*? runs it\./g)).toEqual([notice])
+  expect(JSON.parse(compared.out)).toBeTypeOf('object')
+})
+
 test('replay: another run shows both sides of where it parts', async () => {
   const file = await kept('seed.orrery', ...outbox)
   writeFileSync(at('other.orrery'), JSON.stringify({ ...file, seed: 2, shipped: '0'.repeat(16) }))

@@ -9,6 +9,7 @@ import type { LabDescription } from '../lab/description.ts'
 import type { SqlAnswer } from '../lab/question.ts'
 import type { Done, Problem, Progress, RunPosition, TracePart } from '../lab/run.ts'
 import { belongingsMethods } from './belongings.ts'
+import { consentMethods } from './consent.ts'
 import { exerciseEvents, exerciseMethods } from './exercises.ts'
 import { findMethods } from './find.ts'
 import { historyMethods } from './history.ts'
@@ -88,6 +89,8 @@ const labContents = titled('LabContents', {
   edits: files,
   /** Of those, what the disk refused: it is there until Orrery is closed. */
   unsaved: z.array(z.string()),
+  /** True if the lab or the user's files contain imported code that is not approved. */
+  needsConsent: z.boolean().optional(),
   /** Sentences about what is wrong with its note, cards or folder; empty for a lab as shipped. */
   faults: z.array(z.string()),
   cards: z.array(z.object({ question: z.string(), answer: z.string() })),
@@ -184,6 +187,7 @@ export const methods = {
   },
   ...replayMethods,
   ...historyMethods,
+  ...consentMethods,
   ...studyMethods,
   ...findMethods,
   ...belongingsMethods,

@@ -5,9 +5,10 @@ export interface Failure {
   /**
    * `invalid`: the call itself is wrong. `not-found`: no such lab, variant, file or run.
    * `storage`: the disk refused; nothing was changed. `lost`: main can't be reached, the effect
-   * may have happened. `internal`: a bug of ours.
+   * may have happened. `internal`: a bug of ours. `consent`: the call would run code that the user
+   * has not approved; see `reviewCode`.
    */
-  readonly code: 'invalid' | 'not-found' | 'storage' | 'lost' | 'internal'
+  readonly code: 'invalid' | 'not-found' | 'storage' | 'lost' | 'internal' | 'consent'
   /** A whole sentence for the reader. */
   readonly message: string
   /** What a bug report needs; may be empty. */

@@ -15,7 +15,7 @@ import { rowText } from '../../app/trace/text.ts'
 import { UsageError } from './arguments.ts'
 import { orrery } from './command.ts'
 import { type Compared, type ComparedRun, comparison } from './comparison.ts'
-import { readReplayFile, told } from './replay.ts'
+import { readReplayFile, tellAboutCode, told } from './replay.ts'
 import { problemLine, quoted, replayCommand } from './report.ts'
 import type { Request, RunWords } from './request.ts'
 import { type Bench, defaultScenario, findLab, prepare } from './session.ts'
@@ -111,6 +111,7 @@ function keptSides(bench: Bench, files: readonly [string, string]): Sides {
   const [a, b] = replays.map((replay, i): Side => {
     const file = files[i]!
     const spec = told(file, specOf(replay, lab))
+    tellAboutCode(bench.terminal, file, replay)
     const changed = labHasChanged(replay, lab) ? ', of a lab that has changed since' : ''
     const { variant, scenario, seed } = replay
     const name = `${path.basename(file)} (${variant}, ${scenario}, seed ${seed}${changed})`

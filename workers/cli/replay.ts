@@ -44,6 +44,7 @@ export async function replay(
   const lab = findLab(bench.folder, kept.lab)
   const spec = told(file, specOf(kept, lab))
   const expected = told(file, await unpackedRows(kept.rows))
+  tellAboutCode(terminal, file, kept)
   if (!json) await terminal.print(titleLine(terminal, lab.id, spec))
   const { trace, done } = await follow(bench, spec, true)
   const { result, batches = [] } = done
@@ -57,6 +58,16 @@ export async function replay(
   const replayed = { file, replay: kept, expected, trace, result, verdict, labChanged, reason }
   await terminal.print(...(json ? [toJson(asJson(replayed))] : lines(terminal, replayed)))
   return verdict.kind === 'identical' ? 0 : 1
+}
+
+/** Prints a notice on stderr if a replay contains code. Naming the file is consent to run it. */
+export function tellAboutCode(terminal: Terminal, file: string, { code }: Replay): void {
+  const names = Object.keys(code)
+  if (names.length === 0) return
+  const notice =
+    `Notice: ${file} contains code (${names.join(', ')}), and this command runs it. ` +
+    'The code can do anything that your own programs can do.'
+  terminal.tell(terminal.style('yellow', notice))
 }
 
 /** A value; throws the sentence that is there instead as a {@link UsageError}. */

@@ -1,0 +1,41 @@
+/** Methods for reviewing and approving code that came from a replay or an import. */
+import { z } from 'zod'
+import { labId, titled, variantId, whichRun } from './values.ts'
+
+const hash = z.string().regex(/^[0-9a-f]{64}$/)
+
+const pendingFile = titled('PendingFile', {
+  /** Whether the file belongs to the lab, to the user's workspace, or to the run in the request. */
+  origin: z.enum(['lab', 'workspace', 'run']),
+  file: z.string(),
+  /** The SHA-256 hash of the code, which `approveCode` takes. */
+  hash,
+  /** The differences from the lab's version of the file. `line` counts from 1 in that version. */
+  changes: z.array(
+    z.object({
+      line: z.int(),
+      lines: z.array(z.object({ sign: z.enum([' ', '-', '+']), text: z.string() })),
+    }),
+  ),
+})
+/** A file that does not run until the user approves it. */
+export type PendingFile = z.infer<typeof pendingFile>
+
+export const consentMethods = {
+  reviewCode: {
+    params: z.strictObject({
+      lab: labId,
+      /** The default is `mine`, which includes the user's workspace files. */
+      variant: variantId.optional(),
+      code: whichRun.code,
+      definition: whichRun.definition,
+    }),
+    result: z.object({ files: z.array(pendingFile) }),
+    says: 'Lists the files of a lab or a run that need approval, each with a diff. It runs no code.',
+  },
+  approveCode: {
+    params: z.strictObject({ lab: labId, hashes: z.array(hash).max(10_000) }),
+    result: z.object({}),
+    says: 'Approves the code with these hashes from `reviewCode`. Until then, calls that would run it fail with `consent`.',
+  },
+}

@@ -1,0 +1,275 @@
+/**
+ * Decides which code may run. Code counts as the user's own unless it arrived from outside, so
+ * typing, external editors, and programs that send their own code need no approval. Code from a
+ * replay or an import is recorded as pending before anything can run it.
+ */
+import type { Files } from '../../app/catalogue/lab-files.ts'
+import { fail } from '../../app/contract/failure.ts'
+import type { Emit } from '../../app/contract/host.ts'
+import type { LabFiles } from '../../app/lab/run.ts'
+import type { ImportedFile } from '../import-hook.ts'
+import { reasonOf } from '../refusal.ts'
+import {
+  backUpRecords,
+  type ConsentRecords,
+  hashText,
+  readRecords,
+  recordsFile,
+  writeRecords,
+} from './records.ts'
+import {
+  binLocation,
+  extractLabCode,
+  extractSources,
+  labLocation,
+  readSources,
+  type Source,
+  workspaceLocation,
+} from './sources.ts'
+
+/**
+ * Code in these places is the user's own unless it is pending. `runs/` is not among them, because
+ * users copy other people's replay files into that folder.
+ */
+const ownPlaces = ['workspace', 'labs', 'bin', 'history.jsonl', 'cards.jsonl']
+
+/** The labs that ship with the app. */
+export interface ShippedLabs {
+  all(): readonly LabFiles[]
+  has(id: string): boolean
+}
+
+export class Consent {
+  readonly #dataFolder: string
+  readonly #shippedLabs: ShippedLabs
+  readonly #records: ConsentRecords
+  /** Hashes of the code that has been allowed to run since the app started. */
+  readonly #evaluated = new Set<string>()
+  #shippedHashes: ReadonlySet<string> | null = null
+  #isDirty = false
+
+  constructor(dataFolder: string, shippedLabs: ShippedLabs, broadcast: Emit) {
+    this.#dataFolder = dataFolder
+    this.#shippedLabs = shippedLabs
+    const records = readRecords(dataFolder)
+    if (typeof records !== 'string') {
+      this.#records = records
+      return
+    }
+    this.#records = { trusted: new Set(), pending: new Set(), restricted: new Set() }
+    this.#isDirty = true
+    if (records === 'first-start') {
+      for (const { text } of readSources(dataFolder, ['runs'])) this.#trust(hashText(text))
+    } else {
+      // Without the records, the user's code cannot be told apart from imported code.
+      backUpRecords(dataFolder)
+      for (const source of readSources(dataFolder, ownPlaces)) this.#hold(source)
+      broadcast('notice', {
+        message:
+          'The record of approved code is missing or damaged. Your files are unchanged, but you ' +
+          'must review and approve the code in your data folder again before it runs.',
+        detail: recordsFile(dataFolder),
+      })
+    }
+    this.#saveIfPossible()
+  }
+
+  /** False if no code at all awaits approval, which lets callers skip reading files. */
+  get hasPending(): boolean {
+    return this.#records.pending.size + this.#records.restricted.size > 0
+  }
+
+  // ---- Code that arrives from outside ------------------------------------------------------
+
+  /** Records the code of an import. Throws `storage` if it cannot, which cancels the import. */
+  recordImport(files: readonly ImportedFile[]): void {
+    const sources = files.flatMap(({ file, text }) => extractSources(file, text))
+    if (this.#recordArrival(sources)) this.#save('The import was canceled')
+  }
+
+  /** Records the code of a replay. `ownTexts` is the user's code that may not be on the disk yet. */
+  recordReplay(code: Files, ownTexts: readonly string[] = []): void {
+    const foreign = Object.values(code).filter((text) => !ownTexts.includes(text))
+    this.#recordArrival(foreign.map((text) => ({ text, location: null })))
+    // A replay can be viewed on a read-only disk. It is recorded again whenever it is opened.
+    this.#saveIfPossible()
+  }
+
+  /** Returns whether any of the sources needs approval. */
+  #recordArrival(sources: readonly Source[]): boolean {
+    const unknown = sources.filter(({ text }) => !this.#isTrusted(text))
+    if (unknown.length === 0) return false
+    const own = readSources(this.#dataFolder, ownPlaces).filter((one) => !this.#isPending(one))
+    const ownHashes = new Set(own.map(({ text }) => hashText(text)))
+    const foreign = unknown.filter(({ text }) => !ownHashes.has(hashText(text)))
+    const locations = new Set(foreign.flatMap(({ location }) => location ?? []))
+    // Only trusted code runs in a restricted lab, so the user's own files there become trusted.
+    for (const { text, location } of [...own, ...unknown]) {
+      const hash = hashText(text)
+      if (location !== null && locations.has(location) && ownHashes.has(hash)) this.#trust(hash)
+    }
+    for (const source of foreign) this.#hold(source)
+    return foreign.length > 0
+  }
+
+  // ---- Code that the user vouches for ------------------------------------------------------
+
+  /** Approves code by hash. Throws `storage` if the approval lasts only until the app closes. */
+  approve(hashes: readonly string[]): void {
+    for (const hash of hashes) if (this.#records.pending.has(hash)) this.#trust(hash)
+    this.#save('The approval lasts only until Orrery is closed')
+  }
+
+  /** Remembers the code of a run that the user saves, so that the replay opens without a prompt. */
+  recordSavedRun(code: Files): void {
+    for (const text of Object.values(code)) this.#trust(hashText(text))
+    this.#saveIfPossible()
+  }
+
+  // ---- Checks ------------------------------------------------------------------------------
+
+  /** Returns the files that need approval among files that are not stored in a lab or workspace. */
+  findPending(files: Files): Files {
+    return filterFiles(files, (_, text) => this.#isPending({ text, location: null }))
+  }
+
+  /** Returns the code of a lab that needs approval. */
+  findPendingInLab({ id, files }: LabFiles): Files {
+    if (!this.hasPending || this.#shippedLabs.has(id)) return {}
+    const location = labLocation(id)
+    return filterFiles(extractLabCode(files), (_, text) => this.#isPending({ text, location }))
+  }
+
+  /**
+   * Returns the names of the files that prevent a lab from running with `code`. If there are none,
+   * the caller is about to run the code, and a replay that contains it later needs no approval.
+   */
+  admit(lab: LabFiles, code: Files = {}): string[] {
+    const pending = Object.keys({ ...this.findPendingInLab(lab), ...this.findPending(code) })
+    if (pending.length > 0) return pending
+    for (const text of [...Object.values(lab.files), ...Object.values(code)]) {
+      this.#evaluated.add(hashText(text))
+    }
+    return []
+  }
+
+  // ---- Labs and workspace files as they are stored -----------------------------------------
+
+  /** Returns the stored code of a lab that needs approval, and updates the lab's restriction. */
+  inspectLab(lab: LabFiles): Files {
+    const pending = this.findPendingInLab(lab)
+    const location = labLocation(lab.id)
+    for (const text of Object.values(pending)) this.#hold({ text, location })
+    if (Object.keys(pending).length === 0) this.#release(location)
+    this.#saveIfPossible()
+    return pending
+  }
+
+  /** Returns the stored edits that need approval, and updates the restriction of each. */
+  inspectWorkspace(lab: string, edits: Files): Files {
+    if (!this.hasPending) return {}
+    const pending = filterFiles(edits, (file, text) => {
+      const source = { text, location: workspaceLocation(lab, file) }
+      const isPending = this.#isPending(source)
+      if (isPending) this.#hold(source)
+      else this.#release(source.location)
+      return isPending
+    })
+    this.#saveIfPossible()
+    return pending
+  }
+
+  /**
+   * Must be called before an edit is saved. A pending file stays pending with its new text, and a
+   * file that the user creates after discarding an imported one is the user's own.
+   */
+  beforeSaveEdit(lab: string, file: string, text: string, edits: Files): void {
+    if (!(file in edits)) this.#release(workspaceLocation(lab, file))
+    this.inspectWorkspace(lab, edits)
+    this.inspectWorkspace(lab, { [file]: text })
+  }
+
+  /** Must be called before a lab moves into or out of the bin, so that its restriction follows. */
+  beforeMoveLab(lab: string, to: 'bin' | 'labs'): void {
+    const [inLabs, inBin] = [labLocation(lab), binLocation(lab)]
+    const { restricted } = this.#records
+    if (to === 'bin' && restricted.has(inLabs)) this.#add(restricted, inBin)
+    if (to === 'labs' && restricted.has(inBin)) this.#add(restricted, inLabs)
+    this.#saveIfPossible()
+  }
+
+  afterRestoreLab(lab: string): void {
+    this.#release(binLocation(lab))
+    this.#saveIfPossible()
+  }
+
+  /** Must be called for a new lab, whose ID may have belonged to a discarded one. */
+  releaseLab(lab: string): void {
+    this.#release(labLocation(lab))
+    this.#release(binLocation(lab))
+    this.#saveIfPossible()
+  }
+
+  // ---- Records -----------------------------------------------------------------------------
+
+  #isPending({ text, location }: Source): boolean {
+    const { pending, restricted } = this.#records
+    const isRestricted = location !== null && restricted.has(location)
+    return (isRestricted || pending.has(hashText(text))) && !this.#isTrusted(text)
+  }
+
+  #isTrusted(text: string): boolean {
+    if (text.trim() === '') return true
+    const hash = hashText(text)
+    if (this.#records.trusted.has(hash) || this.#evaluated.has(hash)) return true
+    this.#shippedHashes ??= new Set(
+      this.#shippedLabs
+        .all()
+        .flatMap(({ files }) => Object.values(extractLabCode(files)).map(hashText)),
+    )
+    return this.#shippedHashes.has(hash)
+  }
+
+  #hold({ text, location }: Source): void {
+    this.#add(this.#records.pending, hashText(text))
+    if (location !== null) this.#add(this.#records.restricted, location)
+  }
+
+  #release(location: string): void {
+    if (this.#records.restricted.delete(location)) this.#isDirty = true
+  }
+
+  #trust(hash: string): void {
+    this.#records.pending.delete(hash)
+    this.#add(this.#records.trusted, hash)
+  }
+
+  #add(set: Set<string>, value: string): void {
+    if (!set.has(value)) this.#isDirty = true
+    set.add(value)
+  }
+
+  #save(consequence: string): void {
+    if (!this.#isDirty) return
+    try {
+      writeRecords(this.#dataFolder, this.#records)
+      this.#isDirty = false
+    } catch (error) {
+      const cause = `the record of approved code could not be saved: ${reasonOf(error)}`
+      throw fail('storage', `${consequence} because ${cause}.`, recordsFile(this.#dataFolder))
+    }
+  }
+
+  /** The records in memory stay in force, and the next change tries the disk again. */
+  #saveIfPossible(): void {
+    try {
+      this.#save('')
+    } catch {
+      // `UserFiles` already tells the user about a data folder that cannot be written.
+    }
+  }
+}
+
+function filterFiles(files: Files, keep: (file: string, text: string) => boolean): Files {
+  return Object.fromEntries(Object.entries(files).filter(([file, text]) => keep(file, text)))
+}

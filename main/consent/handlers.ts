@@ -1,0 +1,64 @@
+/** Lets a window review and approve code that arrived from outside. */
+import { type Files, servicesOf } from '../../app/catalogue/lab-files.ts'
+import type { consentMethods, PendingFile } from '../../app/contract/consent.ts'
+import type { Handlers } from '../../app/contract/host.ts'
+import { diffTexts } from '../../app/exercise/changes.ts'
+import type { Catalogue } from '../catalogue.ts'
+import { type Desk, mine } from '../desk.ts'
+import type { Consent } from './consent.ts'
+import { hashText } from './records.ts'
+import { extractLabCode } from './sources.ts'
+
+/** Aligning two files takes memory in proportion to the product of their line counts. */
+const maxAlignedLinePairs = 4_000_000
+
+export function consentHandlers(
+  consent: Consent,
+  desk: Desk,
+  catalogue: Catalogue,
+): Pick<Handlers, keyof typeof consentMethods> {
+  return {
+    reviewCode: async ({ lab: id, variant = mine, code = {}, definition = {} }) => {
+      const lab = await desk.lab(id)
+      const original = extractLabCode(catalogue.originalOf(id)?.files.files ?? {})
+      const services = servicesOf(lab.files.files, variant === mine ? 'pattern' : variant) ?? {}
+      const inLab = consent.inspectLab(lab.files)
+      const inWorkspace = variant === mine ? await desk.pendingEdits(lab) : {}
+      const inRun = consent.findPending({ ...code, ...definition })
+      return {
+        files: [
+          ...describeFiles('lab', inLab, original),
+          ...describeFiles('workspace', inWorkspace, services),
+          ...describeFiles('run', inRun, { ...lab.files.files, ...services }),
+        ],
+      }
+    },
+    approveCode: async ({ lab: id, hashes }) => {
+      await desk.lab(id)
+      try {
+        consent.approve(hashes)
+      } finally {
+        // This lifts the restrictions now, so that the next change in an external editor is trusted.
+        await desk.pendingEdits(await desk.lab(id))
+        desk.changed(id)
+      }
+      return {}
+    },
+  }
+}
+
+function describeFiles(origin: PendingFile['origin'], files: Files, bases: Files): PendingFile[] {
+  return Object.entries(files).map(([file, text]) => {
+    const base = Object.hasOwn(bases, file) ? bases[file]! : null
+    return { origin, file, hash: hashText(text), changes: diffAgainst(base, text) }
+  })
+}
+
+/** Shows the whole file as added if there is nothing useful to compare it with. */
+function diffAgainst(base: string | null, text: string): PendingFile['changes'] {
+  const lines = text.split('\n')
+  const isComparable =
+    base !== null && base !== text && base.split('\n').length * lines.length <= maxAlignedLinePairs
+  if (!isComparable) return [{ line: 1, lines: lines.map((text) => ({ sign: '+', text })) }]
+  return diffTexts(base, text).map(({ line, lines }) => ({ line, lines: [...lines] }))
+}

@@ -1,0 +1,104 @@
+/** Finds the code in the files of a data folder. Nothing here evaluates it. */
+import { readdirSync, readFileSync } from 'node:fs'
+import path from 'node:path'
+import type { Files } from '../../app/catalogue/lab-files.ts'
+import { parseNote } from '../../app/catalogue/note.ts'
+import { textOfFile } from '../../app/formats/file-text.ts'
+import { readReplay } from '../../app/replay/read.ts'
+
+/** One piece of code. */
+export interface Source {
+  readonly text: string
+  /** The lab or workspace file that holds it, or null if the user cannot edit it in place. */
+  readonly location: string | null
+}
+
+// Locations are lowercase because file names on Windows and macOS ignore case.
+export function labLocation(lab: string): string {
+  return `labs/${lab}`.toLowerCase()
+}
+
+export function binLocation(lab: string): string {
+  return `bin/${lab}`.toLowerCase()
+}
+
+export function workspaceLocation(lab: string, file: string): string {
+  return `workspace/${lab}/${file}`.toLowerCase()
+}
+
+/**
+ * Returns the code in each file of a lab. Markdown is not code, but the app runs the SQL queries in
+ * the front matter of `note.md` to compute the lesson's numbers.
+ */
+export function extractLabCode(files: Files): Files {
+  const entries = Object.entries(files).flatMap(([file, text]): [string, string][] => {
+    if (file.toLowerCase() === 'note.md') return [[file, extractQueries(text)]]
+    return file.toLowerCase().endsWith('.md') ? [] : [[file, text]]
+  })
+  return Object.fromEntries(entries)
+}
+
+function extractQueries(markdown: string): string {
+  const note = parseNote(markdown)
+  return note.ok ? Object.values(note.value.figures).join('\n') : ''
+}
+
+/** Returns the code in one file, which is identified by its path in the data folder. */
+export function extractSources(file: string, text: string): Source[] {
+  const [top = '', lab = '', ...rest] = file.toLowerCase().split('/')
+  const inner = rest.join('/')
+  if (top === 'workspace') return [{ text, location: workspaceLocation(lab, inner) }]
+  if (top === 'labs' || top === 'bin') {
+    const location = top === 'labs' ? labLocation(lab) : binLocation(lab)
+    return Object.values(extractLabCode({ [inner]: text })).map((text) => ({ text, location }))
+  }
+  return extractRunCode(top, text).map((text) => ({ text, location: null }))
+}
+
+function extractRunCode(top: string, text: string): string[] {
+  if (top === 'history.jsonl' || top === 'cards.jsonl') return text.split('\n').flatMap(codeInLine)
+  if (top !== 'runs') return []
+  const replay = readReplay(text)
+  return typeof replay === 'string' ? [] : Object.values(replay.code)
+}
+
+/** Accepts more than the readers of these files do, so that no entry they accept is missed. */
+function codeInLine(line: string): string[] {
+  try {
+    const { run } = JSON.parse(line.trim()) as { run?: { code?: object; definition?: object } }
+    const files: unknown[] = [run?.code, run?.definition].flatMap((all) => Object.values(all ?? {}))
+    // A history entry stores a file as an array of lines, and a card stores it as a string.
+    return files.map((file) => (Array.isArray(file) ? file.join('\n') : String(file)))
+  } catch {
+    return []
+  }
+}
+
+/** Returns the code in the given top-level files and folders. Unreadable files are skipped. */
+export function readSources(dataFolder: string, names: readonly string[]): Source[] {
+  return names
+    .flatMap((name) => listFiles(dataFolder, name))
+    .flatMap((file) => {
+      try {
+        const bytes = readFileSync(path.join(dataFolder, file))
+        // Lab files are always decoded as UTF-8, and they keep a byte order mark.
+        const text = /^(labs|bin)\//.test(file) ? null : textOfFile(bytes)
+        return extractSources(file, text ?? bytes.toString('utf8'))
+      } catch {
+        return []
+      }
+    })
+}
+
+function listFiles(dataFolder: string, name: string): string[] {
+  try {
+    return readdirSync(path.join(dataFolder, name), { withFileTypes: true }).flatMap((entry) => {
+      const file = `${name}/${entry.name}`
+      if (entry.name.startsWith('.')) return []
+      return entry.isDirectory() ? listFiles(dataFolder, file) : [file]
+    })
+  } catch {
+    // The name is a file, or it does not exist.
+    return [name]
+  }
+}
