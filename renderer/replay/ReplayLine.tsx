@@ -24,7 +24,7 @@ export function ReplayLine() {
         {typeof verdict === 'string'
           ? t('replay.notReplayed', { verdict })
           : verdict === null
-            ? t('replay.replaying')
+            ? waitingText(replaying)
             : verdictText(verdict, grouped)}
       </span>
       <span
@@ -69,6 +69,11 @@ export function ReplayLine() {
       )}
     </div>
   )
+}
+
+function waitingText({ isViewOnly, expected }: Replaying): string {
+  if (!isViewOnly) return t('replay.replaying')
+  return expected === null ? t('consent.noRecording') : t('consent.recording')
 }
 
 function Mark({ verdict }: { verdict: Replaying['verdict'] }) {

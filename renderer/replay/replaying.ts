@@ -10,6 +10,8 @@ import type { Replay } from '../../app/replay/replay.ts'
 import { unpackedRows } from '../../app/replay/rows.ts'
 import { type Verdict, verdictOf } from '../../app/replay/verdict.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
+import { showRequest, withdrawRequest } from '../consent/consent.ts'
+import { lockedStore } from '../consent/locked.ts'
 import { runStore } from '../instrument/run-store.ts'
 import { measuredReason } from '../run/measured.ts'
 import { borrowedStore, showBorrowed } from '../store/borrowed.ts'
@@ -20,6 +22,7 @@ import { createStore } from '../store/store.ts'
 import { showView } from '../store/view.ts'
 import { t } from '../words/words.ts'
 import { runAside } from './aside.ts'
+import { showRecording } from './recording.ts'
 
 /** What is told of a replay. */
 export interface Replaying {
@@ -35,6 +38,8 @@ export interface Replaying {
   readonly labChanged: boolean
   /** What the simulation has learnt since, if that is why the runs part. */
   readonly reason: string | null
+  /** The code is not approved, so the panes show the recorded events and nothing runs. */
+  readonly isViewOnly?: boolean
 }
 
 /** The replay, if there is one, and whether both its sides are looked at. */
@@ -59,15 +64,21 @@ export async function openFile(file: File): Promise<void> {
   await openReplay({ text }, file.name)
 }
 
-/** Opens a replay: shows its lab and code, chooses its settings, makes the run and judges it. */
+/**
+ * Opens a replay and shows its lab, code, and settings. If its code is approved, the replay runs
+ * and is compared with the recording. Otherwise the recording is shown.
+ */
 export async function openReplay(from: Params<'readReplay'>, source: string): Promise<void> {
   // What was wrong with the file before says nothing of this one.
   hush(topic)
   try {
     const { replay, labChanged } = await client().readReplay(from)
+    const { lab, variant, code } = replay
+    const { files } = await client().reviewCode({ lab, variant, code })
     const expected = await unpackedRows(replay.rows)
-    if (typeof expected === 'string')
-      tell(t('replay.theRunIsMade', { source, expected }), { topic })
+    if (typeof expected === 'string') {
+      tell(files.length > 0 ? expected : t('replay.theRunIsMade', { source, expected }), { topic })
+    }
     if (labStore.get().id !== replay.lab) await openLab({ lab: replay.lab })
     const { contents } = labStore.get()
     if (contents?.summary.id !== replay.lab) return
@@ -76,12 +87,17 @@ export async function openReplay(from: Params<'readReplay'>, source: string): Pr
       tell(t('replay.cantBeReplayedThis', { source, gone }), { stays: true, topic })
       return
     }
-    showBorrowed(replay)
+    withdrawRequest('replay')
+    showBorrowed(replay, { isApproved: files.length === 0 })
     const { scenario, seed, knobs, faults, withoutScenarioFaults } = replay
     settingsStore.set({ scenario, seed, knobs, faults, withoutScenarioFaults })
     showView('run')
     const rows = typeof expected === 'string' ? null : expected
-    start(replay, { source, labChanged, expected: rows })
+    const told = { source, labChanged, expected: rows }
+    if (files.length === 0) return start(replay, told)
+    view(replay, told)
+    const onApproved = () => void openReplay(from, source)
+    showRequest({ kind: 'replay', lab, files, onApproved, onDeclined: () => closeView(replay) })
   } catch (error) {
     tellFailure(error, topic)
   }
@@ -97,14 +113,36 @@ function goneFrom(lab: LabDescription | null, { scenario, knobs }: Replay): stri
 
 type Told = Pick<Replaying, 'source' | 'labChanged' | 'expected'>
 
-function start(replay: Replay, told: Told): void {
+function paramsOf(replay: Replay): Params<'startRun'> {
   const { lab, variant, scenario, seed, knobs, code, exercise } = replay
-  const spec: Params<'startRun'> = {
+  return {
     ...{ lab, variant, scenario, seed, knobs, code, history: true },
     faults: replay.faults,
     withoutScenarioFaults: replay.withoutScenarioFaults,
     ...(exercise === null ? {} : { exercise }),
   }
+}
+
+function view(replay: Replay, told: Told): void {
+  showRecording(paramsOf(replay), told.expected)
+  const { fingerprint } = replay
+  const nothing = { verdict: null, actual: null, reason: null }
+  replayStore.set({
+    replaying: { ...told, ...nothing, fingerprint, isViewOnly: true },
+    sides: false,
+  })
+}
+
+function closeView({ lab, variant }: Replay): void {
+  withdrawRequest('replay')
+  showBorrowed({ lab, variant, code: {} })
+  // The user may have started another run in the meantime, and that run stays.
+  if (runStore.state.run === null) runStore.clear()
+  replayStore.set({ replaying: null, sides: false })
+}
+
+function start(replay: Replay, told: Told): void {
+  const spec = paramsOf(replay)
   const { fingerprint } = replay
   const replaying = { ...told, fingerprint, verdict: null, actual: null, reason: null }
   void runStore.start(spec)
@@ -177,6 +215,7 @@ export function watchReplays(): void {
     const { borrowed } = borrowedStore.get()
     if (borrowed !== null && borrowed.lab !== labStore.get().id) {
       borrowedStore.set({ borrowed: null })
+      lockedStore.set({ variant: null })
     }
   })
 }

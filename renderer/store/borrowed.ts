@@ -3,6 +3,7 @@
  * which stays as it is.
  */
 import type { LabContents } from '../../app/contract/api.ts'
+import { lockedStore } from '../consent/locked.ts'
 import type { Files } from './code.ts'
 import { labStore, showContents, showVariant } from './lab.ts'
 import { createStore } from './store.ts'
@@ -31,11 +32,15 @@ export function withBorrowed(contents: LabContents, base: string, code: Files): 
 }
 
 /** Shows the code of a run of the open lab; the reader's own stays as it is. */
-export function showBorrowed(run: { lab: string; variant: string; code: Files }): void {
+export function showBorrowed(
+  run: { lab: string; variant: string; code: Files },
+  { isApproved = true } = {},
+): void {
   const { lab, variant, code } = run
   const { contents } = labStore.get()
   if (!contents) return
   const isEdited = Object.keys(code).length > 0
+  lockedStore.set({ variant: isEdited && !isApproved ? replayed : null })
   borrowedStore.set({ borrowed: isEdited ? { lab, base: variant, code } : null })
   showContents(withBorrowed(contents, variant, code))
   showVariant(isEdited ? replayed : variant)

@@ -66,6 +66,7 @@ test('replay: again, as a file, from a file, and kept', async ({ context, orrery
     const services = path.join('patterns', 'transactional-outbox', 'naive', 'order.ts')
     const code = { 'order.ts': [...readFileSync(services, 'utf8').split('\n'), ...order] }
     await drop(page, JSON.stringify({ ...saved, code }))
+    await page.getByRole('button', { name: 'Run their code' }).click()
     // Another comment is no other run.
     await expect(verdict(page)).toHaveText('replayed: identical', patient)
     await expect(page.getByRole('button', { name: 'Variant: replay' })).toBeVisible()

@@ -1,0 +1,107 @@
+/** Asks the user to approve code from a replay, a card, or an import. The main process enforces it. */
+import type { Params } from '../../app/contract/api.ts'
+import type { PendingFile } from '../../app/contract/consent.ts'
+import { removeOwn } from '../own/own-lab.ts'
+import { client, tell, tellFailure } from '../store/client.ts'
+import { labStore, openLab } from '../store/lab.ts'
+import { createStore } from '../store/store.ts'
+import { t } from '../words/words.ts'
+
+export interface ConsentRequest {
+  readonly kind: 'replay' | 'card' | 'lab' | 'workspace'
+  readonly lab: string
+  readonly files: readonly PendingFile[]
+  /** Continues with whatever needed the approval. */
+  readonly onApproved?: () => void
+  /** Closes or discards the code. */
+  readonly onDeclined?: () => void
+}
+
+export const consentStore = createStore<{
+  /** The request of a replay or a card. It is shown in preference to `ofLab`. */
+  ofRun: ConsentRequest | null
+  /** The request for the open lab's imported files. */
+  ofLab: ConsentRequest | null
+}>({ ofRun: null, ofLab: null })
+
+/** Counts requests, so that a late answer cannot bring back one that was withdrawn. */
+let generation = 0
+
+export function showRequest(request: ConsentRequest): void {
+  generation += 1
+  consentStore.set({ ofRun: request })
+}
+
+export function withdrawRequest(kind: 'replay' | 'card'): void {
+  if (kind === 'card') generation += 1
+  if (consentStore.get().ofRun?.kind === kind) consentStore.set({ ofRun: null })
+}
+
+/** Calls `start` as soon as the code of a card's run is approved, which it usually already is. */
+export function whenCardApproved(run: Params<'reviewCode'>, start: () => void): void {
+  const { lab, variant, code = {}, definition = {} } = run
+  const asked = ++generation
+  client()
+    .reviewCode({ lab, code, definition, ...(variant === undefined ? {} : { variant }) })
+    .then(({ files }) => {
+      if (asked !== generation) return
+      if (files.length === 0) start()
+      else showRequest({ kind: 'card', lab, files, onApproved: start })
+    }, tellFailure)
+}
+
+export async function approve({ lab, files, onApproved }: ConsentRequest): Promise<void> {
+  const hashes = files.map(({ hash }) => hash)
+  // If the disk refuses the approval, it still holds until the app closes.
+  await client().approveCode({ lab, hashes }).catch(tellFailure)
+  if (labStore.get().id !== lab) return
+  consentStore.set({ ofRun: null })
+  if (labStore.get().contents?.needsConsent) await openLab({ lab })
+  onApproved?.()
+}
+
+/** Follows the open lab and asks about its imported files. Returns a function that stops it. */
+export function watchImportedCode(): () => void {
+  let reviewed: string | null = null
+  const update = () => {
+    const { id, contents } = labStore.get()
+    if (consentStore.get().ofRun?.lab !== id) consentStore.set({ ofRun: null })
+    const lab = contents?.needsConsent ? contents.summary.id : null
+    if (lab === reviewed) return
+    reviewed = lab
+    consentStore.set({ ofLab: null })
+    if (lab === null || contents === null) return
+    client()
+      .reviewCode({ lab })
+      .then(({ files }) => {
+        if (reviewed !== lab || files.length === 0) return
+        consentStore.set({ ofLab: requestForLab(lab, contents.summary.title, files) })
+      }, tellFailure)
+  }
+  update()
+  return labStore.subscribe(update)
+}
+
+function requestForLab(lab: string, title: string, files: readonly PendingFile[]): ConsentRequest {
+  if (files.some(({ origin }) => origin === 'lab')) {
+    return { kind: 'lab', lab, files, onDeclined: () => void removeOwn(lab, title) }
+  }
+  const onDeclined = () => void discardEdits(lab, files).catch(tellFailure)
+  return { kind: 'workspace', lab, files, onDeclined }
+}
+
+async function discardEdits(lab: string, files: readonly PendingFile[]): Promise<void> {
+  const results = await Promise.all(files.map(({ file }) => client().resetFile({ lab, file })))
+  const removed = results.flatMap((result) => Object.entries(result.removed))
+  const reopen = async () => {
+    if (labStore.get().id === lab) await openLab({ lab })
+  }
+  const undo = async () => {
+    await Promise.all(removed.map(([file, text]) => client().saveFile({ lab, file, text })))
+    await reopen()
+  }
+  await reopen()
+  tell(t('consent.discarded'), {
+    action: { label: t('consent.undo'), run: () => void undo().catch(tellFailure) },
+  })
+}

@@ -1,0 +1,14 @@
+import { expect, test } from 'vitest'
+import { toBlocks } from './diff-blocks.ts'
+
+test('consent diff: characters that hide code are visible, and ordinary text is unchanged', () => {
+  const blocks = toBlocks([
+    { sign: ' ', text: '\tconst größe = 1\r' },
+    { sign: '+', text: '// comment\rfirst()' },
+    { sign: '+', text: '// comment\u2028second() \u202e' },
+  ])
+  expect(blocks).toEqual([
+    { sign: ' ', text: '  \tconst größe = 1\n' },
+    { sign: '+', text: '+ // comment⟨U+000D⟩first()\n+ // comment⟨U+2028⟩second() ⟨U+202E⟩\n' },
+  ])
+})

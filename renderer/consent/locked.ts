@@ -1,0 +1,13 @@
+/**
+ * Keeps unapproved code read-only. An edit changes the hash of the code, so the main process would
+ * take an edited copy of a replay's code for the user's own.
+ */
+import type { LabContents } from '../../app/contract/api.ts'
+import { createStore } from '../store/store.ts'
+
+/** The variant that shows the unapproved code of a replay, if there is one. */
+export const lockedStore = createStore<{ variant: string | null }>({ variant: null })
+
+export function isLocked(state: { contents: LabContents | null; variant: string }): boolean {
+  return state.contents?.needsConsent === true || state.variant === lockedStore.get().variant
+}

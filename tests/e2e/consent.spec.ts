@@ -1,0 +1,195 @@
+/** Code from a replay or an import can be read, and it runs only after the user approves it. */
+import { execFileSync } from 'node:child_process'
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import type { Locator, Page } from '@playwright/test'
+import { type Orrery, root } from './orrery.ts'
+import { Panes } from './panes.ts'
+import { expect, test } from './window.ts'
+
+const patient = { timeout: 60_000 }
+const marker = '// written by somebody else'
+const retry = path.join(root, 'patterns', 'retry')
+const shipped = (file: string): string => readFileSync(path.join(retry, file), 'utf8')
+const foreignShop = `${shipped('services/shop.ts')}${marker}\n`
+
+const barOf = (page: Page): Locator => page.getByRole('region', { name: 'View only' })
+
+async function screenshot(page: Page, name: string): Promise<void> {
+  const folder = process.env.ORRERY_SHOTS
+  if (folder) await page.screenshot({ path: path.join(folder, `consent-${name}.png`) })
+}
+
+/** Saves a run of the retry lab with modified code, as another user would. */
+function saveForeignReplay({ folder }: Orrery): string {
+  const code = path.join(folder, 'code')
+  const file = path.join(folder, 'friend.orrery')
+  mkdirSync(code)
+  writeFileSync(path.join(code, 'shop.ts'), foreignShop)
+  const cli = path.join(root, 'main', 'orrery.mjs')
+  const words = ['run', 'retry', '--variant', 'pattern', '--code', code, '--json', '--save', file]
+  execFileSync(process.execPath, [cli, ...words], { stdio: 'ignore' })
+  return file
+}
+
+async function importFiles(page: Page, files: Record<string, string>): Promise<void> {
+  await page.getByRole('button', { name: 'Appearance and help' }).click()
+  await page.getByRole('menuitem', { name: /About/ }).click()
+  const buffer = Buffer.from(JSON.stringify({ orrery: 'data', format: 1, files }))
+  const loaded = page.waitForEvent('load')
+  await new Panes(page).giveFile({ name: 'data.json', mimeType: 'application/json', buffer }, () =>
+    page.getByRole('button', { name: 'Bring it back' }).click(),
+  )
+  await loaded
+}
+
+async function expectReadOnly({ page, lines }: Panes): Promise<void> {
+  await lines.click()
+  await page.keyboard.type('x')
+  await expect(page.getByText('You can edit this code after you approve it.').first()).toBeVisible()
+}
+
+test('consent: a replay with code is view-only until its code is approved', async ({
+  context,
+  orrery,
+}) => {
+  orrery.preferTourDone()
+  const file = saveForeignReplay(orrery)
+  const { events } = JSON.parse(readFileSync(file, 'utf8'))
+  const page = await context.newPage()
+  await page.goto(await orrery.start())
+  const panes = new Panes(page)
+  const bar = barOf(page)
+  const status = page.locator('.replay-line [role="status"]')
+  const open = () => panes.giveFile(file, () => page.keyboard.press('ControlOrMeta+O'))
+  await expect(page.getByRole('navigation', { name: 'Labs' })).toBeVisible()
+
+  await test.step('the panes show the recorded events', async () => {
+    await open()
+    await expect(bar).toContainText('can do anything that your own programs can do', patient)
+    await expect(status).toHaveText('recorded events, not replayed', patient)
+    expect(await panes.event()).toEqual({ at: events, of: events })
+    await panes.dragTo(0.4)
+    expect((await panes.event()).at).toBeLessThan(events)
+    for (const tab of ['Tables', 'Checks', 'Charts', 'Trace', 'Log', 'Compare', 'Sequence']) {
+      await panes.show(tab)
+      await screenshot(page, `replay-${tab}`)
+    }
+  })
+
+  await test.step('neither typing nor Run approves the code', async () => {
+    await panes.show('Code')
+    await expectReadOnly(panes)
+    await page.keyboard.press('ControlOrMeta+Enter')
+    await expect(page.getByText(/has not been approved/).first()).toBeVisible()
+    await screenshot(page, 'replay-refused')
+    expect(readdirSync(path.join(orrery.folder, 'data', 'workspace'))).toEqual([])
+    await bar.getByRole('button', { name: 'Close replay' }).click()
+    await expect(bar).toHaveCount(0)
+    await expect(page.getByRole('button', { name: 'Variant: pattern' })).toBeVisible()
+  })
+
+  await test.step('the diff leads to the approval, by keyboard', async () => {
+    await open()
+    await bar.getByRole('button', { name: 'View code' }).press('Enter')
+    const dialog = page.getByRole('dialog', { name: 'Code that needs your approval' })
+    await expect(dialog.locator('.added')).toHaveText(`+ ${marker}`)
+    await expect(dialog.locator('.consent-files')).toBeFocused()
+    await screenshot(page, 'replay-diff')
+    await page.keyboard.press('Tab')
+    await expect(dialog.getByRole('button', { name: 'Run their code' })).toBeFocused()
+    await page.keyboard.press('Enter')
+    await expect(status).toHaveText('replayed: identical', patient)
+    await expect(bar).toHaveCount(0)
+  })
+
+  await test.step('the approval survives a restart', async () => {
+    await page.goto('about:blank')
+    await orrery.stop()
+    await page.goto(`${await orrery.start()}#retry`)
+    await panes.opened()
+    await open()
+    await expect(status).toHaveText('replayed: identical', patient)
+  })
+})
+
+test('consent: imported labs, workspace files, and cards wait for approval', async ({
+  context,
+  orrery,
+}) => {
+  orrery.preferTourDone()
+  const data = path.join(orrery.folder, 'data')
+  const names = readdirSync(retry, { recursive: true, encoding: 'utf8' })
+    .filter((name) => /\.(ts|md)$/.test(name))
+    .map((name) => name.replaceAll(path.sep, '/'))
+  const labFiles = (id: string) => ({
+    ...Object.fromEntries(names.map((name) => [`labs/${id}/${name}`, shipped(name)])),
+    [`labs/${id}/lab.ts`]: `${shipped('lab.ts')}${marker} in ${id}\n`,
+  })
+  const { variant, scenario, seed } = JSON.parse(readFileSync(saveForeignReplay(orrery), 'utf8'))
+  const code = { 'shop.ts': `${foreignShop}// on a card\n` }
+  const run = { variant, scenario, seed, knobs: {}, faults: [], code, event: 5, check: 'A check' }
+  const card = { lab: 'retry', question: 'What breaks next?', answer: 'Nothing.', run }
+  const page = await context.newPage()
+  await page.goto(await orrery.start())
+  const panes = new Panes(page)
+  const bar = barOf(page)
+  const go = (hash: string) => page.evaluate((to) => location.assign(to), hash)
+  await importFiles(page, {
+    ...labFiles('my-retry'),
+    ...labFiles('my-retry-2'),
+    'workspace/retry/shop.ts': foreignShop,
+    'cards.jsonl': `${JSON.stringify(card)}\n`,
+  })
+
+  await test.step('the home page lists the pending labs', async () => {
+    await expect(page.getByRole('navigation', { name: 'Labs' })).toContainText('Your labs')
+    await screenshot(page, 'home')
+  })
+
+  await test.step('one lab is discarded', async () => {
+    await go('#my-retry-2')
+    await bar.getByRole('button', { name: 'Discard lab' }).click()
+    await expect(page.getByRole('navigation', { name: 'Labs' })).toBeVisible()
+    expect(readdirSync(path.join(data, 'bin'))).toEqual(['my-retry-2'])
+  })
+
+  await test.step('the other lab is read, approved, and run', async () => {
+    await go('#my-retry')
+    await expect(bar).toContainText('This lab contains imported code')
+    await expectReadOnly(panes)
+    await screenshot(page, 'lab')
+    await bar.getByRole('button', { name: 'View code' }).click()
+    const dialog = page.getByRole('dialog')
+    await expect(dialog.locator('.added')).toHaveText(`+ ${marker} in my-retry`)
+    // A description is cached only after a lab process has evaluated the lab.
+    expect(existsSync(path.join(data, 'cache', 'descriptions.json'))).toBe(false)
+    await dialog.getByRole('button', { name: 'Approve their code' }).click()
+    await expect(bar).toHaveCount(0)
+    await panes.opened()
+    await panes.finished()
+  })
+
+  await test.step('workspace files are discarded, and Undo does not approve them', async () => {
+    await go('#retry')
+    await expect(bar).toContainText('Your workspace for this lab')
+    await expectReadOnly(panes)
+    await screenshot(page, 'workspace')
+    await bar.getByRole('button', { name: 'Discard files' }).click()
+    await expect(bar).toHaveCount(0)
+    await page.getByRole('button', { name: 'Undo' }).click()
+    await bar.getByRole('button', { name: 'Discard files' }).click()
+    await expect(bar).toHaveCount(0)
+    expect(readdirSync(path.join(data, 'workspace', 'retry'))).toEqual([])
+  })
+
+  await test.step('a card asks before it runs its code', async () => {
+    await page.getByRole('tab', { name: /^Cards/ }).click()
+    await screenshot(page, 'cards')
+    await page.getByRole('button', { name: /What breaks next/ }).click()
+    await expect(bar).toContainText('This card contains imported code')
+    await screenshot(page, 'card')
+    await bar.getByRole('button', { name: 'Run their code' }).click()
+    await expect(page.getByRole('button', { name: 'Variant: replay' })).toBeVisible(patient)
+  })
+})
