@@ -1,5 +1,6 @@
 import { type ReactNode, useEffect, useState } from 'react'
 import { LabsSheet } from '../catalogue/LabsSheet.tsx'
+import { ConsentBar } from '../consent/ConsentBar.tsx'
 import { Boundary } from '../controls/Boundary.tsx'
 import { later } from '../controls/later.tsx'
 import { Split } from '../controls/Split.tsx'
@@ -50,6 +51,7 @@ export function Window() {
     <TipProvider>
       <div className="app">
         <TopBar />
+        <ConsentBar />
         <main className="app-body">
           {isHome ? (
             <Boundary name={t('app.theFirstPage')}>

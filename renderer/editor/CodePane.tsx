@@ -1,5 +1,6 @@
 import { useMemo } from 'react'
 import type { LabContents } from '../../app/contract/api.ts'
+import { isLocked } from '../consent/locked.ts'
 import { Empty } from '../controls/Empty.tsx'
 import { later } from '../controls/later.tsx'
 import { useActions } from '../keys/actions.ts'
@@ -143,6 +144,7 @@ function leadToNote(source: string, line: number): void {
 }
 
 function whyReadOnly(definition: boolean, variant: string): string {
+  if (isLocked(labStore.get())) return t('consent.readOnly')
   if (definition) return t('editor.whatTheLabIs')
   return t('editor.thisIsAsShipped', { variant })
 }

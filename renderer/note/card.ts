@@ -4,6 +4,7 @@ import type { LabDescription } from '../../app/lab/description.ts'
 import type { CardText } from '../../app/note/blocks.ts'
 import type { Instant } from '../../app/note/instants.ts'
 import { meantRun } from '../../app/note/meant.ts'
+import { whenCardApproved, withdrawRequest } from '../consent/consent.ts'
 import { runStore } from '../instrument/run-store.ts'
 import { showBorrowed } from '../store/borrowed.ts'
 import { showOnly } from '../store/panes.ts'
@@ -41,6 +42,7 @@ export function openCard(
 export function closeCard(): boolean {
   const wasOpen = open !== null
   open = null
+  withdrawRequest('card')
   if (wasOpen) runStore.uncover()
   return wasOpen
 }
@@ -89,6 +91,8 @@ function brokenStage({ event, check, ...schedule }: BrokenRun, { id: lab }: LabD
     return run && signatureOf(run.spec) === signature ? run : null
   }
   const withIt = (act: (run: StageRun, broken: number) => void) =>
+    whenCardApproved(spec, () => withRun(act))
+  const withRun = (act: (run: StageRun, broken: number) => void) =>
     void withSpec(spec, there, (run) => {
       const { variant, code = {} } = schedule
       showBorrowed({ lab, variant, code })

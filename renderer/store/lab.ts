@@ -1,5 +1,6 @@
 /** The open lab: its contents as they came, the reader's files, and what of them is shown. */
 import type { Catalogue, LabContents, LabSummary } from '../../app/contract/api.ts'
+import { isLocked } from '../consent/locked.ts'
 import { t } from '../words/words.ts'
 import type { Address } from './address.ts'
 import { client, hush, tell, tellFailure } from './client.ts'
@@ -198,6 +199,7 @@ function saveSoon(): void {
 export function editFile(file: string, text: string): void {
   const { contents, variant, edits } = labStore.get()
   if (!contents || textOf(contents, edits, variant, file) === text) return
+  if (isLocked({ contents, variant })) return
   if (file in contents.definition) {
     editDefinition(contents, file, text)
     return
@@ -227,7 +229,7 @@ function editDefinition(contents: LabContents, file: string, text: string): void
 
 /** True when a key in the shown variant would begin the reader's own code, and may. */
 export function mayEdit(state: LabState): boolean {
-  if (!state.contents) return false
+  if (!state.contents || isLocked(state)) return false
   if (state.file in state.contents.definition) return state.contents.summary.own
   return state.variant === mine || Object.keys(state.edits).length === 0
 }
