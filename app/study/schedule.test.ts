@@ -68,3 +68,23 @@ test('study: an interval in words', () => {
     [60_000, 600_000, 2 * 3_600_000, day, 8 * day, 61 * day, 800 * day].map(intervalText),
   ).toEqual(['1 min', '10 min', '2 h', '1 day', '8 days', '2 months', '2 years'])
 })
+
+test.each([
+  ['one minute later, across midnight UTC', Date.UTC(2026, 4, 4, 23, 59, 30), 60_000],
+  ['tomorrow', noon, day],
+  ['ten years from now', noon, 3_650 * day],
+])('study: a review dated %s does not break the schedule', (_, nowMs, aheadMs) => {
+  const reviews = [said('a', 4, nowMs + aheadMs)]
+  const preview = intervals(memories(reviews).get('retry a'), nowMs)
+  expect(preview[1]).toBeGreaterThan(0)
+  expect(preview[1]).toBeLessThan(3_600_000)
+
+  reviews.push(said('a', 1, nowMs))
+  expect(ask([card('a')], reviews, nowMs)).toEqual([])
+  expect(ask([card('a')], reviews, nowMs + preview[1])).toEqual(['a'])
+})
+
+test('study: reviews dated on a later day do not use up the daily limit', () => {
+  const reviews = [said('a', 3, noon + 30 * day)]
+  expect(ask([card('a'), card('b')], reviews, noon, 1)).toEqual(['b'])
+})

@@ -37,18 +37,26 @@ export function memories(reviews: readonly Review[]): ReadonlyMap<string, Memory
   const known = new Map<string, Memory>()
   for (const review of reviews) {
     const at = new Date(review.at)
-    const before = known.get(cardKey(review)) ?? createEmptyCard<Memory>(at)
-    known.set(cardKey(review), scheduler.next(before, at, review.grade as Rating).card)
+    known.set(cardKey(review), applyReview(known.get(cardKey(review)), at, review.grade))
   }
   return known
 }
 
+/**
+ * A wrong clock or an import can date the previous review after this one, and FSRS rejects a
+ * negative elapsed time. Such a review counts as if no time had passed. The card is scheduled from
+ * `at`, so that one date far in the future does not hide the card until then.
+ */
+function applyReview(memory: Memory | undefined, at: Date, grade: Grade): Memory {
+  const card = memory ?? createEmptyCard<Memory>(at)
+  const isOutOfOrder = card.last_review !== undefined && card.last_review > at
+  return scheduler.next(isOutOfOrder ? { ...card, last_review: at } : card, at, grade as Rating)
+    .card
+}
+
 /** How long after `nowMs` a card would be asked again for each grade, ms. */
 export function intervals(memory: Memory | undefined, nowMs: number): Record<Grade, number> {
-  const now = new Date(nowMs)
-  const card = memory ?? createEmptyCard<Memory>(now)
-  const after = (grade: Grade) =>
-    scheduler.next(card, now, grade as Rating).card.due.getTime() - nowMs
+  const after = (grade: Grade) => applyReview(memory, new Date(nowMs), grade).due.getTime() - nowMs
   return { 1: after(1), 2: after(2), 3: after(3), 4: after(4) }
 }
 
@@ -63,7 +71,10 @@ export function dayOf(nowMs: number): number {
 /** Keys of the cards that were answered on the day of `nowMs`. */
 export function answeredToday(reviews: readonly Review[], nowMs: number): ReadonlySet<string> {
   const today = dayOf(nowMs)
-  return new Set(reviews.filter(({ at }) => Date.parse(at) >= today).map(cardKey))
+  // A day with a daylight saving change has 23 or 25 hours.
+  const tomorrow = dayOf(today + 1.5 * dayMs)
+  const isToday = ({ at }: Review) => Date.parse(at) >= today && Date.parse(at) < tomorrow
+  return new Set(reviews.filter(isToday).map(cardKey))
 }
 
 /**
