@@ -1,5 +1,6 @@
 /** What a lab ships that a run is made of, as a short digest: has the lab changed since? */
 import { servicesOf } from '../catalogue/lab-files.ts'
+import { fnv1a } from '../formats/fnv1a.ts'
 import type { LabFiles } from '../lab/run.ts'
 
 /**
@@ -14,20 +15,9 @@ export function shippedDigest(
 ): string {
   const services = Object.entries(servicesOf(files, variant) ?? {})
   const used = [['lab.ts', files['lab.ts'] ?? ''] as const, ...services]
-  let hash = 0xcbf29ce484222325n
-  for (const [name, text] of used) {
-    if (name in edited) continue
+  const parts = used
+    .filter(([name]) => !(name in edited))
     // A checkout on Windows may have other line ends, which no run can see.
-    for (const part of [id, name, text.replace(/\r\n/g, '\n')]) hash = mixed(hash, `${part}\0`)
-  }
-  return hash.toString(16).padStart(16, '0')
-}
-
-/** FNV-1a over 64 bits, a UTF-16 unit at a time. */
-function mixed(hash: bigint, text: string): bigint {
-  let mix = hash
-  for (let at = 0; at < text.length; at++) {
-    mix = BigInt.asUintN(64, (mix ^ BigInt(text.charCodeAt(at))) * 0x100000001b3n)
-  }
-  return mix
+    .map(([name, text]) => `${id}\0${name}\0${text.replace(/\r\n/g, '\n')}\0`)
+  return fnv1a(parts.join(''))
 }

@@ -34,18 +34,34 @@ test('anki: a card is a note of two fields, in the deck of its lab, with tags', 
   ])
   expect(imported(text)).toEqual([
     [
-      'orrery-retry-is-a-b-so-when-it-dies',
+      expect.stringMatching(/^orrery-retry-is-a-b-so-when-it-dies-[0-9a-f]{16}$/),
       'Orrery::Retry : more',
       'Is <code>a &lt; b</code> &quot;so&quot; when it dies?',
       '<h3>No</h3><p><b>Never</b>, 3 &amp; more:</p><ul><li>one</li><li>two</li></ul><pre><code>if (a\t&amp;&amp; b)\n  &quot;c&quot;</code></pre>',
       'orrery retry',
     ],
     [
-      'orrery-retry-1-and-2',
+      expect.stringMatching(/^orrery-retry-1-and-2-[0-9a-f]{16}$/),
       'Orrery::Retry : more',
       '#1 and 2?',
       '<p>See &lt;script&gt;it&lt;/script&gt; <a href="https://a.b">x</a></p>',
       'orrery retry',
     ],
   ])
+})
+
+const guidsOf = (...questions: string[]) => {
+  const cards = questions.map((question) => ({ lab: 'retry', question, answer: 'Yes.' }))
+  return imported(ankiText(cards, () => 'Retry')).map(([guid]) => guid)
+}
+
+test('anki: different questions have different GUIDs', () => {
+  const withSymbols = ['Is w + r > n?', 'Is w + r < n?', '???', '…', '🚀', 'Is it -1?', 'Is it 1?']
+  const questions = [...withSymbols, 'Why retry?', 'Why, retry?', 'WHY RETRY']
+  expect(new Set(guidsOf(...questions)).size).toBe(questions.length)
+  expect(withSymbols.flatMap((question) => guidsOf(question))).toEqual(guidsOf(...withSymbols))
+})
+
+test('anki: an ordinary question keeps the GUID of earlier exports', () => {
+  expect(guidsOf('Why add jitter, and when?')).toEqual(['orrery-retry-why-add-jitter-and-when'])
 })

@@ -2,6 +2,7 @@
  * Cards as a text file that Anki imports without a question: its head says how it is to be read.
  * Imported again, a card takes the place of the one it was.
  */
+import { fnv1a } from '../formats/fnv1a.ts'
 import { slugOf } from '../note/address.ts'
 import { parseCard } from '../note/blocks.ts'
 import { blocksHtml, inlineHtml } from '../note/html.ts'
@@ -26,16 +27,36 @@ const head = [
 
 /** The file's text; each lab is a deck below `Orrery`. */
 export function ankiText(cards: readonly LabCard[], titleOf: (lab: string) => string): string {
+  const questionsByGuid = new Map<string, string>()
   const records = cards.map((card) => {
     const { question, answer } = parseCard(card)
     // Two colons would make a deck within the deck.
     const deck = `Orrery::${titleOf(card.lab).replaceAll('::', ':')}`
-    const guid = `orrery-${card.lab}-${slugOf(asAsked(card.question))}`
+    const guid = assignGuid(card, questionsByGuid)
     return [guid, deck, inlineHtml(question), blocksHtml(answer), `orrery ${card.lab}`]
   })
   // In quotes no record begins like a comment, and a tab or a new line is a part of its field.
   const lines = records.map((fields) => fields.map(quoted).join('\t'))
   return `${[...head, ...lines].join('\n')}\n`
+}
+
+/** Matches a character that a slug omits although it can change the meaning, such as `<` or `-1`. */
+const significantSymbol = /[^\p{L}\p{N}\s?!.,:;'"’“”…`*%/()-]|-\d/u
+
+/**
+ * Anki replaces the note that has the same GUID, so a card's GUID must be unique and must not change
+ * between exports. The slug alone is used where it identifies the question, because users have
+ * already imported notes with those GUIDs. Otherwise, a hash of the question is appended.
+ */
+function assignGuid(card: LabCard, questionsByGuid: Map<string, string>): string {
+  const question = asAsked(card.question)
+  const slug = slugOf(question)
+  const plain = `orrery-${card.lab}-${slug}`
+  const isTaken = (questionsByGuid.get(plain) ?? question) !== question
+  const needsHash = slug === '' || significantSymbol.test(question) || isTaken
+  const guid = needsHash ? `${plain}-${fnv1a(question)}` : plain
+  questionsByGuid.set(guid, question)
+  return guid
 }
 
 const quoted = (field: string) => `"${field.replaceAll('"', '""')}"`
