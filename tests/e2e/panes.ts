@@ -176,12 +176,28 @@ export class Panes {
     await expect(this.lines).not.toBeEmpty({ timeout: 60_000 })
   }
 
+  /**
+   * Waits until the editor shows the code, ignoring white space. Where a line wraps depends on the
+   * browser's font metrics, and Monaco does not keep its rows in document order.
+   */
+  async expectCode(code: string): Promise<void> {
+    const compact = (text: string) => text.replace(/\s/g, '')
+    const readRows = () =>
+      this.lines.locator('.view-line').evaluateAll((rows) =>
+        rows
+          .sort((a, b) => a.getBoundingClientRect().top - b.getBoundingClientRect().top)
+          .map((row) => row.textContent)
+          .join(''),
+      )
+    await expect.poll(async () => compact(await readRows())).toContain(compact(code))
+  }
+
   /** Puts other code in place of all there is in the shown file. */
   async replaceCode(text: string): Promise<void> {
     await this.lines.click()
     await this.page.keyboard.press('ControlOrMeta+a')
     await this.page.keyboard.insertText(text)
-    await expect(this.lines).toContainText(text.trim().split('\n').at(-1)!)
+    await this.expectCode(text.trim().split('\n').at(-1)!)
     await expect(this.status).toContainText('Saved')
   }
 

@@ -127,9 +127,7 @@ async function edit(panes: Panes): Promise<void> {
   await expect(panes.lines).toContainText("metric.gauge('last', 5)")
   await expect(code.locator('.squiggly-error')).toHaveCount(0)
   await paste(page, "```ts\n; new URL('/orders', 'https://shop.example').\u200Bhref\n```")
-  // The line is longer than its pane: its two ends are in two rows.
-  await expect(panes.lines).toContainText("5); new URL('/orders', ")
-  await expect(panes.lines).toContainText("example').href")
+  await panes.expectCode("5); new URL('/orders', 'https://shop.example').href")
   await expect(panes.lines).not.toContainText('```')
   await expect(code.locator('.squiggly-error')).toHaveCount(0)
   await expect(status).toContainText('Saved')

@@ -35,15 +35,18 @@ export class Browser {
   async start(userData: string): Promise<void> {
     this.#address = await this.#serve()
     const { executablePath, environment, switches } = this.#settings
-    const own = ['--headless', '--remote-debugging-port=0', `--user-data-dir=${userData}`]
+    // Unlike Electron, a full Chromium exits at once if another process has its profile open.
+    const profile = path.join(userData, String(process.pid))
+    const own = ['--headless', '--remote-debugging-port=0', `--user-data-dir=${profile}`]
     const child = spawn(executablePath, [...switches, ...own, '--window-size=1440,900'], {
       env: { ...process.env, ...environment },
       stdio: ['ignore', 'ignore', 'pipe'],
     })
     this.#child = child
     process.once('exit', () => this.kill())
-    const url = await new Promise<string>((resolve) => {
+    const url = await new Promise<string>((resolve, reject) => {
       let said = ''
+      child.once('exit', (code) => reject(new Error(`Chromium exited with code ${code}: ${said}`)))
       child.stderr.on('data', (bytes) => {
         said += bytes
         const found = /DevTools listening on (\S+)/.exec(said)?.[1]
