@@ -40,12 +40,12 @@ export function ankiText(cards: readonly LabCard[], titleOf: (lab: string) => st
   return `${[...head, ...lines].join('\n')}\n`
 }
 
-/** Matches a character that a slug omits although it can change the meaning, such as `<` or `-1`. */
+/** Matches what a slug omits although it can change the meaning, such as `<` or `-1`. */
 const significantSymbol = /[^\p{L}\p{N}\s?!.,:;'"’“”…`*%/()-]|-\d/u
 
 /**
- * Anki replaces the note that has the same GUID, so a card's GUID must be unique and must not change
- * between exports. The slug alone is used where it identifies the question, because users have
+ * Anki replaces the note that has the same GUID, so a card's GUID must be unique and stable
+ * across exports. The slug alone is used where it identifies the question, because users have
  * already imported notes with those GUIDs. Otherwise, a hash of the question is appended.
  */
 function assignGuid(card: LabCard, questionsByGuid: Map<string, string>): string {
