@@ -26,7 +26,7 @@ function saveForeignReplay({ folder }: Orrery): string {
   const file = path.join(folder, 'friend.orrery')
   mkdirSync(code)
   writeFileSync(path.join(code, 'shop.ts'), foreignShop)
-  const cli = path.join(root, 'main', 'orrery.mjs')
+  const cli = path.join(root, 'out', 'workers', 'cli.js')
   const words = ['run', 'retry', '--variant', 'pattern', '--code', code, '--json', '--save', file]
   execFileSync(process.execPath, [cli, ...words], { stdio: 'ignore' })
   return file
@@ -185,8 +185,8 @@ test('consent: imported labs, workspace files, and cards wait for approval', asy
 
   await test.step('a card asks before it runs its code', async () => {
     await page.getByRole('tab', { name: /^Cards/ }).click()
-    await screenshot(page, 'cards')
-    await page.getByRole('button', { name: /What breaks next/ }).click()
+    // The user's cards follow the lab's cards, and the list wraps around.
+    await page.getByRole('button', { name: 'Card before' }).click()
     await expect(bar).toContainText('This card contains imported code')
     await screenshot(page, 'card')
     await bar.getByRole('button', { name: 'Run their code' }).click()
