@@ -16,7 +16,7 @@ export function textOfFile(bytes: Uint8Array): string | null {
 }
 
 /** What can be told for certain: a mark says it, and no UTF-8 has a NUL beside its first letter. */
-function encodingOf([first = 1, second = 1]: Uint8Array): string {
+export function encodingOf([first = 1, second = 1]: Uint8Array): string {
   if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le'
   if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) return 'utf-16be'
   return 'utf-8'

@@ -31,6 +31,14 @@ export function readLooseJson(text: string): LooseJson {
   }
 }
 
+function isValidString(token: string): boolean {
+  try {
+    return typeof JSON.parse(token) === 'string'
+  } catch {
+    return false
+  }
+}
+
 class Reader {
   readonly lost: string[] = []
   readonly #tokens: readonly string[]
@@ -70,7 +78,7 @@ class Reader {
     const entries: [string, unknown][] = []
     this.#each('}', () => {
       const [name = '', colon] = this.#tokens.slice(this.#at, this.#at + 2)
-      if (!/^".*"$/.test(name) || colon !== ':') return false
+      if (!isValidString(name) || colon !== ':') return false
       this.#at += 2
       const value = this.value(depth + 1)
       if (value !== undefined) entries.push([JSON.parse(name), value])
