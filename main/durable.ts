@@ -1,5 +1,13 @@
 /** Text files that survive a crash at any moment: whole and new, or whole and old. */
-import { closeSync, fsyncSync, mkdirSync, openSync, renameSync, rmSync, writeSync } from 'node:fs'
+import {
+  closeSync,
+  fsyncSync,
+  mkdirSync,
+  openSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
 import { mkdir, open, rename, rm } from 'node:fs/promises'
 import path from 'node:path'
 import { fail } from '../app/contract/failure.ts'
@@ -42,6 +50,14 @@ const realClock: WriterClock = {
   },
 }
 
+/** The writers that have unsaved changes. Each part of the data folder has its own writer. */
+const busyWriters = new Set<Writer>()
+
+/** Returns whether any writer in this process is still going to overwrite a file. */
+export function hasUnsavedChanges(file: string): boolean {
+  return [...busyWriters].some((writer) => writer.unsaved(file) !== undefined)
+}
+
 /** Writes files a moment after their last change, each one atomically, never two at once. */
 export class Writer {
   readonly #clock: WriterClock
@@ -66,6 +82,7 @@ export class Writer {
     const dueMs = Math.min(quietMs, Math.max(0, pending.firstMs + latestMs - now))
     pending.cancel = this.#clock.after(dueMs, () => void this.#write(file))
     this.#pending.set(file, pending)
+    busyWriters.add(this)
     return new Promise((resolve, reject) => pending.waiting.push({ resolve, reject }))
   }
 
@@ -96,11 +113,26 @@ export class Writer {
       pending.cancel()
       try {
         replaceNow(file, pending.text)
-        this.#pending.delete(file)
+        this.#markSaved(file)
       } catch {
         // The next file may fit where this one did not, and there is nobody left to tell.
       }
     }
+  }
+
+  /**
+   * Replaces a file atomically and durably before it returns, or throws the file system's error.
+   * A failed write is not retried.
+   */
+  writeNow(file: string, bytes: Uint8Array): void {
+    // The file's own name can be too long to be part of another name.
+    replaceNow(file, bytes, path.join(path.dirname(file), temporaryEnd))
+    syncFolderNow(path.dirname(file))
+  }
+
+  #markSaved(file: string): void {
+    this.#pending.delete(file)
+    if (this.#pending.size === 0) busyWriters.delete(this)
   }
 
   async #write(file: string): Promise<void> {
@@ -119,7 +151,7 @@ export class Writer {
     const writing = replace(file, text).then(
       () => {
         // Only what was written is saved.
-        if (pending.text === text && pending.waiting.length === 0) this.#pending.delete(file)
+        if (pending.text === text && pending.waiting.length === 0) this.#markSaved(file)
         for (const { resolve } of waiting) resolve()
       },
       (error: Error) => {
@@ -183,19 +215,38 @@ async function syncFolder(folder: string): Promise<void> {
   }
 }
 
-function replaceNow(file: string, text: string | null): void {
-  if (text === null) {
-    rmSync(file, { force: true })
-    return
-  }
-  const temporary = temporaryOf(file, 'now')
-  mkdirSync(path.dirname(file), { recursive: true, mode: 0o700 })
-  const descriptor = openSync(temporary, 'w', 0o600)
+function syncFolderNow(folder: string): void {
+  if (process.platform === 'win32') return
+  const descriptor = openSync(folder, 'r')
   try {
-    writeSync(descriptor, text)
     fsyncSync(descriptor)
   } finally {
     closeSync(descriptor)
   }
-  renameSync(temporary, file)
+}
+
+function replaceNow(
+  file: string,
+  content: string | Uint8Array | null,
+  temporary = temporaryOf(file, 'now'),
+): void {
+  if (content === null) {
+    rmSync(file, { force: true })
+    return
+  }
+  mkdirSync(path.dirname(file), { recursive: true, mode: 0o700 })
+  const descriptor = openSync(temporary, 'w', 0o600)
+  try {
+    try {
+      // Unlike `writeSync`, this call never stops silently after a part of the content.
+      writeFileSync(descriptor, content)
+      fsyncSync(descriptor)
+    } finally {
+      closeSync(descriptor)
+    }
+    renameSync(temporary, file)
+  } catch (error) {
+    rmSync(temporary, { force: true })
+    throw error
+  }
 }

@@ -6,8 +6,7 @@ import { copyFileSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { fail } from '../app/contract/failure.ts'
 import type { Json } from '../app/contract/values.ts'
-import { textOfFile } from '../app/formats/file-text.ts'
-import { readLooseJson } from '../app/formats/loose-json.ts'
+import { decodeLooseJson, isJsonObject } from './damaged-text.ts'
 import type { Writer } from './durable.ts'
 import { isMissing, reasonOf } from './refusal.ts'
 
@@ -54,7 +53,10 @@ export class Entries {
     if (this.#barred !== null) {
       throw fail('storage', `${this.#name} could not be saved: ${this.#barred}.`, this.#file)
     }
-    if (this.#saysMore) this.#copy()
+    if (this.#saysMore && this.#copy() === null) {
+      const reason = 'it is damaged, and a backup copy could not be written'
+      throw fail('storage', `${this.#name} could not be saved: ${reason}.`, this.#file)
+    }
     const text = `${JSON.stringify(Object.fromEntries(entries), null, 2)}\n`
     await this.#writer.save(this.#file, text)
   }
@@ -80,13 +82,11 @@ export class Entries {
   }
 
   #read(bytes: Buffer): void {
-    const text = textOfFile(bytes)
-    // Of letters that are no Unicode the words around them are sound.
-    const { value, lost, isStrict } = readLooseJson(text ?? bytes.toString('latin1'))
-    const isObject = typeof value === 'object' && value !== null && !Array.isArray(value)
-    if (isObject) this.#entries = new Map(Object.entries(value as Record<string, Json>))
-    this.#saysMore = !isStrict || !isObject || text === null
-    if (isObject && lost.length === 0 && text !== null) return
+    const { value, lost, isStrict, isText } = decodeLooseJson(bytes)
+    const isObject = isJsonObject(value)
+    if (isObject) this.#entries = new Map(Object.entries(value))
+    this.#saysMore = !isStrict || !isObject || !isText
+    if (isObject && lost.length === 0 && isText) return
     const copy = this.#copy()
     const what = isObject
       ? 'is damaged: what can be read of it is taken'

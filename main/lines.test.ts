@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
@@ -41,12 +41,38 @@ test('reviews: what another hand wrote stays, and counts if it can', async () =>
   expect(readFileSync(file, 'utf8').split('\n').slice(0, 3)).toEqual(lines)
 })
 
-test('reviews: a file that is no text is not written over', async () => {
-  writeFileSync(file, Buffer.from([0xff, 0xd8, 0xff, 0xe0]))
-  const reviews = reviewsNow()
-  expect(() => reviews.all()).toThrow('What you said to cards can’t be read: it is no text.')
-  expect(() => reviews.add(said('Why?'))).toThrow('it is no text')
-  expect(readFileSync(file)).toEqual(Buffer.from([0xff, 0xd8, 0xff, 0xe0]))
+const toLine = (question: string) => `${JSON.stringify(said(question))}\n`
+const readBackups = () =>
+  readdirSync(folder)
+    .filter((name) => name.startsWith('reviews.jsonl.as-it-was-'))
+    .map((name) => readFileSync(path.join(folder, name)))
+
+const first = Buffer.from(toLine('Größe?'))
+test.each([
+  ['a truncated character', [first, first.subarray(0, first.indexOf('ö') + 1)], 2],
+  ['a line in Latin-1', [Buffer.from(toLine('Höhe?'), 'latin1'), first], 1],
+  ['a leading NUL byte', [Buffer.from(`\0${toLine('Why?')}`), first], 1],
+  ['truncated UTF-16', [Buffer.from(`\uFEFF${first}{"lab`, 'utf16le').subarray(0, -1)], 2],
+])('reviews: %s affects only its line, and the bytes are backed up', async (_, parts, line) => {
+  const original = Buffer.concat(parts)
+  writeFileSync(file, original)
+  const notices: string[] = []
+  const { reviews } = new Study(folder, undefined, (message) => notices.push(message))
+  expect(reviews.all()).toEqual([said('Größe?')])
+  expect(readFileSync(file)).toEqual(original)
+  await reviews.add(said('How?'))
+  await reviews.add(said('When?'))
+  expect(reviewsNow().all()).toEqual([said('Größe?'), said('How?'), said('When?')])
+  expect(readBackups()).toEqual([original])
+  expect(notices).toEqual([
+    `Orrery skipped line ${line} of reviews.jsonl because it is not valid text.`,
+    expect.stringContaining('was backed up as reviews.jsonl.as-it-was-'),
+  ])
+})
+
+test('reviews: a file that cannot be opened is not overwritten', () => {
+  mkdirSync(file)
+  expect(() => reviewsNow().add(said('Why?'))).toThrow('can’t be read: it is a folder.')
 })
 
 test('cards of one’s own: one of the same question takes the place of the other', async () => {

@@ -1,8 +1,11 @@
 /** Files of one entry a line, as JSON, the oldest first: `reviews.jsonl`, `cards.jsonl`. */
 import { readFileSync } from 'node:fs'
+import path from 'node:path'
 import { fail } from '../app/contract/failure.ts'
-import { textOfFile } from '../app/formats/file-text.ts'
+import { backUpFile } from './backup.ts'
+import { decodeLines } from './damaged-text.ts'
 import { Writer } from './durable.ts'
+import type { Say } from './entries.ts'
 import { isMissing, reasonOf } from './refusal.ts'
 
 /** What the entries of a file are. */
@@ -17,8 +20,12 @@ export class Lines<Value extends object> {
   readonly #file: string
   readonly #entry: Entry<Value>
   readonly #writer: Writer
+  readonly #say: Say
+  /** The numbers of the lines that the last read could not decode. */
+  #damagedLines: readonly number[] = []
 
-  constructor(file: string, entry: Entry<Value>, writer = new Writer()) {
+  constructor(file: string, entry: Entry<Value>, writer = new Writer(), say: Say = () => {}) {
+    this.#say = say
     this.#file = file
     this.#entry = entry
     this.#writer = writer
@@ -89,8 +96,8 @@ export class Lines<Value extends object> {
   }
 
   #lines(): string[] {
-    const text = this.#writer.unsaved(this.#file) ?? this.#text()
-    return text.split(/\r?\n/).filter((line) => line.trim() !== '')
+    const unsaved = this.#writer.unsaved(this.#file)
+    return unsaved?.split('\n').filter((line) => line !== '') ?? this.#readFromDisk()
   }
 
   #lastOf(lines: readonly string[], isMeant: (value: Value) => boolean): number {
@@ -109,23 +116,43 @@ export class Lines<Value extends object> {
     }
   }
 
-  #save(lines: readonly string[]): Promise<void> {
-    return this.#writer.save(this.#file, lines.map((line) => `${line}\n`).join(''))
+  /** The new content lacks the damaged lines, so the file is copied first. */
+  async #save(lines: readonly string[]): Promise<void> {
+    if (this.#damagedLines.length > 0) this.#backUp()
+    await this.#writer.save(this.#file, lines.map((line) => `${line}\n`).join(''))
   }
 
-  /** What can't be read is not written over. */
-  #text(): string {
-    const because = (reason: string) =>
-      fail('storage', `${this.#entry.called} can’t be read: ${reason}.`, this.#file)
-    let bytes: Buffer
+  #backUp(): void {
+    const name = path.basename(this.#file)
+    try {
+      const copy = backUpFile(this.#file)
+      this.#damagedLines = []
+      this.#say(`The damaged ${name} was backed up as ${path.basename(copy)}.`, copy)
+    } catch (error) {
+      const reason = `it is damaged, and a backup copy could not be written (${reasonOf(error)})`
+      throw fail('storage', `${name} could not be saved: ${reason}.`, this.#file)
+    }
+  }
+
+  /** Throws if the file exists but cannot be opened, so that it is never overwritten. */
+  #readFromDisk(): string[] {
+    let bytes = Buffer.alloc(0)
     try {
       bytes = readFileSync(this.#file)
     } catch (error) {
-      if (isMissing(error)) return ''
-      throw because(reasonOf(error))
+      if (!isMissing(error)) {
+        const message = `${this.#entry.called} can’t be read: ${reasonOf(error)}.`
+        throw fail('storage', message, this.#file)
+      }
     }
-    const text = textOfFile(bytes)
-    if (text === null) throw because('it is no text')
-    return text
+    const lines = decodeLines(bytes)
+    const damaged = lines.filter(({ isDamaged }) => isDamaged).map(({ number }) => number)
+    if (damaged.length > 0 && String(damaged) !== String(this.#damagedLines)) {
+      const where = `line ${damaged[0]} of ${path.basename(this.#file)}`
+      const total = damaged.length > 1 ? ` The file has ${damaged.length} such lines.` : ''
+      this.#say(`Orrery skipped ${where} because it is not valid text.${total}`, this.#file)
+    }
+    this.#damagedLines = damaged
+    return lines.filter(({ isDamaged }) => !isDamaged).map(({ text }) => text)
   }
 }

@@ -6,6 +6,7 @@ import { isCard, isReview, type StudyCard, type studyMethods } from '../app/cont
 import { cardKey, type Review } from '../app/study/schedule.ts'
 import type { Desk } from './desk.ts'
 import { Writer } from './durable.ts'
+import type { Say } from './entries.ts'
 import type { UserFiles } from './files.ts'
 import { type Entry, Lines } from './lines.ts'
 
@@ -17,9 +18,9 @@ export class Study {
 
   readonly #writer: Writer
 
-  constructor(folder: string, writer = new Writer()) {
+  constructor(folder: string, writer = new Writer(), say?: Say) {
     const lines = <Value extends object>(file: string, entry: Entry<Value>) =>
-      new Lines(path.join(folder, file), entry, writer)
+      new Lines(path.join(folder, file), entry, writer, say)
     this.#writer = writer
     this.reviews = lines('reviews.jsonl', { called: 'What you said to cards', isValid: isReview })
     this.cards = lines('cards.jsonl', { called: 'The cards that you made', isValid: isCard })

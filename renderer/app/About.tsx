@@ -3,11 +3,22 @@ import type { Result } from '../../app/contract/api.ts'
 import { Button } from '../controls/Button.tsx'
 import { Dialog } from '../controls/Dialog.tsx'
 import { restoreBelongings, saveBelongings } from '../save/belongings.ts'
+import { DataDialog } from '../save/DataDialog.tsx'
 import { client, tellFailure } from '../store/client.ts'
 import { t } from '../words/words.ts'
 
+/** The About dialog, and the dialog that takes its place during an import or after an export. */
+export function About(props: { open: boolean; onClose: () => void }) {
+  return (
+    <>
+      <AboutDialog {...props} />
+      <DataDialog />
+    </>
+  )
+}
+
 /** Version, host and where the reader's files are. */
-export function About({ open, onClose }: { open: boolean; onClose: () => void }) {
+function AboutDialog({ open, onClose }: { open: boolean; onClose: () => void }) {
   const [about, setAbout] = useState<Result<'about'> | null>(null)
   useEffect(() => {
     if (open) client().about().then(setAbout, tellFailure)

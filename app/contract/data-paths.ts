@@ -1,0 +1,87 @@
+/** The paths in the data folder that an export contains and an import accepts. */
+import { labId } from './values.ts'
+
+/** The files that hold one JSON object. An import merges them key by key. */
+export const jsonObjectFiles: readonly string[] = [
+  'answers.json',
+  'exercises.json',
+  'preferences.json',
+  'progress.json',
+]
+
+/** The files that hold one JSON value per line. An import merges them line by line. */
+export const jsonLinesFiles: readonly string[] = [
+  'cards.jsonl',
+  'history.jsonl',
+  'results.jsonl',
+  'reviews.jsonl',
+]
+
+/** The folders that hold the user's files. */
+export const dataFolders: readonly string[] = [
+  'backups',
+  'bin',
+  'labs',
+  'notes',
+  'runs',
+  'workspace',
+]
+
+const timestamp = String.raw`\d{4}-\d\d-\d\dT[\d-]+Z(?:-\d+)?`
+const backupSuffix = new RegExp(String.raw`(?:\.as-it-was-${timestamp})+(?=(?:\.json)?$)`)
+const importBackupFolders = new RegExp(`^(?:backups/import-${timestamp}/)+`)
+
+/** Windows reserves these names for devices, with any extension. */
+const deviceName = /^(?:con|prn|aux|nul|conin\$|conout\$|(?:com|lpt)[\d¹²³]) *(?:\.|$)/i
+const unsafeCharacters = /^\.|[. ]$|[<>:"\\|?*\p{Cc}\p{Cs}]/u
+const maxNameBytes = 255
+const maxPathLength = 800
+
+/** Returns why a path with `/` separators cannot be exported or imported, or null if it can. */
+export function findPathProblem(path: string): 'unsafe-name' | 'unknown-file' | null {
+  if (path.length > maxPathLength || !path.split('/').every(isSafeName)) return 'unsafe-name'
+  const names = path.replace(importBackupFolders, '').split('/')
+  return isKnownFile(names) ? null : 'unknown-file'
+}
+
+/** Returns whether a name belongs to a copy that the app keeps next to the original. */
+export const isBackupName = (name: string): boolean => backupSuffix.test(name)
+
+function isSafeName(name: string): boolean {
+  if (name === '' || unsafeCharacters.test(name) || deviceName.test(name)) return false
+  const sizeBytes = encodeURIComponent(name).replace(/%../g, '.').length
+  return sizeBytes <= maxNameBytes
+}
+
+/** A copy can be copied again: `progress.as-it-was-….json.as-it-was-…`. */
+function toOriginalName(name: string): string {
+  return isBackupName(name) ? toOriginalName(name.replace(backupSuffix, '')) : name
+}
+
+function isKnownFile(names: readonly string[]): boolean {
+  const name = toOriginalName(names.at(-1) ?? '')
+  const [root, lab, ...subfolders] = names.slice(0, -1)
+  switch (root) {
+    case undefined:
+      return jsonObjectFiles.includes(name) || jsonLinesFiles.includes(name)
+    case 'notes':
+      return lab === undefined && name.endsWith('.md')
+    case 'runs':
+      return lab === undefined && /\.orrery$/i.test(name)
+    case 'workspace':
+      return isLabId(lab) && subfolders.length === 0 && /\.ts$/i.test(name)
+    case 'labs':
+      return isLabId(lab) && isLabFile(subfolders, name)
+    case 'bin':
+      return isLabId(toOriginalName(lab ?? '')) && isLabFile(subfolders, name)
+    default:
+      return false
+  }
+}
+
+const isLabId = (name: string | undefined): boolean => labId.safeParse(name).success
+
+function isLabFile(subfolders: readonly string[], name: string): boolean {
+  const isInLab = subfolders.length <= 1 && subfolders.every((folder) => !folder.includes('.'))
+  return isInLab && /\.(?:ts|md)$/.test(name)
+}
