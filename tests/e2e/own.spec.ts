@@ -61,6 +61,8 @@ test('own: targets with their best, a star more, a copy of the lab, and all of i
   await new Panes(page).giveFile(file, () =>
     page.getByRole('button', { name: 'Bring it back' }).click(),
   )
+  await page.getByRole('button', { name: /^Import \d+ files?$/ }).click()
+  await page.getByRole('button', { name: 'Close and reload' }).click()
   await loaded
   const back = readFileSync(path.join(data, 'workspace', 'bounded-contexts', 'shop.ts'), 'utf8')
   expect(back).toBe(solved)
