@@ -45,8 +45,9 @@ export function startApp(options: AppOptions): App {
   const files = new UserFiles(dataFolder, windows.broadcast)
   const ownLabs = new OwnLabs(dataFolder)
   const replays = new Replays(dataFolder)
-  const history = new History(dataFolder)
-  const study = new Study(dataFolder)
+  const say = (message: string, detail: string) => windows.broadcast('notice', { message, detail })
+  const history = new History(dataFolder, undefined, say)
+  const study = new Study(dataFolder, undefined, say)
   const kept = [files, ownLabs, replays, history, study]
   const given = new Given(windows.broadcast)
   const catalogue = new Catalogue(

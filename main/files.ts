@@ -28,7 +28,7 @@ export class UserFiles {
   readonly preferences: PreferencesFile
   readonly progress: ProgressFiles
   /** Labs with edits, as far as known. */
-  readonly #edited: Set<string>
+  readonly #edited = new Set<string>()
   /** What was said already: a disk that refuses does so at every key. */
   readonly #said = new Set<string>()
   #refusal: Payload<'notice'> | null = null
@@ -44,9 +44,14 @@ export class UserFiles {
     this.preferences = new PreferencesFile(folder, writer, say)
     this.progress = new ProgressFiles(folder, writer, say, () => this.#refusal !== null)
     this.refusal()
-    const labs = foldersIn(path.join(folder, 'workspace')).map((lab) => path.basename(lab))
-    this.#edited = new Set(labs.filter((lab) => this.#hasEdits(lab)))
+    this.findEditedLabs()
     this.#sayUnknown()
+  }
+
+  /** Records the labs that have edits on the disk. An import can add such labs at any time. */
+  findEditedLabs(): void {
+    const labs = foldersIn(path.join(this.#folder, 'workspace')).map((lab) => path.basename(lab))
+    for (const lab of labs) if (this.#hasEdits(lab)) this.#edited.add(lab)
   }
 
   /** Whether a folder that refuses everything was told by {@link refusal}. */

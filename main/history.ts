@@ -4,6 +4,7 @@ import { fail } from '../app/contract/failure.ts'
 import { isPastEntry, type PastEntry, type PastRun } from '../app/contract/history.ts'
 import { type Replay, writeReplay } from '../app/replay/replay.ts'
 import { Writer } from './durable.ts'
+import type { Say } from './entries.ts'
 import { Lines } from './lines.ts'
 
 /** Beyond this the oldest go: a year of study, or a month with much code of one's own. */
@@ -16,9 +17,9 @@ export type Told = Pick<PastRun, 'title' | 'verdict' | 'failed'>
 export class History {
   readonly #lines: Lines<PastEntry>
 
-  constructor(folder: string, writer = new Writer()) {
+  constructor(folder: string, writer = new Writer(), say?: Say) {
     const entry = { called: 'The runs of other days', isValid: isPastEntry }
-    this.#lines = new Lines(path.join(folder, 'history.jsonl'), entry, writer)
+    this.#lines = new Lines(path.join(folder, 'history.jsonl'), entry, writer, say)
   }
 
   /** Keeps a run; the same one made before is forgotten. */

@@ -66,12 +66,17 @@ export function createServices(options: ServicesOptions): Handlers {
     ...replayHandlers(options.replays, options.history, options.given, runs, (id) => desk.lab(id)),
     ...studyHandlers(desk, files, options.study),
     find: (asked) => find.find(asked),
-    ...belongingsHandlers(about.dataFolder, new Writer(), () =>
-      Promise.all(
-        [options.ownLabs, files, options.study, options.replays, options.history].map((it) =>
-          it.flush(),
+    ...belongingsHandlers(
+      about.dataFolder,
+      new Writer(),
+      () =>
+        Promise.all(
+          [options.ownLabs, files, options.study, options.replays, options.history].map((it) =>
+            it.flush(),
+          ),
         ),
-      ),
+      undefined,
+      () => files.findEditedLabs(),
     ),
     ...preferenceHandlers(files),
   }
