@@ -6,6 +6,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { type Card, parseCards } from '../app/catalogue/cards.ts'
 import { folderProblems, oneForEach } from '../app/catalogue/lab-files.ts'
 import { type Note, parseNote } from '../app/catalogue/note.ts'
+import { isBackupName } from '../app/contract/data-paths.ts'
 import { labId } from '../app/contract/values.ts'
 import type { LabFiles } from '../app/lab/run.ts'
 import type { OwnLabs } from './own-labs.ts'
@@ -116,6 +117,7 @@ function pathsIn(folder: string, below: string): string[] {
   try {
     return readdirSync(`${folder}/${below}`, { withFileTypes: true }).flatMap((entry) => {
       if (entry.isDirectory()) return pathsIn(folder, `${below}${entry.name}/`)
+      if (isBackupName(entry.name)) return []
       return entry.isFile() && !entry.name.startsWith('.') ? `${below}${entry.name}` : []
     })
   } catch {

@@ -4,6 +4,7 @@ import { mkdir, rename, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { fail } from '../app/contract/failure.ts'
 import { labId } from '../app/contract/values.ts'
+import { backUpUnlessUtf8 } from './backup.ts'
 import { temporaryEnd, Writer } from './durable.ts'
 import { reasonOf } from './refusal.ts'
 
@@ -44,7 +45,10 @@ export class OwnLabs {
 
   /** Resolves when the file is on the disk, or for null off it. */
   async save(id: string, file: string, text: string | null): Promise<void> {
-    await this.#writer.save(path.join(this.#folderOf(id), file), text)
+    const target = path.join(this.#folderOf(id), file)
+    // The editor shows a file that is not UTF-8 with replacement characters, which loses bytes.
+    if (this.#writer.unsaved(target) === undefined) backUpUnlessUtf8(target)
+    await this.#writer.save(target, text)
   }
 
   /**
