@@ -78,6 +78,7 @@ export function createServices(options: ServicesOptions): Handlers {
           ),
         ),
       (imported) => consent.recordImport(imported),
+      () => files.findEditedLabs(),
     ),
     ...preferenceHandlers(files),
   }
