@@ -153,7 +153,7 @@ export class DataImport {
 }
 
 /** The files of a lab are always read as UTF-8, and all other files in their own encoding. */
-function decodeLikeTheApp(file: string, bytes: Buffer): string {
+export function decodeLikeTheApp(file: string, bytes: Buffer): string {
   if (jsonLinesFiles.includes(file)) return decodeIntactLines(bytes)
   const text = /^(?:labs|bin)\//.test(file) ? null : textOfFile(bytes)
   return text ?? bytes.toString()
