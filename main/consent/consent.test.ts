@@ -92,6 +92,13 @@ async function importFiles(files: Readonly<Record<string, string>>): Promise<voi
   )
 }
 
+async function importExport(files: Readonly<Record<string, string>>): Promise<void> {
+  const bytes = new TextEncoder().encode(JSON.stringify({ orrery: 'data', format: 1, files }))
+  await client.uploadImport({ offset: 0, bytes })
+  await client.previewImport()
+  expect(await client.applyImport()).toMatchObject({ remaining: 0, rejected: [] })
+}
+
 /** A copy of the shipped lab with some files replaced. */
 function labFiles(changes: Readonly<Record<string, string>>): Record<string, string> {
   const shipped = ['note.md', 'lab.ts', 'checks.ts', 'exercises.ts', 'services/order.ts'].map(
@@ -143,6 +150,13 @@ describe('replays, history, and cards', () => {
       await importFiles({ 'history.jsonl': historyLine(foreign) })
       await client.readReplay({ at })
     },
+    'a card that was imported in a batch': () =>
+      importExport({ 'cards.jsonl': cardLine({ code }) }),
+    'an imported backup': () =>
+      importExport({
+        'backups/import-2026-01-01T00-00-00-000Z/workspace/outbox/order.ts': foreign,
+      }),
+    'an imported lab in the bin': () => importExport({ 'bin/my-a/services/order.ts': foreign }),
     'an imported card': () => importFiles({ 'cards.jsonl': cardLine({ code }) }),
   }
 
@@ -277,7 +291,7 @@ describe('imported labs', () => {
     'a lab with foreign code in %s is listed, but it is not described or run',
     async (file) => {
       await start()
-      await importFiles(labFiles({ [file]: foreign }))
+      await importExport(labFiles({ [file]: foreign }))
       const listed = new Promise((resolve) =>
         client.on('labChanged', (summary) => summary.id === copy && resolve(summary)),
       )
@@ -380,7 +394,7 @@ describe('consent records', () => {
     await run({ variant: 'mine' })
   })
 
-  test('they are not exported and cannot be imported', async () => {
+  test('they cannot be read or imported as a data file', async () => {
     await start({ 'notes/outbox.md': 'A note.' })
     const text = readFileSync(recordsFile(fixture.dataFolder), 'utf8')
     expect(await client.dataFiles()).toMatchObject({ files: ['notes/outbox.md'] })
@@ -388,6 +402,14 @@ describe('consent records', () => {
       await expect(client.readDataFile({ file })).rejects.toMatchObject({ code: 'invalid' })
       await expect(importFiles({ [file]: text })).rejects.toMatchObject({ code: 'invalid' })
     }
+  })
+
+  test('an export does not contain them', async () => {
+    await start({ 'notes/outbox.md': 'A note.' })
+    await client.startExport()
+    const { bytes } = await client.readExport({ offset: 0 })
+    const { files } = JSON.parse(new TextDecoder().decode(bytes))
+    expect(Object.keys(files)).toEqual(['notes/outbox.md'])
   })
 
   test('an import writes no code if the records cannot be saved', async () => {

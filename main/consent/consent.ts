@@ -83,7 +83,8 @@ export class Consent {
 
   /** Records the code of an import. Throws `storage` if it cannot, which cancels the import. */
   recordImport(files: readonly ImportedFile[]): void {
-    const sources = files.flatMap(({ file, text }) => extractSources(file, text))
+    const changed = files.filter(({ text, existingText }) => text !== existingText)
+    const sources = changed.flatMap(({ file, text }) => extractSources(file, text))
     if (this.#recordArrival(sources)) this.#save('The import was canceled')
   }
 

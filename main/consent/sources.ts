@@ -3,8 +3,8 @@ import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Files } from '../../app/catalogue/lab-files.ts'
 import { parseNote } from '../../app/catalogue/note.ts'
-import { textOfFile } from '../../app/formats/file-text.ts'
 import { readReplay } from '../../app/replay/read.ts'
+import { decodeLikeTheApp } from '../data-import.ts'
 
 /** One piece of code. */
 export interface Source {
@@ -45,6 +45,11 @@ function extractQueries(markdown: string): string {
 
 /** Returns the code in one file, which is identified by its path in the data folder. */
 export function extractSources(file: string, text: string): Source[] {
+  // The user can move a backup into place by hand, and its hash is then all that identifies it.
+  const original = file.replace(/^(?:backups\/[^/]+\/)+/, '')
+  if (original !== file) {
+    return extractSources(original, text).map((source) => ({ ...source, location: null }))
+  }
   const [top = '', lab = '', ...rest] = file.toLowerCase().split('/')
   const inner = rest.join('/')
   if (top === 'workspace') return [{ text, location: workspaceLocation(lab, inner) }]
@@ -56,7 +61,7 @@ export function extractSources(file: string, text: string): Source[] {
 }
 
 function extractRunCode(top: string, text: string): string[] {
-  if (top === 'history.jsonl' || top === 'cards.jsonl') return text.split('\n').flatMap(codeInLine)
+  if (/^(?:history|cards)\.jsonl/.test(top)) return text.split('\n').flatMap(codeInLine)
   if (top !== 'runs') return []
   const replay = readReplay(text)
   return typeof replay === 'string' ? [] : Object.values(replay.code)
@@ -80,10 +85,9 @@ export function readSources(dataFolder: string, names: readonly string[]): Sourc
     .flatMap((name) => listFiles(dataFolder, name))
     .flatMap((file) => {
       try {
-        const bytes = readFileSync(path.join(dataFolder, file))
-        // Lab files are always decoded as UTF-8, and they keep a byte order mark.
-        const text = /^(labs|bin)\//.test(file) ? null : textOfFile(bytes)
-        return extractSources(file, text ?? bytes.toString('utf8'))
+        // An import hashes the same text. Otherwise, imported code could pass for the user's own.
+        const text = decodeLikeTheApp(file, readFileSync(path.join(dataFolder, file)))
+        return extractSources(file, text)
       } catch {
         return []
       }

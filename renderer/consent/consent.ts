@@ -1,6 +1,7 @@
 /** Asks the user to approve code from a replay, a card, or an import. The main process enforces it. */
 import type { Params } from '../../app/contract/api.ts'
 import type { PendingFile } from '../../app/contract/consent.ts'
+import { followingStore } from '../note/following.ts'
 import { removeOwn } from '../own/own-lab.ts'
 import { client, tell, tellFailure } from '../store/client.ts'
 import { labStore, openLab } from '../store/lab.ts'
@@ -41,12 +42,17 @@ export function withdrawRequest(kind: 'replay' | 'card'): void {
 export function whenCardApproved(run: Params<'reviewCode'>, start: () => void): void {
   const { lab, variant, code = {}, definition = {} } = run
   const asked = ++generation
+  const onApproved = () => {
+    // A card shows its run only while the text controls the panes.
+    followingStore.set({ isLeading: true })
+    start()
+  }
   client()
     .reviewCode({ lab, code, definition, ...(variant === undefined ? {} : { variant }) })
     .then(({ files }) => {
       if (asked !== generation) return
       if (files.length === 0) start()
-      else showRequest({ kind: 'card', lab, files, onApproved: start })
+      else showRequest({ kind: 'card', lab, files, onApproved })
     }, tellFailure)
 }
 

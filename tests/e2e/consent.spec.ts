@@ -40,6 +40,8 @@ async function importFiles(page: Page, files: Record<string, string>): Promise<v
   await new Panes(page).giveFile({ name: 'data.json', mimeType: 'application/json', buffer }, () =>
     page.getByRole('button', { name: 'Bring it back' }).click(),
   )
+  await page.getByRole('button', { name: /^Import \d+ files$/ }).click()
+  await page.getByRole('button', { name: 'Close and reload' }).click()
   await loaded
 }
 
@@ -57,12 +59,12 @@ test('consent: a replay with code is view-only until its code is approved', asyn
   const file = saveForeignReplay(orrery)
   const { events } = JSON.parse(readFileSync(file, 'utf8'))
   const page = await context.newPage()
-  await page.goto(await orrery.start())
+  await page.goto(`${await orrery.start()}#load-balancer`)
   const panes = new Panes(page)
   const bar = barOf(page)
   const status = page.locator('.replay-line [role="status"]')
   const open = () => panes.giveFile(file, () => page.keyboard.press('ControlOrMeta+O'))
-  await expect(page.getByRole('navigation', { name: 'Labs' })).toBeVisible()
+  await panes.opened()
 
   await test.step('the panes show the recorded events', async () => {
     await open()
@@ -71,14 +73,13 @@ test('consent: a replay with code is view-only until its code is approved', asyn
     expect(await panes.event()).toEqual({ at: events, of: events })
     await panes.dragTo(0.4)
     expect((await panes.event()).at).toBeLessThan(events)
-    for (const tab of ['Tables', 'Checks', 'Charts', 'Trace', 'Log', 'Compare', 'Sequence']) {
+    for (const tab of ['Charts', 'Trace', 'Log', 'Compare', 'Sequence']) {
       await panes.show(tab)
       await screenshot(page, `replay-${tab}`)
     }
   })
 
   await test.step('neither typing nor Run approves the code', async () => {
-    await panes.show('Code')
     await expectReadOnly(panes)
     await page.keyboard.press('ControlOrMeta+Enter')
     await expect(page.getByText(/has not been approved/).first()).toBeVisible()
@@ -167,6 +168,7 @@ test('consent: imported labs, workspace files, and cards wait for approval', asy
     await dialog.getByRole('button', { name: 'Approve their code' }).click()
     await expect(bar).toHaveCount(0)
     await panes.opened()
+    await page.keyboard.press('ControlOrMeta+Enter')
     await panes.finished()
   })
 
@@ -184,6 +186,7 @@ test('consent: imported labs, workspace files, and cards wait for approval', asy
   })
 
   await test.step('a card asks before it runs its code', async () => {
+    await page.getByRole('button', { name: 'Follow' }).click()
     await page.getByRole('tab', { name: /^Cards/ }).click()
     // The user's cards follow the lab's cards, and the list wraps around.
     await page.getByRole('button', { name: 'Card before' }).click()
