@@ -131,6 +131,7 @@ export function take(sim: Simulation, instance: Instance, what: Taking): void {
     ackTimeoutUs: usOf(options.ackTimeoutMs ?? 30_000),
     maxAttempts: options.maxAttempts ?? Number.POSITIVE_INFINITY,
     retryDelayUs: usOf(options.retryDelayMs ?? 100),
+    fromStart: options.from === 'start',
   }
   const group = options.group ?? instance.service.name
   const place = queue ? core.queue(name) : core.bind(name, group, options.from === 'start')
