@@ -64,11 +64,9 @@ export class BrokerCore extends Consuming {
     for (let old = log.expired(partition, now); old; old = log.expired(partition, now)) {
       const next = old.offset! + 1
       this.host.moved(`${log.name}[${partition}]`, next)
-      for (const { parts } of log.groups) {
-        const part = parts[partition]!
-        if (part.waiting.first?.offset !== old.offset) continue
-        part.waiting.shift()
-        this.host.moved(part.name, next)
+      for (const group of log.groups) {
+        const part = group.parts[partition]!
+        if (group.dropExpired(part)) this.host.moved(part.name, next)
       }
     }
     this.#awaitEnd(log, partition)
@@ -78,6 +76,8 @@ export class BrokerCore extends Consuming {
   lose(): void {
     this.exchanges.lose()
     for (const queue of this.queues.values()) {
+      // A log stores every record, including those published with `persistent: false`.
+      if (queue.group !== null) continue
       if (!queue.properties.isDurable) this.remove(queue)
       else queue.waiting.lose(({ isTransient = false }) => isTransient)
     }

@@ -7,17 +7,23 @@ import { Act } from './actions.ts'
 import type { CallFailure } from './call.ts'
 import { Connection, type Joining } from './connection.ts'
 import { type Broker, carryOut, type Declaring } from './declarations.ts'
+import { Deque } from './deque.ts'
 import type { Event } from './event.ts'
+import { GroupRemarks } from './group-remarks.ts'
 import type { Instance } from './instance.ts'
 import type { Run } from './run.ts'
+import type { Subscriber } from './subscriber.ts'
 import { type Cut, type Decision, givenUpAfterUs } from './transmission.ts'
 
 /** The connections of all instances. */
 export class Connections {
+  readonly groupRemarks = new GroupRemarks()
   readonly #sim: Run
   readonly #broker: Broker
   /** Of those who have used one: their present connection. */
   readonly #open = new Map<Instance, Connection>()
+  /** Consumers that were removed from a group and cannot rejoin until their handlers return. */
+  readonly #busyMembers = new Map<Subscriber, Joining>()
 
   constructor(sim: Run, broker: Broker) {
     this.#sim = sim
@@ -37,6 +43,7 @@ export class Connections {
 
   /** Makes an instance a consumer, now or when nothing is cut. */
   join(instance: Instance, joining: Joining): void {
+    this.groupRemarks.addSubscription(joining)
     const connection = this.of(instance)
     const cut = this.#cut(instance)
     if (connection.isOpen && cut === null) {
@@ -49,11 +56,51 @@ export class Connections {
     }
   }
 
-  #consume(session: Connection, { queue, consumer }: Joining): void {
+  /** Lets a consumer that was removed from its group rejoin once its last handler has returned. */
+  rejoinIfIdle(member: Subscriber): void {
+    const joining = this.#busyMembers.get(member)
+    if (joining === undefined || member.working > 0) return
+    this.#busyMembers.delete(member)
+    if (!member.instance.isLeaving) this.join(member.instance, joining)
+  }
+
+  /**
+   * A Kafka consumer joins its group only when it polls. Returns true, and arranges another attempt,
+   * if the consumer cannot poll because it is still in a handler, paused, or partitioned.
+   */
+  #deferUntilPoll(connection: Connection, joining: Joining): boolean {
+    const member = joining.consumer as Subscriber
+    if (member.working > 0) {
+      this.#busyMembers.set(member, joining)
+      return true
+    }
+    const reachableAt = this.#findReachableTime(connection.instance)
+    if (reachableAt === this.#sim.now && !connection.instance.paused) return false
+    connection.joining.push(joining)
+    // The event belongs to the instance, so it is held for as long as the instance is paused.
+    this.#await(connection, reachableAt, 0)
+    return true
+  }
+
+  /** After a partition heals, a connection stays blocked until its next retransmission, µs. */
+  #findReachableTime(instance: Instance): number {
+    const { network, now } = this.#sim
+    return Math.max(
+      this.#cut(instance)?.until ?? now,
+      network.link(instance.lane, this.#broker.lane).transmission.clearAt,
+      network.link(this.#broker.lane, instance.lane).transmission.clearAt,
+    )
+  }
+
+  #consume(session: Connection, joining: Joining): void {
+    const { queue, consumer } = joining
+    if (queue.group !== null && this.#deferUntilPoll(session, joining)) return
     const { core } = this.#broker
     // Gone with its last consumer, or with the broker: as its instance declared it.
     if (!core.queues.has(queue.name)) this.#tell(session, 0)
-    const anew = { ...consumer, session, inFlight: 0, closed: false }
+    // Handlers and prefetched messages of the previous channel must not occupy the new one.
+    const ahead = (consumer as Subscriber).ahead === null ? null : new Deque()
+    const anew = { ...consumer, session, inFlight: 0, closed: false, working: 0, ahead }
     try {
       core.consume(core.queue(queue.name), anew)
     } catch (error) {
@@ -107,6 +154,13 @@ export class Connections {
     const connection = this.#open.get(instance) ?? null
     this.#open.delete(instance)
     agenda.add(at, Act.closeSession, null, connection, null, row, 0)
+  }
+
+  /** Event: the broker learns that the instance behind a connection has exited. */
+  close(connection: Connection | null): void {
+    for (const place of this.#broker.core.close(connection, 'its consumer died')) {
+      this.groupRemarks.addExit(place)
+    }
   }
 
   /** A cut that began at `from` has lasted too long for an instance's connection. */

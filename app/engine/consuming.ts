@@ -48,6 +48,7 @@ export class Consuming extends Routing {
     if (this.isDown) return
     const { group, waiting } = queue
     if (group !== null) {
+      for (const part of group.resetOffsets()) this.#reportOffset(part)
       for (let part = group.next(); part !== null; part = group.next()) {
         this.#hand(part, part.consumers[0]!)
       }
@@ -95,8 +96,12 @@ export class Consuming extends Routing {
   }
 
   /** A record is done with: its group's place in the partition is behind it. */
-  #pass({ queue, message }: Delivery): void {
-    if (queue.group !== null) this.host.moved(queue.name, message.offset! + 1)
+  #pass({ queue }: Delivery): void {
+    if (queue.group !== null) this.#reportOffset(queue)
+  }
+
+  #reportOffset(part: Queue): void {
+    this.host.moved(part.name, part.group!.nextOf(part))
   }
 
   /**
@@ -153,7 +158,10 @@ export class Consuming extends Routing {
 
   #return(delivery: Delivery, why: string): void {
     this.host.tookBack(delivery, why)
-    delivery.queue.waiting.giveBack(delivery.message)
+    const { queue, message } = delivery
+    queue.waiting.giveBack(message)
+    // Retention may have deleted the record while the consumer held it.
+    if (queue.group?.dropExpired(queue)) this.#reportOffset(queue)
   }
 
   /** A connection closed: its consumers go, and what they held comes back. Answers who went. */

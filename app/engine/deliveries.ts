@@ -120,7 +120,10 @@ export class Deliveries extends BrokerRows implements BrokerHost {
       .distribution(`${instance.service.name}.${delivery.message.name}`, 'latency')
       .step.record(took)
     // Only the channel it came over could carry the answer.
-    if (closed) return
+    if (closed) {
+      this.#connections.rejoinIfIdle(subscriber)
+      return
+    }
     const decision = sim.carry(instance.lane, this.lane, 0, nameId, answered, request)
     if (!this.#connections.carries(session, decision, answered)) return
     sim.agenda.add(decision.arrival, Act.acknowledge, null, delivery, thrown, answered, request)
@@ -151,6 +154,7 @@ export class Deliveries extends BrokerRows implements BrokerHost {
 
   reopen(place: Place): void {
     const { instance } = place.consumer as Subscriber
+    this.#connections.groupRemarks.addTimeout(place)
     if (instance.alive && !instance.isLeaving) this.#connections.join(instance, place)
   }
 

@@ -69,7 +69,7 @@ actions[Act.retry] = (sim, event) => {
   return false
 }
 actions[Act.closeSession] = (sim, event) => {
-  sim.messaging.core.close(event.subject, 'its consumer died')
+  sim.messaging.connections.close(event.subject as Connection | null)
   return false
 }
 actions[Act.crash] = onCrash

@@ -59,7 +59,11 @@ export class TopicLog {
 export class LogGroup implements Group {
   readonly whole: Queue
   readonly parts: readonly Queue[]
+  expiredCount = 0
+  skippedCount = 0
   readonly #log: TopicLog
+  /** Partitions in which retention has passed the group's offset since the last fetch. */
+  readonly #outOfRange = new Set<Queue>()
   #turn = 0
 
   /** `queueOf` makes its queue, and that of a partition. */
@@ -81,6 +85,32 @@ export class LogGroup implements Group {
     })
   }
 
+  dropExpired(part: Queue): boolean {
+    const { records, end } = this.#log.partitions[this.parts.indexOf(part)]!
+    const start = end - records.length
+    const before = this.expiredCount
+    while ((part.waiting.first?.offset ?? start) < start) {
+      part.waiting.shift()
+      this.expiredCount++
+    }
+    if (this.expiredCount === before) return false
+    this.#outOfRange.add(part)
+    return true
+  }
+
+  /** As with Kafka's `auto.offset.reset`, the policy of the member that fetches decides. */
+  resetOffsets(): readonly Queue[] {
+    const skipped: Queue[] = []
+    for (const part of this.#outOfRange) {
+      if (!canFetch(part)) continue
+      this.#outOfRange.delete(part)
+      if (part.consumers[0]!.fromStart || part.waiting.length === 0) continue
+      while (part.waiting.shift() !== undefined) this.skippedCount++
+      skipped.push(part)
+    }
+    return skipped
+  }
+
   nextOf(part: Queue): number {
     const [held] = part.unacknowledged
     const next = held?.message ?? part.waiting.first
@@ -90,12 +120,14 @@ export class LogGroup implements Group {
   next(): Queue | null {
     for (let tried = 0; tried < this.parts.length; tried++) {
       const part = this.parts[this.#turn++ % this.parts.length]!
-      const reader = part.consumers[0]
-      if (reader === undefined || part.waiting.length === 0) continue
-      // Who read it before may still be at the last one.
-      if (part.unacknowledged.size > 0 || reader.inFlight >= reader.concurrency) continue
-      return part
+      if (part.waiting.length > 0 && canFetch(part)) return part
     }
     return null
   }
+}
+
+/** A partition's previous reader may still be processing a record, which must finish first. */
+function canFetch({ consumers, unacknowledged }: Queue): boolean {
+  const reader = consumers[0]
+  return reader !== undefined && unacknowledged.size === 0 && reader.inFlight < reader.concurrency
 }

@@ -46,6 +46,8 @@ export interface Consumer {
   readonly ackTimeoutUs: number
   readonly maxAttempts: number
   readonly retryDelayUs: number
+  /** Whether it resumes at the oldest record, instead of the end, when its offset has expired. */
+  readonly fromStart?: boolean
   /** Messages delivered and not yet acknowledged. */
   inFlight: number
   closed: boolean
@@ -76,6 +78,14 @@ export interface Group {
   readonly whole: Queue
   /** What each partition still has for this group. */
   readonly parts: readonly Queue[]
+  /** Records that retention deleted before the group had acknowledged them. */
+  readonly expiredCount: number
+  /** Retained records that the group skipped when it reset an offset to the end of the log. */
+  readonly skippedCount: number
+  /** Drops a partition's waiting records that the log has deleted. Returns whether there were any. */
+  dropExpired(part: Queue): boolean
+  /** Resets each expired offset whose reader can fetch. Returns the partitions that skipped ahead. */
+  resetOffsets(): readonly Queue[]
   /** Members have come or gone: deals the partitions out again. Answers which have a new reader. */
   deal(): readonly Queue[]
   /** The record of a partition that the group has not done with yet. */

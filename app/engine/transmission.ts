@@ -75,6 +75,11 @@ export class Transmission {
     return now < this.#cut.from && now >= this.#clearAt
   }
 
+  /** When the last retransmitted message of a shared connection gets through, µs. */
+  get clearAt(): number {
+    return this.#clearAt
+  }
+
   /** The cut in force, null for none. `now` never goes back. */
   cutAt(now: number): Cut | null {
     while (now >= this.#cut.until) this.#cut = this.#cuts[++this.#number] ?? never
