@@ -59,11 +59,6 @@ export class CrashRows {
     this.next = this.#waiting[0]?.row ?? Number.POSITIVE_INFINITY
   }
 
-  /** Its row has not been written. */
-  awaits(fault: CrashFault): boolean {
-    return this.#waiting.some((one) => one.fault === fault)
-  }
-
   /** Some are dying. */
   get isDue(): boolean {
     return this.#dying.length > 0

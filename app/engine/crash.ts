@@ -17,6 +17,8 @@ import { usOf } from './time.ts'
 /** A run whose instances can die: who has to be told of it. */
 export interface CrashRun extends CallRun, BrokerRun {
   readonly databases: Databases | null
+  /** Faults that have changed the state of an instance, a database, the broker, or the network. */
+  readonly triggeredFaults: Set<Fault>
 }
 
 type CrashFault = Extract<Fault, { kind: 'crash' }>
@@ -73,11 +75,6 @@ export class CrashPoints {
     const { point, nth } = when
     const because = nth === 1 ? `${side} ${point}` : `${side} ${point} ${nth}`
     this.#waiting.push({ point, left: nth, because, ...rest })
-  }
-
-  /** Its call has not been made. */
-  awaits(fault: CrashFault): boolean {
-    return this.#waiting.some((one) => one.fault === fault)
   }
 
   /**
@@ -154,6 +151,7 @@ export function strike(
   line = 0,
 ): void {
   if (!instance.alive) return
+  sim.triggeredFaults.add(fault)
   const why = fault.losesDisk ? `${because}, with its disk` : because
   crash(sim, instance, why, restartOf(fault), line)
   if (fault.losesDisk) sim.databases?.wipe(databaseOf(instance)!, sim.recorder.count)
@@ -172,6 +170,13 @@ export function endLife(sim: CrashRun, instance: Instance, row: number, how: str
   if (instance.connected) sim.databases?.disconnect(instance, row)
 }
 
+/** Whether a fault's target is the broker or a database, and that target is down. */
+export function isDown(sim: CrashRun, target: string): boolean {
+  if (isBroker(sim, target)) return sim.messaging.core.isDown
+  const database = databaseNamed(target)
+  return database !== null && sim.databases?.healthOf(database)?.isDown === true
+}
+
 /** What has no platform to restart it comes back if the fault says so. */
 function restartLater(sim: CrashRun, fault: CrashFault): void {
   const after = restartOf(fault)
@@ -181,13 +186,11 @@ function restartLater(sim: CrashRun, fault: CrashFault): void {
 /** Event: a crash at its time. */
 export function onCrash(sim: CrashRun, event: Event): boolean {
   const fault = event.subject as CrashFault
-  if (isBroker(sim, fault.target)) {
-    crashBroker(sim)
-    restartLater(sim, fault)
-    return false
-  }
-  if (databaseNamed(fault.target) !== null) {
-    crashDatabase(sim, fault.target, fault.losesDisk === true)
+  if (isBroker(sim, fault.target) || databaseNamed(fault.target) !== null) {
+    const wasDown = isDown(sim, fault.target)
+    if (isBroker(sim, fault.target)) crashBroker(sim)
+    else crashDatabase(sim, fault.target, fault.losesDisk === true)
+    if (isDown(sim, fault.target) !== wasDown) sim.triggeredFaults.add(fault)
     restartLater(sim, fault)
     return false
   }

@@ -5,7 +5,7 @@ import { databaseNamed, isNamed } from '../trace/named.ts'
 import { Act } from './actions.ts'
 import { isBroker } from './broker-outage.ts'
 import { lose, unansweredAt } from './calls.ts'
-import type { CrashPoints, CrashRun } from './crash.ts'
+import { type CrashPoints, type CrashRun, isDown } from './crash.ts'
 import type { CrashRows } from './crash-rows.ts'
 import { changePace } from './database-outage.ts'
 import type { Event } from './event.ts'
@@ -94,15 +94,20 @@ function mayBefallDatabase(fault: Fault): void {
 
 /** Event: the platform is to add a replica. */
 export function onStart(sim: FaultRun, event: Event): boolean {
-  const { service, version, place } = event.subject as Extract<Fault, { kind: 'start' }>
+  const fault = event.subject as Extract<Fault, { kind: 'start' }>
+  const { service, version, place } = fault
+  sim.triggeredFaults.add(fault)
   launch(sim, sim.deployment.service(service), { version, place }, null)
   return false
 }
 
 /** Event: the platform is to stop instances. */
 export function onStop(sim: FaultRun, event: Event): boolean {
-  const { target, drainMs = 0 } = event.subject as Extract<Fault, { kind: 'stop' }>
-  for (const replica of sim.deployment.meantBy(target)) retire(sim, replica, usOf(drainMs), null)
+  const fault = event.subject as Extract<Fault, { kind: 'stop' }>
+  for (const replica of sim.deployment.meantBy(fault.target)) {
+    sim.triggeredFaults.add(fault)
+    retire(sim, replica, usOf(fault.drainMs ?? 0), null)
+  }
   return false
 }
 
@@ -113,6 +118,7 @@ export function onWindow(sim: FaultRun, event: Event): boolean {
   const fault = event.subject as Window
   const begins = event.action === Act.pause || event.action === Act.slow || event.action === Act.cut
   if (fault.kind === 'partition') {
+    if (sim.network.separates(fault)) sim.triggeredFaults.add(fault)
     const kind = begins ? Kind.partition : Kind.heal
     const row = sim.record(kind, laneNamed(sim, fault.a), laneNamed(sim, fault.b), 0, 0, 0, 0, 0)
     sim.payload(`${fault.a} – ${fault.b}`)
@@ -120,15 +126,23 @@ export function onWindow(sim: FaultRun, event: Event): boolean {
     return false
   }
   if (databaseNamed(fault.target) !== null) {
+    if (begins && (fault.kind === 'slow' || !isDown(sim, fault.target))) {
+      sim.triggeredFaults.add(fault)
+    }
     changePace(sim, fault, begins)
     return false
   }
-  for (const { instance } of sim.deployment.meantBy(fault.target)) {
+  for (const { instance, slowedBy } of sim.deployment.meantBy(fault.target)) {
     if (fault.kind === 'slow') {
+      // An instance that started after the fault began was never slowed, so it must not speed up.
+      if (!begins && !slowedBy.has(fault)) continue
+      sim.triggeredFaults.add(fault)
+      slowedBy.add(fault)
       if (begins) instance.slowness *= fault.factor
       else instance.slowness /= fault.factor
       sim.record(begins ? Kind.slow : Kind.unslow, instance.lane, 0, 0, 0, 0, 0, instance.slowness)
     } else if (begins) {
+      if (instance.alive) sim.triggeredFaults.add(fault)
       instance.pausedBy.add(fault)
       if (instance.paused) continue
       instance.paused = true

@@ -1,7 +1,5 @@
-/** Faults of a finished run that met nothing: whoever asked for them must not await an effect. */
+/** Finds the faults of a finished run that were never triggered. */
 import type { Fault } from '../sdk/orrery.d.ts'
-import { databaseNamed } from '../trace/named.ts'
-import { isBroker } from './broker-outage.ts'
 import type { FaultRun } from './faults.ts'
 import type { Orders } from './orders.ts'
 import { usOf } from './time.ts'
@@ -12,31 +10,31 @@ export interface EndedRun extends FaultRun {
   readonly orders: Orders | null
 }
 
-/** Those whose call was never made, whose message was never sent, or whose time never came. */
+/**
+ * Returns the faults whose time, call, or message never came, or that found no target to act on.
+ * Each fault is recorded when it acts, because its target may be gone by the end of the run.
+ * Callers identify faults by value, so a fault is not listed if an equal one was triggered.
+ */
 export function idleFaults(sim: EndedRun, faults: readonly Fault[]): Fault[] {
-  return faults.filter((fault) => isIdle(sim, fault))
+  if (faults.length === 0) return []
+  const triggered = [
+    ...sim.triggeredFaults,
+    ...sim.network.appliedFaults(),
+    ...(sim.orders?.appliedFaults() ?? []),
+    ...faults.filter((fault) => isOngoingPartition(sim, fault)),
+  ]
+  const keys = new Set(triggered.map(toKey))
+  return faults.filter((fault) => !keys.has(toKey(fault)))
 }
 
-function isIdle(sim: EndedRun, fault: Fault): boolean {
-  const isLater = (ms: number) => usOf(ms) > sim.endUs
-  const database = 'target' in fault ? databaseNamed(fault.target) : null
-  const isOfInstances = 'target' in fault && !isBroker(sim, fault.target) && database === null
-  if (isOfInstances && sim.deployment.meantBy(fault.target).length === 0) return true
-  switch (fault.kind) {
-    case 'crash':
-      if ('atMs' in fault.when) return isLater(fault.when.atMs)
-      return sim.crashPoints.awaits(fault) || sim.crashRows.awaits(fault)
-    case 'restart':
-    case 'start':
-    case 'stop':
-      return isLater(fault.atMs)
-    case 'pause':
-    case 'slow':
-    case 'partition':
-      return isLater(fault.fromMs)
-    case 'overtake':
-      return sim.orders!.cameDue(fault.to) < fault.nth
-    default:
-      return sim.network.mostSent(fault.from, fault.to) < fault.nth
-  }
+/** A partition also isolates instances that start after it begins. */
+function isOngoingPartition({ endUs, network }: EndedRun, fault: Fault): boolean {
+  if (fault.kind !== 'partition') return false
+  return usOf(fault.fromMs) <= endUs && endUs < usOf(fault.untilMs) && network.separates(fault)
+}
+
+/** The network keeps its own copies of link faults, which have the derived field `byUs`. */
+function toKey(fault: object): string {
+  const fields = Object.entries(fault).filter(([name]) => name !== 'byUs')
+  return JSON.stringify(fields.sort(([a], [b]) => (a < b ? -1 : 1)))
 }

@@ -65,6 +65,8 @@ export interface Replica {
   readonly askers: Asker[]
   /** Row of its last start by the platform. */
   launchedBy: number
+  /** The `slow` faults that have been applied to this machine. They outlast a restart. */
+  readonly slowedBy: Set<unknown>
   /** The present or last life. */
   instance: Instance
   lives: number

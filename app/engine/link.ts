@@ -78,6 +78,11 @@ export class Link {
     return true
   }
 
+  /** The faults whose message has been sent. Only one fault applies to each message. */
+  appliedFaults(): LinkFault[] {
+    return [...this.#faults.values()].filter(({ nth }) => nth <= this.sent)
+  }
+
   /** As {@link send}, for news that is no message: it is not counted, and no fault is about it. */
   tell(now: number, random: Random, out: Decision): Decision {
     return this.#decide(now, 'open', 0, random, out, undefined)

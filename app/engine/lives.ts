@@ -4,13 +4,14 @@ import { Kind } from '../trace/format.ts'
 import { databaseNamed } from '../trace/named.ts'
 import { Act } from './actions.ts'
 import { isBroker, restartBroker } from './broker-outage.ts'
-import { type CrashRun, crash } from './crash.ts'
+import { type CrashRun, crash, isDown } from './crash.ts'
 import { restartDatabase } from './database-outage.ts'
 import { databaseOf } from './databases.ts'
 import type { Event } from './event.ts'
 import { Instance, type Replica, type Service } from './instance.ts'
 import { tellAskers } from './leaving.ts'
 import type { ServicePlan } from './plan.ts'
+import { explainStartupFailure } from './startup-hints.ts'
 
 /** Makes a service and its replicas; their code is loaded by the events of {@link startLife}. */
 export function declare(sim: CrashRun, plan: ServicePlan): void {
@@ -58,6 +59,7 @@ export function addReplica(
     free.version = version
     // It is another machine.
     free.instance.slowness = 1
+    free.slowedBy.clear()
     return free
   }
   const isOnly = service.declared === 1 && made.length === 0 && service.startUs === 0
@@ -83,6 +85,7 @@ export function addReplica(
     lives: 0,
     askers: [],
     launchedBy: 0,
+    slowedBy: new Set(),
   }
   replica.instance = new Instance(replica, sim.seed)
   made.push(replica)
@@ -115,8 +118,10 @@ export function onBoot(sim: CrashRun, event: Event): boolean {
     const { replica } = instance
     const what = sim.uncaught(error, instance)
     const message = `its start failed: ${what.message}`
-    if (replica.lives === 1 && replica.askers.length === 0) sim.end({ ...what, code: 'boot' })
-    else crash(sim, instance, message, -1)
+    if (replica.lives === 1 && replica.askers.length === 0) {
+      const hint = explainStartupFailure(sim.deployment, instance, error)
+      sim.end({ ...what, code: 'boot', message: hint ? `${what.message}. ${hint}` : what.message })
+    } else crash(sim, instance, message, -1)
     tellAskers(sim, replica, sim.span, { code: 'failed', message: `${replica.name}: ${message}` })
   }
   try {
@@ -142,6 +147,7 @@ function becomeReady(sim: CrashRun, instance: Instance): void {
 /** Event: a crashed replica comes back. */
 export function onRestart(sim: CrashRun, event: Event): boolean {
   const subject = event.subject as Replica | Extract<Fault, { kind: 'restart' | 'crash' }>
+  if ('target' in subject && isDown(sim, subject.target)) sim.triggeredFaults.add(subject)
   if ('target' in subject && isBroker(sim, subject.target)) {
     restartBroker(sim)
     return false
@@ -153,6 +159,7 @@ export function onRestart(sim: CrashRun, event: Event): boolean {
   const replicas = 'instance' in subject ? [subject] : sim.deployment.meantBy(subject.target)
   for (const replica of replicas) {
     if (replica.instance.alive || replica.standing !== 'deployed') continue
+    if ('target' in subject) sim.triggeredFaults.add(subject)
     const row = sim.record(Kind.restart, replica.lane, 0, 0, 0, event.span, 0, 0)
     startLife(sim, replica, row)
   }

@@ -132,13 +132,17 @@ export class Network {
     )
   }
 
-  /** Messages sent from one name to another, on the busiest of their links. */
-  mostSent(from: string, to: string): number {
-    const lane = (index: number) => this.#lanes[index]!
-    const links = this.used().filter(
-      (link) => isNamed(from, lane(link.from)) && isNamed(to, lane(link.to)),
-    )
-    return Math.max(0, ...links.map(({ sent }) => sent))
+  /** The link faults that were applied to a message. */
+  appliedFaults(): LinkFault[] {
+    return this.#links.flat().flatMap((link) => link?.appliedFaults() ?? [])
+  }
+
+  /** Whether a partition has a participant on each side, among those that have existed so far. */
+  separates(sides: Pick<NamedCut, 'a' | 'b'>): boolean {
+    const named = (name: string) =>
+      this.#lanes.filter((lane, index) => index > 0 && isNamed(name, lane))
+    const others = named(sides.b)
+    return named(sides.a).some((one) => others.some((other) => isBetween(sides, one, other)))
   }
 
   #modelFor(a: Lane, b: Lane): LinkModel {
@@ -171,7 +175,7 @@ function rankOf(name: string): number {
   return name.startsWith(placePrefix) ? 1 : 2
 }
 
-function isBetween({ a, b }: NamedCut, from: Lane, to: Lane): boolean {
+function isBetween({ a, b }: Pick<NamedCut, 'a' | 'b'>, from: Lane, to: Lane): boolean {
   if (from.name === to.name) return false
   // Who is cut off with their place is not cut off from it.
   const place = [a, b].find((name) => name.startsWith(placePrefix))

@@ -102,9 +102,9 @@ export class Orders {
     return event
   }
 
-  /** Deliveries that came due at a place. */
-  cameDue(place: string): number {
-    return this.#counts.get(place) ?? 0
+  /** The faults whose delivery came due. Only one fault applies to each delivery. */
+  appliedFaults(): Overtake[] {
+    return [...this.#faults.values()].filter(({ to, nth }) => nth <= (this.#counts.get(to) ?? 0))
   }
 
   /** The last delivery has been handled: who waited for it at its place? */

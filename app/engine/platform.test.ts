@@ -185,3 +185,39 @@ test('platform: what a stopped consumer leaves behind another gets', async () =>
   const ran = await run({ services, faults: [stop('worker#1', { drainMs: 5 }).at(10)] })
   expect(ran.logged).toEqual(['45 worker#2 did 1'])
 })
+
+test('platform: a start reuses the lowest stopped name, but never that of a crashed instance', async () => {
+  const counter: Code = ({ handle }) => {
+    let count = 0
+    handle('count', () => ++count)
+  }
+  const client: Code = async ({ call, log, platform, sleep }) => {
+    await call('server#2', 'count')
+    await sleep(10)
+    await platform.stop('server#3')
+    await platform.stop('server#2')
+    for (let i = 0; i < 3; i++) log(await platform.start('server'))
+    log(await call('server#2', 'count'))
+  }
+  const { logged } = await run({
+    services: { server: { code: counter, replicas: 3 }, client },
+    faults: [crash('server#1').at(5)],
+  })
+  expect(logged).toEqual(['10 server#2', '10 server#3', '10 server#4', '10 1'])
+})
+
+test('platform: a name is not reused while its instance drains, or in another place', async () => {
+  const client: Code = async ({ call, log, platform, sleep }) => {
+    void call('server#1', 'get')
+    await sleep(1)
+    const stopped = platform.stop('server#1', { drainMs: 100 })
+    log(await platform.start('server', { place: 'eu' }))
+    await stopped
+    log(await platform.start('server', { place: 'us' }))
+    log(await platform.start('server', { place: 'eu' }))
+  }
+  const { logged } = await run({
+    services: { server: { code: server, replicas: 2, places: ['eu', 'us'] }, client },
+  })
+  expect(logged).toEqual(['1 server#3', '20 server#4', '20 server#1'])
+})

@@ -4,6 +4,7 @@
  */
 import type { Limits } from '../lab/limits.ts'
 import type { Problem } from '../lab/run.ts'
+import type { Fault } from '../sdk/orrery.d.ts'
 import { Agenda } from './agenda.ts'
 import { outcomesOf } from './answers.ts'
 import { CallPool } from './call-pool.ts'
@@ -50,6 +51,7 @@ export class Simulation implements Run {
   readonly messageLog: MessageLog | null
   readonly failures: Failures
   readonly lateRequests = new LateRequests()
+  readonly triggeredFaults = new Set<Fault>()
   /** Who holds back what is to be overtaken; null when nothing is. */
   orders: Orders | null
   budgets: Plan['budgets']
