@@ -9,6 +9,7 @@ import { Recorder } from '../engine/recorder.ts'
 import type { RecorderOptions, RecorderPorts } from '../engine/recording.ts'
 import type { Run } from '../engine/run.ts'
 import { Simulation } from '../engine/simulation.ts'
+import { explainQueuedCall } from '../engine/startup-hints.ts'
 import { usOf } from '../engine/time.ts'
 import { measuredIn } from '../exercise/targets.ts'
 import type { Check, Fault, Load } from '../sdk/orrery.d.ts'
@@ -139,7 +140,8 @@ export class Session {
       // On real threads a new life may have had no time to begin.
       if (line === 0 && instance.replica.lives > 1) continue
       if (this.sim.databases?.standsBy(instance)) continue
-      const blocked = this.sim.databases?.blockedBy(instance) ?? ''
+      const blocked =
+        this.sim.databases?.blockedBy(instance) || explainQueuedCall(this.sim.deployment, instance)
       const why = blocked === '' ? '' : ` ${blocked}`
       const message = `${name} never became ready: the await at ${file}:${line} had not finished when the run ended.${why}`
       return { code: 'boot', message, file, line, service: service.name }
@@ -238,7 +240,10 @@ export class Session {
       error,
       uncaught: [...sim.failures.problems.values()],
       idleFaults: this.#idleFaults(),
-      remarks: sim.databases?.remarks(endUs) ?? [],
+      remarks: [
+        ...sim.messaging.connections.groupRemarks.list(),
+        ...(sim.databases?.remarks(endUs) ?? []),
+      ],
       ...this.#measured(exercise, judged.view),
     }
   }
