@@ -123,7 +123,11 @@ export class Host {
     const { session, migrations } = made
     let steps = 0
     await this.#loop(session, () => session.ready || ++steps > rehearsalEvents)
-    return session.sim.problem?.code === 'boot' ? session.sim.problem : migrations
+    const { problem, now } = session.sim
+    if (problem?.code !== 'boot') return migrations
+    // A rehearsal answers no queries and has no load or faults, so top-level code that waits for
+    // another service can fail here and still succeed in the run. The run reports a real failure.
+    return now > 0 || problem.message.startsWith('CallError') ? migrations : problem
   }
 
   /** Makes the run anew from its seed and faults, over restored databases. */
