@@ -7,6 +7,7 @@ import { folderProblems, oneForEach } from '../app/catalogue/lab-files.ts'
 import { type Note, parseNote } from '../app/catalogue/note.ts'
 import { type Chapter, chaptersOf, readingOrder } from '../app/catalogue/order.ts'
 import type { Parsed } from '../app/catalogue/parsed.ts'
+import { normalizeText } from '../app/catalogue/text.ts'
 import { textOfFile } from '../app/formats/file-text.ts'
 import type { LabFiles } from '../app/lab/run.ts'
 
@@ -44,9 +45,8 @@ export function readFolder(folder: string): Readonly<Record<string, string>> {
     // A dot file is an editor's or the system's.
     if (entry.name.startsWith('.') || !statSync(file).isFile()) continue
     const name = path.relative(folder, file).split(path.sep).join('/')
-    const bytes = readFileSync(file)
-    const text = textOfFile(bytes) ?? bytes.toString('utf8')
-    found.push([name, text.replace(/\r\n/g, '\n')])
+    const text = decodeFile(file)
+    found.push([name, name.endsWith('.md') ? normalizeText(text) : text.replace(/\r\n/g, '\n')])
   }
   found.sort(([a], [b]) => (a < b ? -1 : 1))
   return Object.fromEntries(found)
@@ -89,9 +89,14 @@ function read<T>(
   return null
 }
 
+function decodeFile(file: string): string {
+  const bytes = readFileSync(file)
+  return textOfFile(bytes) ?? bytes.toString('utf8')
+}
+
 function readText(file: string): string | null {
   try {
-    return readFileSync(file, 'utf8')
+    return decodeFile(file)
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return null
     throw error

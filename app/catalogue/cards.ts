@@ -1,5 +1,6 @@
 /** Reads `cards.md`: questions as `## ` headings, answers below them. */
 import { type Parsed, parsed } from './parsed.ts'
+import { normalizeText } from './text.ts'
 
 /** A question and its answer, both Markdown. */
 export interface Card {
@@ -10,7 +11,7 @@ export interface Card {
 /** Takes the text of a `cards.md` apart, or says everything that is wrong with it. */
 export function parseCards(text: string): Parsed<readonly Card[]> {
   const problems: string[] = []
-  const [before, ...sections] = text.replace(/\r\n/g, '\n').split(/^## +/m)
+  const [before, ...sections] = normalizeText(text).split(/^## +/m)
   if (before!.replace(/^# .*$/m, '').trim() !== '') {
     problems.push('there is text before the first "## question".')
   }

@@ -5,6 +5,7 @@
  * It is the part of YAML that notes need, and what it does not know it refuses.
  */
 import { type Parsed, parsed } from './parsed.ts'
+import { normalizeText } from './text.ts'
 
 /** A list's item: a text, or named texts. */
 export type Item = string | ReadonlyMap<string, string>
@@ -20,19 +21,29 @@ export interface Headed {
 
 /** Takes a note's text apart. */
 export function parseFrontMatter(text: string): Parsed<Headed> {
-  const lines = text.replace(/\r\n/g, '\n').split('\n')
-  const end = lines.indexOf('---', 1)
-  if (lines[0] !== '---' || end < 0) {
-    return {
-      ok: false,
-      problems: ['the note does not begin with front matter between two --- lines.'],
-    }
+  const lines = normalizeText(text).split('\n')
+  const start = lines.findIndex((line) => line.trim() !== '')
+  if (start < 0) {
+    return fail(
+      'the file is empty. Begin it with front matter that sets title, summary, and chapter ' +
+        'between two --- lines.',
+    )
+  }
+  if (!isDelimiter(lines[start]!)) {
+    return fail('the note does not begin with front matter between two --- lines.')
+  }
+  const end = lines.findIndex((line, index) => index > start && isDelimiter(line))
+  if (end < 0) {
+    return fail(`the front matter that begins on line ${start + 1} has no closing --- line.`)
   }
   const reader = new HeadReader()
-  for (let i = 1; i < end; i++) reader.line(lines[i]!, i + 1)
+  for (let i = start + 1; i < end; i++) reader.line(lines[i]!, i + 1)
   const body = lines.slice(end + 1).join('\n')
   return parsed({ head: reader.head, body, bodyLine: end + 2 }, reader.problems)
 }
+
+const isDelimiter = (line: string): boolean => line.trimEnd() === '---'
+const fail = (problem: string): Parsed<Headed> => ({ ok: false, problems: [problem] })
 
 class HeadReader {
   readonly head = new Map<string, string | Item[]>()

@@ -17,16 +17,23 @@ const isService = (path: string) =>
   /^[a-z][a-z0-9-]*\/[a-z][a-z0-9-]*(?:@[a-z0-9-]+)?\.ts$/.test(path)
 
 /**
- * A lab's files as they lie in its folder, with one for each service: `services/cart,coupon.ts` is
- * the program of both.
+ * Returns the service files that a path stands for: `cart,coupon@v2.ts` stands for `cart@v2.ts` and
+ * `coupon@v2.ts`. The path may begin with one folder. Any other path stands for itself.
+ */
+export function expandFileName(path: string): readonly string[] {
+  const [, folder = '', names = '', version = ''] =
+    /^([a-z0-9-]+\/)?([a-z0-9-]+(?:,[a-z0-9-]+)+)(@[a-z0-9-]+)?\.ts$/.exec(path) ?? []
+  return names === '' ? [path] : names.split(',').map((name) => `${folder}${name}${version}.ts`)
+}
+
+/**
+ * Returns the files with one entry for each service: `services/cart,coupon.ts` is the program of
+ * both. A service's own file takes precedence over a shared one.
  */
 export function oneForEach(files: Files): Files {
-  const each = Object.entries(files).flatMap(([path, text]) => {
-    const [, folder = '', names = '', version = ''] =
-      /^([a-z0-9-]+\/)([a-z0-9-]+(?:,[a-z0-9-]+)+)(@[a-z0-9-]+)?\.ts$/.exec(path) ?? []
-    if (names === '') return [[path, text]]
-    return names.split(',').map((name) => [`${folder}${name}${version}.ts`, text])
-  })
+  const each = Object.entries(files).flatMap(([path, text]) =>
+    expandFileName(path).map((name) => [name, Object.hasOwn(files, name) ? files[name]! : text]),
+  )
   return Object.fromEntries(each)
 }
 
@@ -59,7 +66,7 @@ function folder(files: Files, name: string): Record<string, string> {
 export function servicesOf(files: Files, variant: string, edited: Files = {}): Files | null {
   if (!variantsOf(files).includes(variant)) return null
   const own = variant === patternVariant ? {} : folder(files, variant)
-  return { ...folder(files, 'services'), ...own, ...edited }
+  return { ...folder(files, 'services'), ...own, ...oneForEach(edited) }
 }
 
 /** The files in which a variant differs from the pattern. */
@@ -70,11 +77,35 @@ export function differingFiles(files: Files, variant: string): readonly string[]
     .map(([name]) => name)
 }
 
+/** Explains each edited file that matches no service and therefore never runs. */
+export function describeUnusedEdits(files: Files, edited: Files): readonly string[] {
+  const services = Object.keys(folder(files, 'services'))
+  return Object.keys(oneForEach(edited))
+    .filter((name) => !services.includes(name))
+    .map(
+      (name) =>
+        `${name} in your workspace is not used because it matches no service. ` +
+        `The service files are ${listed(services)}.`,
+    )
+}
+
+/** The path that differs from a missing part only in case, such as `note.MD`. */
+function findMiscased(files: Files, part: string): string | undefined {
+  return part in files ? undefined : Object.keys(files).find((path) => path.toLowerCase() === part)
+}
+
+/** Explains that one of {@link labParts} is missing. */
+export function describeMissingPart(files: Files, part: string): string {
+  const miscased = findMiscased(files, part)
+  if (miscased === undefined) return `${part} is missing.`
+  return `${miscased} is not read because file names are case-sensitive. Rename it to ${part}.`
+}
+
 /** Everything that is wrong with a lab's folder, in sentences; contents are not judged. */
 export function folderProblems(files: Files): readonly string[] {
   const problems: string[] = []
   const services = folder(files, 'services')
-  for (const part of labParts) if (!(part in files)) problems.push(`${part} is missing.`)
+  for (const part of labParts) if (!(part in files)) problems.push(describeMissingPart(files, part))
   if (Object.keys(services).length === 0) problems.push('there is no service in services/.')
   for (const [path, text] of Object.entries(files)) {
     const name = within(path)
@@ -87,7 +118,7 @@ export function folderProblems(files: Files): readonly string[] {
         const names = listed(Object.keys(services))
         problems.push(`${path} takes the place of no service: services/ has ${names}.`)
       }
-    } else if (!(labParts as readonly string[]).includes(path)) {
+    } else if (!labParts.some((part) => path === part || path === findMiscased(files, part))) {
       problems.push(
         `${path} has no place in a lab: beside services/ and variants are only ` +
           `${listed(labParts)}, and files are named in lower case with dashes.`,

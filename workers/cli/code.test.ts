@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
@@ -45,4 +45,48 @@ test('code: UTF-16 is read, an old code page is named with its line', () => {
   expect(() => read({ 'order.ts': Buffer.from(`log(1)\n${text}`, 'latin1') })).toThrow(
     'order.ts is not saved as UTF-8: its line 2 would read “// Pr\uFFFDft”. Save it again with that encoding.',
   )
+})
+
+test('code: a file that names several services supplies each of them', () => {
+  expect(read({ 'order,shipping.ts': 'both' })).toEqual({
+    code: { 'order.ts': 'both', 'shipping.ts': 'both' },
+    told: [],
+  })
+})
+
+test("code: a service's own file overrides a shared one, with a notice", () => {
+  expect(read({ 'shipping,order.ts': 'both', 'order.ts': 'own' })).toEqual({
+    code: { 'order.ts': 'own', 'shipping.ts': 'both' },
+    told: ['order.ts overrides shipping,order.ts for that service.'],
+  })
+})
+
+test('code: two shared files cannot supply the same service', () => {
+  expect(() => read({ 'order,shipping.ts': '', 'shipping,order.ts': '' })).toThrow(
+    'order,shipping.ts and shipping,order.ts each supply order.ts.',
+  )
+})
+
+test('code: an unknown or misspelled service in a shared name is reported', () => {
+  expect(read({ 'order,payments.ts': '' }).told).toEqual([
+    expect.stringMatching(/^payments\.ts \(named in order,payments\.ts\) is left out/),
+  ])
+  rmSync(path.join(folder, 'order,payments.ts'))
+  expect(() => read({ 'order,shiping.ts': '' })).toThrow(/Did you mean shipping\.ts\?/)
+})
+
+test.each(['shipping.js', 'shipping.TS', 'shipping.ts.txt', 'shipping.final.ts', 'type.ts'])(
+  'code: %s is not ignored silently',
+  (name) => {
+    const { told } = read({ 'order.ts': "import type { A } from './types'", [name]: '' })
+    expect(told).toEqual([expect.stringContaining(`${name} is left out`)])
+  },
+)
+
+test('code: a file beside services/ is not ignored silently', () => {
+  mkdirSync(path.join(folder, 'services'))
+  expect(read({ 'services/order.ts': 'new', 'shipping.ts': 'new' })).toEqual({
+    code: { 'order.ts': 'new' },
+    told: [expect.stringMatching(/^shipping\.ts is left out: only the files in .*services are/)],
+  })
 })
