@@ -78,8 +78,12 @@ function labOf({ id, files }: LabFiles, own: boolean): Lab {
   const cards = parseCards(files['cards.md'] ?? '')
   const faults = [
     ...folderProblems(files),
-    ...(note.ok ? [] : note.problems.map((problem) => `note.md: ${problem}`)),
-    ...(cards.ok ? [] : cards.problems.map((problem) => `cards.md: ${problem}`)),
+    ...(note.ok || !('note.md' in files)
+      ? []
+      : note.problems.map((problem) => `note.md: ${problem}`)),
+    ...(cards.ok || !('cards.md' in files)
+      ? []
+      : cards.problems.map((problem) => `cards.md: ${problem}`)),
   ]
   return {
     id,

@@ -2,6 +2,7 @@
 import { writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { parseCards } from '../../app/catalogue/cards.ts'
+import { describeMissingPart } from '../../app/catalogue/lab-files.ts'
 import { parseNote } from '../../app/catalogue/note.ts'
 import { toJson } from '../../app/formats/json.ts'
 import type { LabDescription } from '../../app/lab/description.ts'
@@ -70,7 +71,8 @@ export async function note(bench: Bench, request: NoteRequest): Promise<number> 
 function problemsOf({ files }: LabFiles): readonly string[] {
   const read = { 'note.md': parseNote, 'cards.md': parseCards }
   return Object.entries(read).flatMap(([file, parse]) => {
-    const parsed = parse(files[file] ?? '')
+    if (files[file] === undefined) return describeMissingPart(files, file)
+    const parsed = parse(files[file])
     return parsed.ok ? [] : parsed.problems.map((problem) => `${file}: ${problem}`)
   })
 }
