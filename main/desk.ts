@@ -1,5 +1,10 @@
 /** The labs on the reader's desk: as they ship, with the reader's own files, note and progress. */
-import { differingFiles, servicesOf, variantsOf } from '../app/catalogue/lab-files.ts'
+import {
+  describeUnusedEdits,
+  differingFiles,
+  servicesOf,
+  variantsOf,
+} from '../app/catalogue/lab-files.ts'
 import type { LabContents, LabProgress, LabSummary, Result } from '../app/contract/api.ts'
 import { fail } from '../app/contract/failure.ts'
 import type { Emit, Handlers } from '../app/contract/host.ts'
@@ -131,7 +136,7 @@ export class Desk {
       definition: pick(all, lab.own ? definitionParts : ['lab.ts', 'checks.ts']),
       edits,
       unsaved: this.#files.unsaved(id),
-      faults: [...lab.faults],
+      faults: [...lab.faults, ...describeUnusedEdits(all, edits)],
       cards: lab.cards.map((card) => ({ ...card })),
       ownNote,
       answers: this.#files.progress.answers(id),

@@ -5,6 +5,7 @@
 import { existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import path from 'node:path'
+import { expandFileName, oneForEach } from '../app/catalogue/lab-files.ts'
 import type { Payload } from '../app/contract/api.ts'
 import type { Emit } from '../app/contract/host.ts'
 import { fileName, labId } from '../app/contract/values.ts'
@@ -18,6 +19,9 @@ import { Texts } from './texts.ts'
 const probeBytes = 4_096
 /** Strange entries that are told by name. */
 const mostNamed = 4
+
+const isEditName = (file: string): boolean =>
+  expandFileName(file).every((name) => fileName.safeParse(name).success)
 
 /** The reader's files below one data folder, which nobody else writes meanwhile. */
 export class UserFiles {
@@ -104,6 +108,11 @@ export class UserFiles {
 
   /** The reader's own service files of a lab: file → text. */
   async edits(lab: string): Promise<Record<string, string>> {
+    return oneForEach(await this.#storedEdits(lab))
+  }
+
+  /** The edits by the names that they have on the disk, where `a,b.ts` supplies two services. */
+  async #storedEdits(lab: string): Promise<Record<string, string>> {
     const folder = this.#labFolder(lab)
     const edits: Record<string, string> = {}
     for (const name of await this.#namesIn(folder)) {
@@ -121,7 +130,11 @@ export class UserFiles {
 
   async #namesIn(folder: string): Promise<string[]> {
     try {
-      return (await readdir(folder)).filter((name) => fileName.safeParse(name).success)
+      const names = await readdir(folder)
+      for (const name of names.filter((name) => /^[^.].*\.ts$/.test(name) && !isEditName(name))) {
+        this.#say(`${name} is not used because it is not named after a service.`, folder)
+      }
+      return names.filter(isEditName)
     } catch (error) {
       if (!isMissing(error)) {
         const name = path.basename(folder)
@@ -144,9 +157,16 @@ export class UserFiles {
     lab: string,
     file?: string,
   ): Promise<{ removed: Record<string, string>; saved: Promise<unknown> }> {
-    const edits = await this.edits(lab)
+    const stored = await this.#storedEdits(lab)
+    const edits = oneForEach(stored)
     const names = file === undefined ? Object.keys(edits) : [file].filter((name) => name in edits)
-    const saved = names.map((name) => this.#texts.save(this.#editPath(lab, name), null))
+    const isAffected = (name: string) => expandFileName(name).some((one) => names.includes(one))
+    const obsolete = Object.keys(stored).filter(isAffected)
+    // A shared file's other services get files of their own before that file is removed.
+    const kept = obsolete.flatMap(expandFileName).filter((name) => !names.includes(name))
+    await Promise.all(kept.map((name) => this.#texts.save(this.#editPath(lab, name), edits[name]!)))
+    const folder = this.#labFolder(lab)
+    const saved = obsolete.map((name) => this.#texts.save(path.join(folder, name), null))
     if (names.length === Object.keys(edits).length) this.#edited.delete(lab)
     const removed = Object.fromEntries(names.map((name) => [name, edits[name]!]))
     return { removed, saved: Promise.all(saved) }
@@ -212,7 +232,7 @@ export class UserFiles {
 
   #hasEdits(lab: string): boolean {
     if (!labId.safeParse(lab).success) return false
-    return namesIn(this.#labFolder(lab)).some((name) => fileName.safeParse(name).success)
+    return namesIn(this.#labFolder(lab)).some(isEditName)
   }
 }
 
