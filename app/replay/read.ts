@@ -43,17 +43,31 @@ export function readReplay(text: string): Replay | string {
   if (typeof data !== 'object' || data === null || !('orrery' in data)) {
     return 'This is no replay file: a replay is a JSON object that begins with its format, "orrery".'
   }
+  if (typeof data.orrery !== 'number') {
+    const found = JSON.stringify(data.orrery).slice(0, 40)
+    return `The "orrery" field of this replay must be a format number without quotes, such as ${replayFormat}, but it is ${found}.`
+  }
   if (data.orrery !== replayFormat) {
-    const version = JSON.stringify(data.orrery).slice(0, 40)
-    return `This replay is of format ${version}; this Orrery reads format ${replayFormat}.`
+    return `This replay is of format ${data.orrery}; this Orrery reads format ${replayFormat}.`
   }
   // Half of a run would be another one.
   if (lost[0] !== undefined) return `This replay is damaged: ${lost[0]} can't be read.`
-  const read = file.safeParse(data)
+  const read = file.safeParse(data, { reportInput: true })
   if (!read.success) return whatIsWrong(read.error)
   const { orrery: _, ...replay } = read.data
   return replay
 }
+
+/** What each field that is checked with a regular expression must contain. */
+const expectedFormats = new Map([
+  ['lab', 'a lab\'s ID of up to 64 lowercase letters, digits, and hyphens, such as "pagination"'],
+  ['variant', 'a name of up to 64 lowercase letters, digits, and hyphens, such as "pattern"'],
+  ['shipped', '16 lowercase hexadecimal digits'],
+  ['fingerprint', '64 lowercase hexadecimal digits'],
+  ['batches', '16 lowercase hexadecimal digits'],
+  ['rows', 'a line of up to 100 Base64 characters'],
+  ['code', 'the name of a service file without a folder, such as "order.ts"'],
+])
 
 function whatIsWrong({ issues }: z.ZodError): string {
   const issue = issues[0]!
@@ -65,6 +79,11 @@ function whatIsWrong({ issues }: z.ZodError): string {
   }
   if (issue.message.endsWith('received undefined')) {
     return `This replay lacks "${at}": the file is not whole.`
+  }
+  const expected = expectedFormats.get(String(issue.path[0]))
+  if (expected !== undefined && (issue.code === 'invalid_format' || issue.code === 'invalid_key')) {
+    const found = JSON.stringify(String(issue.input).slice(0, 80))
+    return `This replay is not right at "${at.slice(0, 100)}": expected ${expected}, but found ${found}.`
   }
   return `This replay is not right at "${at}": ${issue.message.slice(0, 200)}.`
 }

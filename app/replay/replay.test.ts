@@ -123,7 +123,20 @@ test.each([
     edited({ orrery: 2 }),
     'This replay is of format 2; this Orrery reads format 1.',
   ],
-  ['an odd format', edited({ orrery: { a: 1 } }), /^This replay is of format {"a":1};/],
+  ['an odd format', edited({ orrery: { a: 1 } }), /must be a format number .* it is {"a":1}\.$/],
+  ['a quoted format', edited({ orrery: '1' }), /without quotes, such as 1, but it is "1"\.$/],
+  [
+    'a title in place of the lab ID',
+    edited({ lab: 'My Lab' }),
+    /at "lab": expected a lab's ID of .* hyphens, such as "pagination", but found "My Lab"\.$/,
+  ],
+  ['an uppercase variant', edited({ variant: 'Naive' }), /expected a name .* found "Naive"\.$/],
+  ['a short digest', edited({ shipped: 'abc' }), /expected 16 lowercase hexadecimal digits/],
+  [
+    'a file name with a folder',
+    edited({ code: { 'services/order.ts': ['x'] } }),
+    /without a folder, such as "order.ts", but found "services\/order.ts"\.$/,
+  ],
   [
     'a key too many',
     edited({ speed: 2 }),
