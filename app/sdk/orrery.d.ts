@@ -67,6 +67,11 @@ export const platform: {
    * Adds an instance; resolves with its name once it is ready. That takes as long as the lab says
    * (`startMs`). When it begins to run, calls by the service's name reach it too. Rejects with a
    * {@link CallError} if it fails at its start, or is stopped before.
+   *
+   * Names are reused, as in a Kubernetes StatefulSet. The new instance takes the lowest-numbered
+   * name of a stopped instance in the same place, so `server#1` can return with empty memory. If
+   * there is none, it takes a new number. A crashed or draining instance keeps its name. If you keep
+   * data by instance name, delete the entry when that instance stops.
    */
   start(service: string, options?: StartOptions): Promise<string>
   /**
@@ -233,6 +238,8 @@ export interface ConsumeOptions {
   /**
    * A message not acknowledged within this time is taken back, with all else this consumer holds:
    * the broker closes its channel, and what it acknowledges afterwards is too late. Default 30,000.
+   * On a log topic, this option corresponds to Kafka's `max.poll.interval.ms`: the consumer is
+   * removed from its group, and it rejoins only after its handlers have returned.
    */
   ackTimeoutMs?: number
   /** After this many deliveries the message goes to the queue `<queue>.dead`. Default: no limit. */
@@ -252,7 +259,8 @@ export interface SubscribeOptions extends ConsumeOptions {
   group?: string
   /**
    * Where a new group begins to read a topic that is a log: at the oldest record it still has, or
-   * with what comes from now on. Default `end`.
+   * with what comes from now on. Default `end`. Like Kafka's `auto.offset.reset`, this option also
+   * decides where the group resumes after retention has deleted the record at its offset.
    */
   from?: 'start' | 'end'
 }
