@@ -70,8 +70,8 @@ export const platform: {
    *
    * Names are reused, as in a Kubernetes StatefulSet. The new instance takes the lowest-numbered
    * name of a stopped instance in the same place, so `server#1` can return with empty memory. If
-   * there is none, it takes a new number. A crashed or draining instance keeps its name. If you keep
-   * data by instance name, delete the entry when that instance stops.
+   * there is none, it takes a new number. A crashed or draining instance keeps its name. If you
+   * keep data by instance name, delete the entry when that instance stops.
    */
   start(service: string, options?: StartOptions): Promise<string>
   /**
