@@ -65,7 +65,7 @@ export class Connections {
   }
 
   /**
-   * A Kafka consumer joins its group only when it polls. Returns true, and arranges another attempt,
+   * A Kafka consumer joins its group only when it polls. Returns true, and schedules a retry,
    * if the consumer cannot poll because it is still in a handler, paused, or partitioned.
    */
   #deferUntilPoll(connection: Connection, joining: Joining): boolean {
@@ -75,7 +75,7 @@ export class Connections {
       return true
     }
     const reachableAt = this.#findReachableTime(connection.instance)
-    if (reachableAt === this.#sim.now && !connection.instance.paused) return false
+    if (reachableAt <= this.#sim.now && !connection.instance.paused) return false
     connection.joining.push(joining)
     // The event belongs to the instance, so it is held for as long as the instance is paused.
     this.#await(connection, reachableAt, 0)

@@ -29,7 +29,7 @@ export class GroupRemarks {
     this.#addRemoval('timeout', member, message)
   }
 
-  /** Kafka also removes a member at once after an orderly shutdown, so only crashes are reported. */
+  /** Only crashes are reported, because Kafka also removes a member at once when it shuts down. */
   addExit({ queue, consumer }: Place): void {
     const member = consumer as Subscriber
     if (queue.group === null || member.instance.isLeaving) return

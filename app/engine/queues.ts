@@ -82,9 +82,9 @@ export interface Group {
   readonly expiredCount: number
   /** Retained records that the group skipped when it reset an offset to the end of the log. */
   readonly skippedCount: number
-  /** Drops a partition's waiting records that the log has deleted. Returns whether there were any. */
+  /** Drops a partition's waiting records that the log has deleted. Returns true if any were. */
   dropExpired(part: Queue): boolean
-  /** Resets each expired offset whose reader can fetch. Returns the partitions that skipped ahead. */
+  /** Resets each expired offset whose reader can fetch. Returns the partitions that skipped. */
   resetOffsets(): readonly Queue[]
   /** Members have come or gone: deals the partitions out again. Answers which have a new reader. */
   deal(): readonly Queue[]

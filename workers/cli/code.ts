@@ -13,8 +13,8 @@ const sourceName = /\.[cm]?[jt]sx?(?:\.|$)/i
 type Tell = (line: string) => void
 
 /**
- * Reads the edited service files in a folder, or in its `services/`. A name such as `a,b.ts` supplies
- * several services. `tell` reports all other code except types and tests. Throws a
+ * Reads the edited service files in a folder, or in its `services/`. A name such as `a,b.ts`
+ * supplies several services. `tell` reports all other code except types and tests. Throws a
  * {@link UsageError}.
  */
 export function readCode(
