@@ -11,7 +11,7 @@ export interface Card {
 /** Takes the text of a `cards.md` apart, or says everything that is wrong with it. */
 export function parseCards(text: string): Parsed<readonly Card[]> {
   const problems: string[] = []
-  const [before, ...sections] = normalizeText(text).split(/^## +/m)
+  const [before, ...sections] = normalizeText(text).split(/^##[ \t\u00A0]+/m)
   if (before!.replace(/^# .*$/m, '').trim() !== '') {
     problems.push('there is text before the first "## question".')
   }

@@ -22,6 +22,7 @@ const cards = '# Cards\n\n## What is jitter?\nIt is a random delay.\n'
 test.each<[string, (text: string) => string]>([
   ['a byte order mark', (text) => `\uFEFF${text}`],
   ['CRLF line endings', (text) => text.replaceAll('\n', '\r\n')],
+  ['no-break spaces in headings', (text) => text.replaceAll('## ', '##\u00A0')],
   ['CR line endings', (text) => text.replaceAll('\n', '\r')],
   ['trailing spaces and tabs', (text) => text.replaceAll('\n', ' \t\n')],
 ])('lessons, cards, and the glossary are read the same with %s', (_, save) => {
