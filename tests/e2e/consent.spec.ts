@@ -71,12 +71,13 @@ test('consent: a replay with code is view-only until its code is approved', asyn
     await expect(bar).toContainText('can do anything that your own programs can do', patient)
     await expect(status).toHaveText('recorded events, not replayed', patient)
     expect(await panes.event()).toEqual({ at: events, of: events })
+    await expect(page.getByText('A replay file does not record tables.')).toBeVisible()
     await panes.dragTo(0.4)
     expect((await panes.event()).at).toBeLessThan(events)
     for (const tab of ['Charts', 'Trace', 'Log', 'Compare', 'Sequence']) {
       await panes.show(tab)
-      await screenshot(page, `replay-${tab}`)
     }
+    await screenshot(page, 'replay')
   })
 
   await test.step('neither typing nor Run approves the code', async () => {

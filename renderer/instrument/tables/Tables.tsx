@@ -19,6 +19,7 @@ export function Tables(props: { service?: string; table?: string }) {
   const cursorRow = useRun((run) => run.cursorRow)
   const reader = useRun((run) => run.reader)
   const phase = useRun((run) => run.phase)
+  const isRecording = useRun((run) => run.phase === 'done' && run.run === null)
   if (tables === null) return <NoTables phase={phase} />
   const services = servicesOf(reader)
   const shown = tables
@@ -31,7 +32,7 @@ export function Tables(props: { service?: string; table?: string }) {
   if (shown.length === 0) {
     return (
       <Empty>
-        <p>{t('tables.noServiceOfThis')}</p>
+        <p>{isRecording ? t('consent.noTables') : t('tables.noServiceOfThis')}</p>
       </Empty>
     )
   }
