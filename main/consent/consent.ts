@@ -88,7 +88,7 @@ export class Consent {
     if (this.#recordArrival(sources)) this.#save('The import was canceled')
   }
 
-  /** Records the code of a replay. `ownTexts` is the user's code that may not be on the disk yet. */
+  /** Records the code of a replay. `ownTexts` is the user's code, which may still be unsaved. */
   recordReplay(code: Files, ownTexts: readonly string[] = []): void {
     const foreign = Object.values(code).filter((text) => !ownTexts.includes(text))
     this.#recordArrival(foreign.map((text) => ({ text, location: null })))

@@ -38,7 +38,7 @@ export function consentHandlers(
       try {
         consent.approve(hashes)
       } finally {
-        // This lifts the restrictions now, so that the next change in an external editor is trusted.
+        // This lifts the restrictions now, so the next change in an external editor is trusted.
         await desk.pendingEdits(await desk.lab(id))
         desk.changed(id)
       }

@@ -1,4 +1,4 @@
-/** Asks the user to approve code from a replay, a card, or an import. The main process enforces it. */
+/** Asks the user to approve code from a replay, a card, or an import. */
 import type { Params } from '../../app/contract/api.ts'
 import type { PendingFile } from '../../app/contract/consent.ts'
 import { followingStore } from '../note/following.ts'
