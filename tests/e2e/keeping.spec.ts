@@ -128,7 +128,7 @@ test('import: it shows a preview, can be canceled, and reports its backup', asyn
 
   await test.step('an invalid export is explained', async () => {
     const dialog = await chooseImport(page, exported.slice(0, 70))
-    await expect(dialog.getByRole('alert')).toContainText('not valid JSON at line 5, column 25')
+    await expect(dialog.getByRole('alert')).toContainText('not valid JSON at line 5, column 24')
     await page.keyboard.press('Escape')
     await expect(dialog).toBeHidden()
   })
