@@ -99,7 +99,6 @@ function Preview({ preview, fileName }: { preview: ImportSummary; fileName: stri
   return (
     <Page closeLabel={count > 0 ? t('data.cancel') : t('controls.close')} action={action}>
       <p role="status">{t('data.preview', { fileName, count })}</p>
-      <Summary summary={preview} />
       {overwrites && <p>{t('data.willBackUp')}</p>}
       {count > 0 && (
         <>
@@ -107,6 +106,7 @@ function Preview({ preview, fileName }: { preview: ImportSummary; fileName: stri
           <p className="dim">{t.rich('data.otherUser', { code: (text) => <code>{text}</code> })}</p>
         </>
       )}
+      <Summary summary={preview} />
     </Page>
   )
 }
@@ -123,12 +123,12 @@ function Result({ result }: { result: ImportResult }) {
         {remaining > 0 && <p className="data-problem">{t('data.stopped', { count: remaining })}</p>}
         {error !== null && <p>{error}</p>}
       </div>
-      <Summary summary={result} />
       {backupFolder !== null && (
         <p>
           {t('data.backupFolder')} <code className="data-path">{backupFolder}</code>
         </p>
       )}
+      <Summary summary={result} />
     </Page>
   )
 }
