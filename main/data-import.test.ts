@@ -238,7 +238,7 @@ test('import: the preview finds code in every kind of file that can hold it', as
     'cards.jsonl': JSON.stringify({ run }),
     'history.jsonl': JSON.stringify({ run }),
     'labs/my-a/lab.ts': '',
-    'labs/my-a/note.md': readFileSync('patterns/transactional-outbox/note.md', 'utf8'),
+    'labs/my-a/note.md': readFileSync('patterns/ambassador/note.md', 'utf8'),
     'runs/edited.orrery': JSON.stringify(run),
     'workspace/retry/shop.ts': '',
   }

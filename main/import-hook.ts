@@ -4,7 +4,7 @@
 export interface ImportedFile {
   /** The path in the data folder, with `/` as the separator. */
   readonly file: string
-  /** The imported content before any merge, decoded as the app decodes it when it reads the file. */
+  /** The imported content before any merge, decoded as the app decodes this file. */
   readonly text: string
   /** The content that the data folder has now, decoded in the same way, or null if it has none. */
   readonly existingText: string | null
