@@ -238,7 +238,7 @@ test('import: the preview finds code in every kind of file that can hold it', as
     'cards.jsonl': JSON.stringify({ run }),
     'history.jsonl': JSON.stringify({ run }),
     'labs/my-a/lab.ts': '',
-    'labs/my-a/note.md': readFileSync('patterns/transactional-outbox/note.md', 'utf8'),
+    'labs/my-a/note.md': readFileSync('patterns/ambassador/note.md', 'utf8'),
     'runs/edited.orrery': JSON.stringify(run),
     'workspace/retry/shop.ts': '',
   }
@@ -308,4 +308,12 @@ test('import: a file stays if it cannot be read or backed up, or has unsaved cha
     'notes/d.md': 'added',
   })
   expect([read('notes/a.md'), batch.backupFolder]).toEqual(['mine', null])
+})
+
+test('import: an export of release 57951d8 imports whole, and exports as it was', async () => {
+  const released = readFileSync('tests/released/57951d8/export.json')
+  const { folder, importAll, exportAll } = createFolder()
+  await importAll(released)
+  expect(readTree(folder)).toEqual(toBuffers(JSON.parse(released.toString()).files))
+  expect(JSON.parse((await exportAll()).bytes.toString())).toEqual(JSON.parse(released.toString()))
 })
