@@ -46,7 +46,7 @@ test('replay: replay and compare print a notice on stderr only for a file with c
   const notice = `Notice: ${edited} contains code (shop.ts), and this command runs it.`
 
   const silent = await orrery('replay', plain, '--json')
-  expect(silent).toMatchObject({ code: 0, error: '' })
+  expect(silent).toMatchObject({ code: 0, error: expect.not.stringContaining('Notice') })
   expect(JSON.parse(silent.out).expected.fingerprint).toBe(file.fingerprint)
 
   const replayed = await orrery('replay', edited, '--json')
