@@ -23,7 +23,6 @@ import { admitSql } from './roles.ts'
 import { Sessions, type SessionsState } from './sessions.ts'
 import { kindOf, statementWords } from './sql.ts'
 import { type Statement, Statements } from './statements.ts'
-import { bringsCode } from './steady.ts'
 import type { EncodedParams } from './values.ts'
 
 /** How a connection is set up. */
@@ -42,7 +41,6 @@ const owner = ''
 export interface ConnectionState {
   readonly statements: Statements
   readonly sessions: SessionsState
-  readonly hasCode: boolean
 }
 
 /** The one connection to a database, and what is open there. */
@@ -127,7 +125,6 @@ export class Connection {
     }
     this.#setUp(session)
     if (this.fatal !== null) return
-    this.#line.reads.hasCode ||= statements.some(bringsCode)
     this.#line.wire.query(sql)
     this.#line.send()
     this.#note(possessionsOf(sql, statements))
@@ -163,11 +160,6 @@ export class Connection {
     this.ask(admitSql(service, this.#options.isShared))
   }
 
-  /** From now on nothing is answered from memory. */
-  readAnew(): void {
-    this.#line.reads.isOff = true
-  }
-
   /**
    * Asks between the statements of a session; {@link answer} stays what it was. Answers no rows
    * where nothing can be asked: in a transaction that has failed, or of a database that has ended.
@@ -184,17 +176,16 @@ export class Connection {
   }
 
   /** Goes on as a new connection with these statements prepared: after a snapshot's restore. */
-  reset({ statements, sessions, hasCode }: ConnectionState): void {
+  reset({ statements, sessions }: ConnectionState): void {
     this.#statements = statements.copy()
     this.sessions.reset(sessions)
-    this.#line.reset(hasCode)
+    this.#line.reset()
     this.#tablesChanged = false
   }
 
   /** What to come back to by {@link reset}; the connection must be its owner's. */
   state(): ConnectionState {
-    const { hasCode } = this.#line.reads
-    return { statements: this.#statements.copy(), sessions: this.sessions.state(), hasCode }
+    return { statements: this.#statements.copy(), sessions: this.sessions.state() }
   }
 
   /** The statement, parsed if need be; null if it was refused, with the error in {@link answer}. */

@@ -2,7 +2,6 @@
 import { Answer, type Description, Status, undescribed } from './answer.ts'
 import type { DateClass, Times } from './cells.ts'
 import type { PostgresPort } from './port.ts'
-import { Reads } from './reads.ts'
 import { ended, mustSucceed } from './refusals.ts'
 import type { Statement } from './statements.ts'
 import type { EncodedParams } from './values.ts'
@@ -12,45 +11,28 @@ import { Wire } from './wire.ts'
 export class Line {
   readonly answer: Answer
   readonly wire: Wire
-  readonly reads: Reads
   /** How the backend ended; null while it lives. */
   fatal: string | null = null
 
   constructor(port: PostgresPort, dates: DateClass) {
     this.answer = new Answer(port, dates)
     this.wire = new Wire(port)
-    this.reads = new Reads(port)
   }
 
   /** Goes on after a restore of the database. */
-  reset(hasCode: boolean): void {
+  reset(): void {
     this.wire.clear()
-    this.reads.reset(hasCode)
     this.answer.status = Status.idle
     this.fatal = null
   }
 
-  /** Executes a prepared statement, or remembers what it answered. */
+  /** Executes a prepared statement. */
   execute(statement: Statement, params: EncodedParams, times?: Times): void {
-    const { answer, reads, wire } = this
-    const key = reads.keyOf(statement, params, answer.status)
-    const known = reads.find(key)
-    if (known > 0) {
-      answer.read(known, statement, times)
-      return
-    }
+    const { wire } = this
     wire.bind(statement.name, params, statement.types)
     wire.execute()
     wire.sync()
-    const length = this.#exchange(statement, times)
-    if (key === null) reads.passed(statement)
-    else if (answer.error === null) reads.keep(key, statement, length, answer.rows.length)
-  }
-
-  /** Sends whatever may change what was read before. */
-  send(description: Description = undescribed(), times?: Times): void {
-    this.reads.forget()
-    this.#exchange(description, times)
+    this.send(statement, times)
   }
 
   /** A statement of ours; answers its rows. Throws when it fails. */
@@ -71,13 +53,12 @@ export class Line {
     }
   }
 
-  /** Answers the length of what came. */
-  #exchange(description: Description, times?: Times): number {
+  /** Sends the messages in {@link wire} and reads the response into {@link answer}. */
+  send(description: Description = undescribed(), times?: Times): void {
     if (this.fatal === null) {
       try {
-        const length = this.wire.send()
-        this.answer.read(length, description, times)
-        return length
+        this.answer.read(this.wire.send(), description, times)
+        return
       } catch (thrown) {
         // The port's error belongs to another realm: only its words may go on.
         this.fatal = String((thrown as { message?: unknown }).message ?? thrown)
@@ -86,6 +67,5 @@ export class Line {
     this.wire.clear()
     this.answer.refuse(ended(this.fatal))
     this.answer.status = Status.idle
-    return 0
   }
 }

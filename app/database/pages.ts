@@ -20,7 +20,6 @@ export class PageCount {
 
   constructor(connection: Connection) {
     this.#connection = connection
-    connection.readAnew()
   }
 
   /** A run begins. */

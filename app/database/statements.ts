@@ -2,7 +2,6 @@
 import type { Description } from './answer.ts'
 import { type Possessions, possessionsOf } from './possessions.ts'
 import { kindOf, type SqlKind, statementWords } from './sql.ts'
-import { bringsCode, isSteady, settledRows } from './steady.ts'
 
 /** A statement text as a service uses it. */
 export class Statement implements Description {
@@ -17,12 +16,6 @@ export class Statement implements Description {
   readonly discardsTables: boolean
   /** Its rows are a plan's lines. */
   readonly isPlan: boolean
-  /** A reading that answers the same until something is written. */
-  readonly isSteady: boolean
-  /** So many rows it answers in an order that does not depend on its plan. */
-  readonly settledRows: number
-  /** May bring code into the database that a reading runs unseen. */
-  readonly bringsCode: boolean
   /** The last word: a savepoint's name. */
   readonly target: string
   columns: readonly string[] = []
@@ -39,9 +32,6 @@ export class Statement implements Description {
     this.leaves = possessionsOf(sql, [words])
     this.discardsTables = words[0] === 'discard' && /^(all|temp|temporary)$/.test(words[1] ?? '')
     this.isPlan = words[0] === 'explain'
-    this.isSteady = isSteady(sql, this.kind, words)
-    this.settledRows = settledRows(words)
-    this.bringsCode = bringsCode(words)
     this.target = words.at(-1) ?? ''
     this.upsets =
       this.kind === 'session' &&

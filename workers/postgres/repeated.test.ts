@@ -1,0 +1,65 @@
+/** A statement that is sent again is evaluated again, as it is when `pg` sends it. */
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
+import type { ActorState } from '../../app/database/actor.ts'
+import { Session } from '../../app/database/job.ts'
+import { bootPostgres, type Database } from './boot.ts'
+import { testImage } from './fixture.ts'
+import { Timeline } from './timeline.ts'
+
+const migration = `create table orders (id int primary key, item text not null default 'tea');
+  insert into orders values (1), (2), (3)`
+
+let database: Database
+let time: Timeline
+let state: ActorState
+let session: Session
+
+beforeAll(async () => {
+  database = await bootPostgres(await testImage())
+  time = new Timeline(database)
+  state = time.prepared(database, { order: migration })
+})
+beforeEach(() => {
+  time.restart(database, state)
+  session = new Session('order', 'order#1')
+})
+afterAll(() => database.close())
+
+const query = (sql: string, params: unknown[] = []) => time.ask(session, sql, params)
+
+test('a repeated query sees a write that happened in between', () => {
+  const sql = 'select item from orders where id = $1'
+  expect(query(sql, [1])).toEqual([{ item: 'tea' }])
+  query("update orders set item = 'ink' where id = 1")
+  expect(query(sql, [1])).toEqual([{ item: 'ink' }])
+})
+
+test('a transaction sees its own writes, and a later query does not see them after a rollback', () => {
+  const count = 'select count(*)::int as n from orders'
+  const { jobs } = time.transaction(session, 1, [
+    [10, 'begin'],
+    [11, count],
+    [12, 'insert into orders values (4)'],
+    [13, count],
+    [14, 'rollback'],
+  ])
+  const after = time.send(20, session, count)
+  time.run()
+  const counts = [jobs[1]!, jobs[3]!, after].map(({ result }) => result?.rows)
+  expect(counts).toEqual([[{ n: 3 }], [{ n: 4 }], [{ n: 3 }]])
+})
+
+test('a volatile function in a view is called for each query', () => {
+  query('create view samples as select random() as sample')
+  expect(query('select * from samples')).not.toEqual(query('select * from samples'))
+})
+
+test.each([['select $1::timestamptz as at', ['now'], 50]])(
+  '%s follows the clock',
+  (sql, params, laterMs) => {
+    const jobs = [0, laterMs].map((atMs) => time.send(atMs, session, sql, params))
+    time.run()
+    const [first, second] = jobs.map(({ result }) => (result!.rows[0] as { at: Date }).at.getTime())
+    expect(second! - first!).toBe(laterMs)
+  },
+)
