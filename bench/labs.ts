@@ -171,7 +171,7 @@ async function sweepFigure(
 async function outboxFigure(host: Host): Promise<Figure> {
   const [lab, seeds, least] = [outbox(), 40, 120]
   const scenario = firstScenario(lab)
-  const prepared = await host.prepareMany(spec(lab, scenario))
+  const prepared = await host.prepare(spec(lab, scenario))
   if (isProblem(prepared)) throw new Error(prepared.message)
   const straight = await statementsAlone(host, prepared, () => swept(host, lab, scenario, 1))
   // V8 goes on compiling for some hundred schedules.

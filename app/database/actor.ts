@@ -10,7 +10,7 @@ import { type Catalogue, readCatalogue } from './catalogue.ts'
 import { Connection, type ConnectionOptions, type ConnectionState } from './connection.ts'
 import { Execution, type ExecutionOptions } from './execution.ts'
 import { History } from './history.ts'
-import { type ActorHost, drop, type Job, Session, type Transaction } from './job.ts'
+import { type ActorHost, drop, type Job, type Transaction } from './job.ts'
 import type { PostgresPort } from './port.ts'
 import { Queue } from './queue.ts'
 import { Remarks } from './remarks.ts'
@@ -40,8 +40,8 @@ export interface ActorState {
   readonly connection: ConnectionState
   readonly tables: readonly TableState[]
   readonly shapes: readonly TableShape[]
-  /** What tables there are, where many runs begin; null where one does. */
-  readonly catalogue: Catalogue | null
+  /** The tables that exist when a run begins. */
+  readonly catalogue: Catalogue
 }
 
 /**
@@ -87,14 +87,6 @@ export class DatabaseActor<J extends Job> {
   /** Makes the services' roles: once in a database's life, before anything else. */
   admit(): void {
     for (const service of this.#options.services) this.connection.admit(service)
-  }
-
-  /** Has statements a service may send parsed and planned, before {@link state} is taken. */
-  expect(service: string, statements: readonly string[]): void {
-    const session = new Session(service, service)
-    for (const sql of ['begin', 'commit', 'rollback', ...statements]) {
-      this.connection.prepare(session, sql)
-    }
   }
 
   /** A job has reached the database. */
@@ -199,21 +191,11 @@ export class DatabaseActor<J extends Job> {
    */
   state(): ActorState {
     this.assertQuiet()
-    const tables = readTables(this.connection)
+    const catalogue = readCatalogue(this.connection)
+    const tables = readTables(this.connection, catalogue)
     const shapes = tables.map((table) => shapeOf(table, this.#placeOf))
     const connection = this.connection.state()
-    return { applied: new Set(this.applied), connection, tables, shapes, catalogue: null }
-  }
-
-  /** The same for many runs: what each of them and its end asks for is parsed and at hand. */
-  stateOfMany(): ActorState {
-    const { tables } = this.finalTables()
-    for (const own of Object.values(tables)) void { ...own }
-    const catalogue = readCatalogue(this.connection)
-    const state = this.state()
-    const [service, another] = this.#options.services
-    if (another === undefined) this.connection.sessions.expect(service!)
-    return { ...state, connection: this.connection.state(), catalogue }
+    return { applied: new Set(this.applied), connection, tables, shapes, catalogue }
   }
 
   /**

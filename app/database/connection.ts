@@ -2,7 +2,6 @@
  * One connection, used in the name of several sessions: statements are executed at once, in real
  * time; when they happen in virtual time is the actor's affair.
  */
-import { planAhead } from './ahead.ts'
 import { type Answer, Status } from './answer.ts'
 import type { DateClass, Times } from './cells.ts'
 import { installHistorySql, planWithoutOwnTriggers } from './installed.ts'
@@ -21,7 +20,7 @@ import {
 } from './refusals.ts'
 import { admitSql } from './roles.ts'
 import { Sessions, type SessionsState } from './sessions.ts'
-import { kindOf, statementWords } from './sql.ts'
+import { statementWords } from './sql.ts'
 import { type Statement, Statements } from './statements.ts'
 import type { EncodedParams } from './values.ts'
 
@@ -101,18 +100,6 @@ export class Connection {
     }
     this.#settle(statement)
     return statement
-  }
-
-  /**
-   * Parses and plans a statement without executing it, so that a snapshot holds it ready, and what
-   * Postgres had to look up for it. One that Postgres refuses is for the run to be told of.
-   */
-  prepare(session: Session, sql: string): void {
-    const isControl = isRefused(kindOf(statementWords(sql)[0] ?? []))
-    const statement = this.#prepared(session, sql, isControl)
-    if (statement === null) return
-    this.sessions.note(statement.leaves)
-    planAhead(this.#line, statement)
   }
 
   /** Executes several statements at once, as one transaction: tables and first rows. */

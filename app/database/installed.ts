@@ -91,7 +91,7 @@ const triggersSql = `  for place in
 `
 
 /** What follows each change of tables. */
-const install = (triggers: string) => `
+const install = `
 create or replace function ${ownSchema}.install() returns void
   language plpgsql security definer set search_path = pg_catalog as $$
 declare
@@ -104,28 +104,13 @@ begin
   loop
     execute format('alter extension %I set schema public', place);
   end loop;
-${triggers}end $$;`
+${triggersSql}end $$;`
 
 /** What the image's builder runs once. */
-export const installedSql = [sleep, record, install(triggersSql), sessionSql].join('\n')
+export const installedSql = [sleep, record, install, sessionSql].join('\n')
 
 /** Gives new tables their triggers; the same in every run, whether history is told or not. */
 export const installHistorySql = `select ${ownSchema}.install()`
-
-/** Takes the triggers away for good, where nobody will ever be told. */
-export const withoutHistorySql = `
-do $$
-declare
-  found record;
-begin
-  for found in
-    select format('drop trigger %I on %s', tgname, tgrelid::regclass) as sql
-    from pg_trigger where tgname like '${ownSchema}\\_%' and tgparentid = 0 order by oid
-  loop
-    execute found.sql;
-  end loop;
-end $$;
-${install('')}`
 
 /** Switches the telling of changed rows. */
 export const historySql = (on: boolean): string =>

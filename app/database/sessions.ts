@@ -81,13 +81,6 @@ export class Sessions {
     return this.#settings.size + this.#things.size === 0
   }
 
-  /** Runs will begin with this service: the connection acts for it already. */
-  expect(service: string): void {
-    if (!this.#isPlain) return
-    this.#actFor(service)
-    this.#acts = service
-  }
-
   /** The session may have these from now on. */
   note(possessions: Possessions | null): void {
     if (possessions === null) return

@@ -52,8 +52,8 @@ function fromSql({ schema, table, key }: Table): string {
 }
 
 /** Every table with its first rows. */
-export function readTables(connection: Connection): TableState[] {
-  return tablesOf(connection, null).map((row) => {
+export function readTables(connection: Connection, catalogue: Catalogue): TableState[] {
+  return catalogue.tables.map((row) => {
     const isLong = row.pages > longTablePages
     const limit = isLong ? ` limit ${firstRowsLimit}` : ''
     const found = connection.ask(`select orrery_row::text as row ${fromSql(row)}${limit}`)

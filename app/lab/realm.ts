@@ -1,9 +1,7 @@
 /** What the lab's own realm offers its host: the only functions that cross between the two. */
 import { DatabaseActor } from '../database/actor.ts'
-import { forManySql } from '../database/ahead.ts'
 import type { DatabaseErrorFields } from '../database/answer.ts'
 import { bundlesIn } from '../database/extensions.ts'
-import { withoutHistorySql } from '../database/installed.ts'
 import { Session as Connection, type Costs, type Job } from '../database/job.ts'
 import type { PostgresPort } from '../database/port.ts'
 import type { PreparedDatabase } from '../database/prepared.ts'
@@ -129,26 +127,21 @@ const costsOf = ({ database = {} }: LabSpec): Costs => ({
   pageUs: database.pageMs && database.pageMs * 1000,
 })
 
-/** service → statements it is likely to send. */
-export type Expected = Readonly<Record<string, readonly string[]>>
-
 /** What databases are brought to before a run. */
 export interface Migrating {
   readonly migrations: readonly Migration[]
-  readonly expected?: Expected
   /** Told of each migration before it is sent. */
   readonly doing?: (what: Doing) => void
 }
 
 /**
- * Brings an empty database to where runs begin: roles and migrations, and what is expected to be
- * asked parsed and planned. The host takes its snapshot right after. A migration Postgres refuses
- * is a problem with its line.
+ * Brings an empty database to where runs begin: roles and migrations. The host takes its snapshot
+ * right after. A migration Postgres refuses is a problem with its line.
  */
 export function prepareDatabase(
   plan: DatabasePlan,
   port: PostgresPort,
-  { migrations, expected = {}, doing }: Migrating,
+  { migrations, doing }: Migrating,
 ): PreparedDatabase | Problem {
   let refused: { fields: DatabaseErrorFields; migration: Migration } | null = null
   let finished: Job | null = null
@@ -191,17 +184,10 @@ export function prepareDatabase(
     if (error !== null) refused ??= { fields: error, migration }
   }
   if (refused !== null) return migrationProblem(refused)
-  // Their transition tables cost each statement of many runs, of whose rows nobody is told.
-  const isForMany = Object.keys(expected).length > 0
-  if (isForMany) actor.connection.ask(`${withoutHistorySql}; ${forManySql}`)
-  for (const service of plan.services) {
-    const statements = expected[serviceOf(service)]
-    if (statements !== undefined) actor.expect(service, statements)
-  }
   return {
     name: plan.name,
     port,
-    state: isForMany ? actor.stateOfMany() : actor.state(),
+    state: actor.state(),
     services: plan.services,
     isShared: plan.isShared,
   }

@@ -16,7 +16,7 @@ import { Database } from '../../workers/postgres/boot.ts'
 import { Host, sha256 } from '../../workers/simulation/host.ts'
 import { definitionOf, isProblem } from '../../workers/simulation/lab.ts'
 import { build } from '../built.ts'
-import { canRun, serversOver } from '../fixtures/server.ts'
+import { serversOver } from '../fixtures/server.ts'
 import { root } from '../sources.ts'
 
 const patterns = path.join(root, 'patterns')
@@ -63,9 +63,9 @@ function recording(): Recording {
   }
 }
 
-/** Fingerprint of a run in this process, alone or as one of many. */
-async function fingerprint(asked: Asked, on: Host = host, isOfMany = false): Promise<string> {
-  const prepared = await (isOfMany ? on.prepareMany(specOf(asked)) : on.prepare(specOf(asked)))
+/** Fingerprint of a run in this process. */
+async function fingerprint(asked: Asked, on: Host = host): Promise<string> {
+  const prepared = await on.prepare(specOf(asked))
   if (isProblem(prepared)) throw new Error(`${nameOf(asked)}: ${prepared.message}`)
   const ready = await on.begin(prepared, recording())
   if (isProblem(ready)) throw new Error(`${nameOf(asked)}: ${ready.message}`)
@@ -80,17 +80,6 @@ test('determinism: a new database instead of a restored one', { timeout }, async
   vi.spyOn(Database.prototype, 'restore').mockReturnValue(false)
   expect(await fingerprint(asked)).toBe(restored)
   expect(rebuild).toHaveBeenCalled()
-})
-
-/** The first looks at the pages its statements read; all of them spell statements out. */
-const asked = ['materialized-view', 'transactional-outbox', 'cqrs', 'acid-transactions'].filter(
-  (id) => canRun(labs.get(id)!),
-)
-
-test.each(asked)('determinism: a schedule of a sweep of %s', { timeout }, async (id) => {
-  for (const seed of [1, 2]) {
-    expect(await fingerprint({ id, seed }, host, true)).toBe(await fingerprint({ id, seed }))
-  }
 })
 
 test('determinism: another realm, with nothing compiled yet', { timeout }, async () => {

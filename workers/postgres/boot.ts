@@ -16,15 +16,12 @@ import { Surroundings } from './virtual.ts'
 /** Memory never shrinks: above this a fresh instance is cheaper to keep than the old one. */
 const maxMemoryBytes = 256 << 20
 const seedSteps = 2 ** 31
-const seedStatement = 'orrery_seed'
-const float8 = 701
 
 /** What happened between start and snapshot, so that a fresh instance can be brought there. */
 export type Step =
   | { readonly timeUs: number; readonly bytes: Uint8Array }
   | { readonly seed: number }
   | { readonly extension: string }
-  | { readonly expects: 'seeds' }
 
 /** A state of the whole, with what of it lies outside Postgres. */
 interface Moment {
@@ -62,8 +59,6 @@ export class Database {
   #snapshot: Moment | null = null
   /** What chance follows in this run. */
   #chance = 0
-  /** The statement that seeds is prepared. */
-  #expectsSeeds = false
   #steps: Step[] = []
 
   constructor(image: Uint8Array, bare: Instance, outside: Surroundings) {
@@ -110,17 +105,6 @@ export class Database {
     this.#unwatched(() => this.#addExtension(bundle))
   }
 
-  /** Has what each of many runs begins with parsed: before the snapshot. */
-  expectSeeds(): void {
-    this.#steps.push({ expects: 'seeds' })
-    this.#unwatched(() => this.#expectSeeds())
-  }
-
-  #expectSeeds(): void {
-    this.#command(`prepare ${seedStatement}(float8) as select pg_catalog.setseed($1)`)
-    this.#expectsSeeds = true
-  }
-
   /** Takes the snapshot {@link restore} goes back to: once, between statements. */
   snapshot(): void {
     if (this.#snapshot !== null) throw new Error('a database has one snapshot')
@@ -154,7 +138,6 @@ export class Database {
   renew(): boolean {
     if (!this.#goTo(this.#fresh)) return false
     this.#snapshot = null
-    this.#expectsSeeds = false
     this.#record()
     return true
   }
@@ -165,7 +148,6 @@ export class Database {
   async rebuild(): Promise<void> {
     if (this.#snapshot === null) throw new Error('there is no snapshot to rebuild')
     this.#outside.restart()
-    this.#expectsSeeds = false
     const bare = await bareInstance(this.#outside)
     this.#instance = bare
     this.#states = thawed(this.#image, bare, this.#outside)
@@ -189,7 +171,6 @@ export class Database {
     for (const step of steps) {
       if ('seed' in step) this.#seed(step.seed)
       else if ('extension' in step) this.#addExtension(step.extension)
-      else if ('expects' in step) this.#expectSeeds()
       else this.port.repeat(step.timeUs, step.bytes)
     }
   }
@@ -243,15 +224,7 @@ export class Database {
     this.#outside.seed(seed)
     // `random()` draws from a generator of its own, which is part of the snapshot.
     const share = (seed % seedSteps) / seedSteps
-    if (!this.#expectsSeeds) {
-      this.#command(`select setseed(${share})`)
-      return
-    }
-    const wire = new Wire(this.port)
-    wire.bind(seedStatement, [String(share)], [float8])
-    wire.execute()
-    wire.sync()
-    wire.send()
+    this.#command(`select setseed(${share})`)
   }
 
   #addExtension(bundle: string): void {

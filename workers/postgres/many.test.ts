@@ -1,8 +1,8 @@
-/** Where many runs begin: what is ready for them changes no answer. */
+/** The table lists that are cached with a snapshot give the same results as new lists. */
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import type { ActorState } from '../../app/database/actor.ts'
 import { Session } from '../../app/database/job.ts'
-import { copyEnded, expectCopies, type Listed } from '../sql/copied.ts'
+import { copyEnded, type Listed, listForCopies } from '../sql/copied.ts'
 import { bootPostgres, type Database } from './boot.ts'
 import { testImage } from './fixture.ts'
 import { Timeline } from './timeline.ts'
@@ -20,14 +20,8 @@ let listed: Listed
 beforeAll(async () => {
   database = await bootPostgres(await testImage())
   time = new Timeline(database)
-  database.expectSeeds()
-  // Before the snapshot, which `prepared` takes.
-  const snapshot = database.snapshot.bind(database)
-  database.snapshot = () => {
-    listed = expectCopies(database)
-    snapshot()
-  }
-  state = time.prepared(database, { order: migration }, true)
+  state = time.prepared(database, { order: migration })
+  listed = listForCopies(database)
 })
 beforeEach(() => time.restart(database, state))
 afterAll(() => database.close())
@@ -82,20 +76,6 @@ test('many runs: rows alone leave the list as it was, and it is not read again',
   })
   database.port.watch = null
   expect(bytes).toBeLessThan(300)
-})
-
-test('many runs: a seed gives the same chance as in a single run', async () => {
-  const other = await bootPostgres(await testImage())
-  const single = new Timeline(other)
-  const alone = single.prepared(other, { order: migration })
-  const drawn = (timeline: Timeline) =>
-    timeline.ask(session, 'select random() as a, gen_random_uuid() as b')
-  for (const seed of [1, 7, 2 ** 31 - 1]) {
-    time.restart(database, state, seed)
-    single.restart(other, alone, seed)
-    expect(drawn(time)).toEqual(drawn(single))
-  }
-  other.close()
 })
 
 test('many runs: a session that forgets everything is served all the same', () => {

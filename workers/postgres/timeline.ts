@@ -42,14 +42,14 @@ export class Timeline implements ActorHost<TestJob> {
   }
 
   /** Migrates, takes the snapshot and is ready to run, once or many times. */
-  prepared(database: Database, migrations: Record<string, string>, isForMany = false): ActorState {
+  prepared(database: Database, migrations: Record<string, string>): ActorState {
     this.actor.admit()
     for (const [service, sql] of Object.entries(migrations)) {
       const job = this.send(0, new Session(service, service), sql, [], { control: 'migrate' })
       this.run()
       if (job.error !== null) throw new Error(job.error.message)
     }
-    const state = isForMany ? this.actor.stateOfMany() : this.actor.state()
+    const state = this.actor.state()
     database.snapshot()
     this.executions.length = 0
     this.changes.length = 0

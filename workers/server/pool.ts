@@ -46,13 +46,11 @@ export class ServerPool {
     migrating: MigratingServer,
     beside: readonly PreparedDatabase[],
   ): PreparedDatabase | Problem {
-    const { migrations, expected = {}, isExact = false } = migrating
-    const isForMany = Object.keys(expected).length > 0
+    const { migrations, isExact = false } = migrating
     const key = JSON.stringify([
       plan,
       migrations.map(({ service, sql }) => [service, sql]),
       isExact,
-      isForMany,
     ])
     const known = this.#kept.find((kept) => kept.key === key)
     if (known !== undefined) return known.prepared

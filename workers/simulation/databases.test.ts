@@ -10,7 +10,6 @@ import * as realm from '../../app/lab/realm.ts'
 import { testImage } from '../postgres/fixture.ts'
 import { DatabasePool } from './databases.ts'
 import { isProblem } from './lab.ts'
-import { statementsOf } from './statements.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'orrery-pool-'))
 const image = path.join(folder, 'image.bin')
@@ -55,35 +54,4 @@ test('databases: one that is given away holds nothing, and the next run has anot
   const [next] = await prepare()
   expect(next!.port).not.toBe(port)
   expect(hasTable(next!.port)).toBe(true)
-})
-
-test('databases: where many runs begin no trigger tells of rows, also not on tables to come', async () => {
-  const pool = new DatabasePool(image)
-  const plan = { name: 'order', services: ['order'], isShared: false, extensions: [] }
-  const migrations = [{ service: 'order', sql: 'create table orders (id int)', line: 1 }]
-  const triggers = async (expected: Record<string, string[]>) => {
-    const prepared = await pool.prepare(realm, [plan], { migrations, expected })
-    if (isProblem(prepared)) throw new Error(prepared.message)
-    const { port } = prepared[0]!
-    const ask = (sql: string) =>
-      executeText(port, new Wire(port), sql, { rows: 9, bytes: 999, cellBytes: 99 })
-    ask('create table later (id int)')
-    expect(ask('select orrery.install()').error).toBeNull()
-    return ask('select count(*) from pg_trigger').rows
-  }
-  expect(await triggers({})).toEqual([['8']])
-  expect(await triggers({ order: ['select * from orders'] })).toEqual([['0']])
-})
-
-test('statements: none are expected of code that sees how Postgres numbers things', () => {
-  const expected = (code: string, database = {}) => {
-    const services = { order: { code: `db.query(31, 'select 1'); ${code}` } }
-    const parts = { services, definition: { spec: { database } } }
-    return statementsOf(parts as unknown as Parameters<typeof statementsOf>[0])
-  }
-  expect(expected("const region = 'android'")).toEqual({ order: ['select 1'] })
-  for (const word of ['txid_current()', 'o.xmin', 'CTID', 'tableoid', 'oid', 'pg_class'])
-    expect(expected(`db.query(32, 'select ${word} from orders o')`)).toEqual({})
-  // Who was there before has read the first page of an index, which then costs no time.
-  expect(expected('', { pageMs: 0.1 })).toEqual({})
 })

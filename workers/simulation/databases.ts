@@ -4,15 +4,14 @@ import type { PreparedDatabase } from '../../app/database/prepared.ts'
 import type * as api from '../../app/lab/realm.ts'
 import type { DatabasePlan } from '../../app/lab/realm.ts'
 import type { Problem } from '../../app/lab/run.ts'
-import { serviceOf } from '../../app/trace/named.ts'
 import { bootPostgres, type Database } from '../postgres/boot.ts'
 import type { Haste } from '../postgres/hot-pages.ts'
 import { type MigratingServer, ServerPool } from '../server/pool.ts'
 import {
   type CopiedTable,
   copyEnded,
-  expectCopies,
   type Listed,
+  listForCopies,
   type Owners,
 } from '../sql/copied.ts'
 import type { Unnamed } from '../sql/sealed.ts'
@@ -23,8 +22,8 @@ interface Kept {
   readonly key: string
   readonly database: Database
   readonly prepared: PreparedDatabase
-  /** Its tables, where many runs begin. */
-  readonly listed: Listed | undefined
+  /** The tables that exist when a run begins. */
+  readonly listed: Listed
   /** What preparing it took, ms. */
   readonly tookMs: number
 }
@@ -119,14 +118,13 @@ export class DatabasePool {
     plans: readonly DatabasePlan[],
     migrating: MigratingServer,
   ): Promise<PreparedDatabase[] | Problem> {
-    const { migrations, expected = {}, doing } = migrating
+    const { migrations, doing } = migrating
     const prepared: PreparedDatabase[] = []
     const ownOf = ({ services }: DatabasePlan) =>
       migrations.filter(({ service }) => services.includes(service))
-    const keys = plans.map((plan) => {
-      const ahead = plan.services.map((name) => expected[serviceOf(name)])
-      return JSON.stringify([plan, ownOf(plan).map(({ service, sql }) => [service, sql]), ahead])
-    })
+    const keys = plans.map((plan) =>
+      JSON.stringify([plan, ownOf(plan).map(({ service, sql }) => [service, sql])]),
+    )
     for (const [i, plan] of plans.entries()) {
       const key = keys[i]!
       if (plan.sessions !== undefined) {
@@ -146,18 +144,15 @@ export class DatabasePool {
       for (const bundle of plan.extensions) database.addExtension(bundle)
       const made = realm.prepareDatabase(plan, database.port, {
         migrations: ownOf(plan),
-        expected,
         doing,
       })
       if ('code' in made) {
         this.#renew(database)
         return made
       }
-      // Code that looks at how Postgres works expects nothing, and must not see that we were there.
-      const isForMany = Object.keys(expected).length > 0
-      const listed = isForMany ? expectCopies(database) : undefined
-      if (isForMany) database.expectSeeds()
       database.snapshot()
+      // This query follows the snapshot, so a run cannot observe that it was made.
+      const listed = listForCopies(database)
       this.#kept.push({ key, database, prepared: made, listed, tookMs: performance.now() - began })
       prepared.push(made)
     }

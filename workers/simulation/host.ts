@@ -3,12 +3,7 @@ import { createHash } from 'node:crypto'
 import type { PreparedDatabase } from '../../app/database/prepared.ts'
 import type { Hash } from '../../app/engine/recording.ts'
 import type { Outcome } from '../../app/lab/outcome.ts'
-import {
-  type DatabasePlan,
-  databasesOf,
-  type Expected,
-  type ReadyRun,
-} from '../../app/lab/realm.ts'
+import { type DatabasePlan, databasesOf, type ReadyRun } from '../../app/lab/realm.ts'
 import type { Migration } from '../../app/lab/rehearsal.ts'
 import type { Doing, Problem, RunSpec } from '../../app/lab/run.ts'
 import type { Recording, RunParts } from '../../app/lab/run-parts.ts'
@@ -20,7 +15,7 @@ import { withDrain } from './drain.ts'
 import { isProblem, partsOf } from './lab.ts'
 import type { ThreadData } from './messages.ts'
 import { openRealm, type Realm } from './realm.ts'
-import { seesNumbers, statementsOf } from './statements.ts'
+import { seesNumbers } from './statements.ts'
 
 /** The loop hears messages at least this often, ms of real time. */
 const sliceMs = 10
@@ -76,19 +71,13 @@ export class Host {
   }
 
   /**
-   * The same for many runs: their statements are parsed and planned once, before the snapshot that
-   * all of them begin from. What they answer stays the same.
+   * Compiles, rehearses and brings the databases to where the run begins. Single runs, sweeps and
+   * exercises all start from this one snapshot, so the database cannot tell them apart.
    */
-  prepareMany(spec: RunSpec): Promise<Prepared | Problem> {
-    return this.prepare(spec, undefined, undefined, statementsOf)
-  }
-
-  /** Compiles, rehearses and brings the databases to where the run begins. */
   async prepare(
     spec: RunSpec,
     recording?: Recording,
     loading: (doing?: Doing) => void = () => {},
-    expect: (parts: RunParts) => Expected = () => ({}),
   ): Promise<Prepared | Problem> {
     const parts = partsOf(this.realm, spec)
     if (isProblem(parts)) return parts
@@ -98,7 +87,7 @@ export class Host {
     const migrations = await this.rehearse(parts, recording)
     if (isProblem(migrations)) return migrations
     loading()
-    const migrating = { migrations, expected: expect(parts), doing: loading }
+    const migrating = { migrations, doing: loading }
     const isExact = seesNumbers(parts)
     const databases = await this.pool.prepare(this.realm.api, plans, { ...migrating, isExact })
     return isProblem(databases) ? databases : { parts, databases }

@@ -105,7 +105,7 @@ class Judging {
     const { lab, code, limits = {}, enoughEvents = Number.POSITIVE_INFINITY } = this.#spec
     const settings = { scenario, seed, knobs, faults, withoutScenarioFaults: crashPoints }
     const base: RunSpec = { lab, variant: this.variant, code, limits, ...settings }
-    const prepared = await this.#host.prepareMany(base)
+    const prepared = await this.#host.prepare(base)
     if (isProblem(prepared)) return { failed: null, error: prepared }
     const memory = new SweepMemory(this.#run, this.#tell)
     for (let each = seed; each < seed + seeds; each++) {

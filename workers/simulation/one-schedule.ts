@@ -29,7 +29,7 @@ export async function printed(
   spec: RunSpec,
   memory: SweepMemory,
 ): Promise<ReadyRun | Problem> {
-  const prepared = await host.prepareMany(spec)
+  const prepared = await host.prepare(spec)
   if (isProblem(prepared)) return prepared
   memory.reuse()
   const recording = recordingIn(memory, prepared.parts)

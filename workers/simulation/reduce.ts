@@ -23,7 +23,7 @@ export async function reduceAll(
 ): Promise<{ shrunk: Shrunk[]; problem: Problem | null }> {
   const shrunk: Shrunk[] = []
   const violations = spec.reduce ?? []
-  const prepared = await host.prepareMany(spec.base)
+  const prepared = await host.prepare(spec.base)
   if (isProblem(prepared)) return { shrunk, problem: prepared }
   for (const [index, violation] of violations.entries()) {
     const progress = (tries: number) => {

@@ -79,7 +79,7 @@ class Walk {
 
   async all(): Promise<Problem | null> {
     const { base, seeds } = this.#spec
-    const prepared = await this.#host.prepareMany(base)
+    const prepared = await this.#host.prepare(base)
     if (isProblem(prepared)) return prepared
     // Else V8 goes through all that the databases hold every second, for 4 MB of garbage.
     if (prepared.databases.length > 0) setFlagsFromString('--heap-growing-percent=100')

@@ -47,9 +47,8 @@ export interface Listed {
   readonly rows: TextAnswer['rows']
 }
 
-/** Lists the tables for {@link copyEnded} after many runs, whose snapshot is to follow. */
-export function expectCopies(database: Database): Listed {
-  clearCopyFile(database)
+/** Lists the current tables, so that {@link copyEnded} lists them again only after a change. */
+export function listForCopies(database: Database): Listed {
   return { rows: listTables(database.port), mark: database.port.catalogueMark }
 }
 
