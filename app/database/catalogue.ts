@@ -43,7 +43,7 @@ order by t.oid`
 export function tablesOf(connection: Connection, before: Catalogue | null): readonly Table[] {
   if (before?.mark !== undefined && connection.port.catalogueMark === before.mark)
     return before.tables
-  return connection.askAgain(tablesSql) as Table[]
+  return connection.ask(tablesSql) as Table[]
 }
 
 /** The tables with their mark, for later. */

@@ -9,19 +9,11 @@ import type { Session } from './job.ts'
 import { Line } from './line.ts'
 import type { PostgresPort } from './port.ts'
 import { type Possessions, possessionsOf } from './possessions.ts'
-import {
-  discardRefusal,
-  isRefused,
-  isStale,
-  mustSucceed,
-  refusalBefore,
-  refusalOfScript,
-  wrongCount,
-} from './refusals.ts'
+import { discardRefusal, mustSucceed, refusalBefore, refusalOfScript } from './refusals.ts'
 import { admitSql } from './roles.ts'
 import { Sessions, type SessionsState } from './sessions.ts'
 import { statementWords } from './sql.ts'
-import { type Statement, Statements } from './statements.ts'
+import { classifyStatement, type Statement } from './statements.ts'
 import type { EncodedParams } from './values.ts'
 
 /** How a connection is set up. */
@@ -33,12 +25,8 @@ export interface ConnectionOptions {
   readonly history: boolean
 }
 
-/** Stands for the owner of the database among the services that have statements. */
-const owner = ''
-
 /** What {@link Connection.reset} goes back to. */
 export interface ConnectionState {
-  readonly statements: Statements
   readonly sessions: SessionsState
 }
 
@@ -49,9 +37,6 @@ export class Connection {
   readonly #line: Line
   readonly #options: ConnectionOptions
   readonly sessions: Sessions
-  #statements = new Statements()
-  /** Tables changed in the open transaction: statements parsed in it may not outlive it. */
-  #tablesChanged = false
 
   constructor(port: PostgresPort, options: ConnectionOptions) {
     this.port = port
@@ -60,7 +45,6 @@ export class Connection {
     this.answer = this.#line.answer
     this.sessions = new Sessions({
       command: (sql) => this.#line.commandOrEnd(sql),
-      renamed: () => this.#statements.clear(),
       ...options,
     })
   }
@@ -86,19 +70,8 @@ export class Connection {
     params: EncodedParams,
     isControl = false,
   ): Statement | null {
-    const wasIdle = this.isIdle
-    let statement = this.#prepared(session, sql, isControl)
-    if (statement === null) return null
-    this.#run(statement, params)
-    const { error } = this.answer
-    if (error !== null && wasIdle && isStale(error)) {
-      // Tables changed behind our back, in a function; nothing was executed yet.
-      this.#statements.clear()
-      statement = this.#prepared(session, sql, isControl)
-      if (statement === null) return null
-      this.#run(statement, params)
-    }
-    this.#settle(statement)
+    const statement = this.#run(session, sql, params, isControl)
+    if (statement !== null) this.#settle(statement)
     return statement
   }
 
@@ -118,7 +91,6 @@ export class Connection {
     // A dump begins by emptying the path, which is not meant for whoever comes after it.
     this.sessions.upset()
     if (this.answer.error !== null || !this.isIdle) return
-    this.#statements.clear()
     this.#install()
   }
 
@@ -126,15 +98,6 @@ export class Connection {
   ask(sql: string, times?: Times): unknown[] {
     this.#asOwner()
     return this.#line.command(sql, times)
-  }
-
-  /** The same for what is asked after every run: {@link reset} brings it back parsed. */
-  askAgain(sql: string, times?: Times): unknown[] {
-    this.#asOwner()
-    const statement = this.#statements.find(owner, sql) ?? this.#parsed(owner, sql)
-    if (statement !== null) this.#run(statement, [], times)
-    // A service may have had the connection forget it.
-    return this.answer.error === null ? this.answer.rows : this.#line.command(sql, times)
   }
 
   #asOwner(): void {
@@ -155,77 +118,45 @@ export class Connection {
     let rows: readonly unknown[] = []
     if (this.fatal !== null || this.answer.status === Status.failed) return rows
     this.#aside(() => {
-      const statement = this.#prepared(session, sql, false)
-      if (statement !== null) this.#run(statement, [])
+      this.#run(session, sql, [], false)
       rows = this.answer.rows
     })
     return rows
   }
 
-  /** Goes on as a new connection with these statements prepared: after a snapshot's restore. */
-  reset({ statements, sessions }: ConnectionState): void {
-    this.#statements = statements.copy()
+  /** Continues as a new connection after the snapshot has been restored. */
+  reset({ sessions }: ConnectionState): void {
     this.sessions.reset(sessions)
     this.#line.reset()
-    this.#tablesChanged = false
   }
 
   /** What to come back to by {@link reset}; the connection must be its owner's. */
   state(): ConnectionState {
-    return { statements: this.#statements.copy(), sessions: this.sessions.state() }
+    return { sessions: this.sessions.state() }
   }
 
-  /** The statement, parsed if need be; null if it was refused, with the error in {@link answer}. */
-  #prepared(session: Session, sql: string, isControl: boolean): Statement | null {
+  /** Returns null if the statement was not sent; {@link answer} then holds the error. */
+  #run(session: Session, sql: string, params: EncodedParams, isControl: boolean): Statement | null {
     this.#setUp(session)
     if (this.fatal !== null) return null
-    const { service } = session
-    const known = this.#statements.find(service, sql)
-    if (known !== undefined && (isControl || !isRefused(known.kind))) return known
-    return this.#parsed(service, sql, isControl)
-  }
-
-  #parsed(service: string, sql: string, isControl = false): Statement | null {
-    const statement = this.#statements.create(sql)
-    const refused = isControl ? null : refusalBefore(statement, this.isIdle)
+    const statement = classifyStatement(sql)
+    let refused = isControl ? null : refusalBefore(statement, this.isIdle)
+    if (statement.discardsTables && this.sessions.othersHaveTables) refused ??= discardRefusal
     if (refused !== null) {
       this.answer.refuse(refused)
       return null
     }
-    this.#line.wire.parse(statement.name, sql)
-    this.#line.wire.describe(statement.name)
-    this.#line.wire.sync()
-    this.#line.send(statement)
-    if (this.answer.error !== null) return null
-    this.#statements.keep(service, statement)
+    if (isControl) {
+      this.#line.wire.query(sql)
+      this.#line.send()
+    } else this.#line.execute(sql, params)
     return statement
-  }
-
-  #run(statement: Statement, params: EncodedParams, times?: Times): void {
-    const { types, discardsTables } = statement
-    if (discardsTables && this.sessions.othersHaveTables) {
-      this.answer.refuse(discardRefusal)
-      return
-    }
-    if (types.length !== params.length) {
-      this.answer.refuse(wrongCount(types.length, params.length))
-      return
-    }
-    this.#line.execute(statement, params, times)
   }
 
   #settle({ kind, upsets, isPlan, leaves }: Statement): void {
     if (isPlan) this.answer.rows = planWithoutOwnTriggers(this.answer.rows)
     this.#note(leaves)
     if (upsets) this.sessions.upset()
-    if (kind === 'schema' || kind === 'rollbackTo' || upsets) {
-      this.#statements.clear()
-      this.#tablesChanged ||= !this.isIdle
-    }
-    if (this.isIdle && this.#tablesChanged) {
-      this.#tablesChanged = false
-      this.#statements.clear()
-    }
     if (kind === 'schema' && this.answer.error === null) this.#install()
   }
 
@@ -258,7 +189,6 @@ export class Connection {
    * within a transaction, the change would be undone when that fails.
    */
   #setUp(session: Session): void {
-    for (const name of this.#statements.takeStale()) this.#line.wire.close(name)
     if (this.isIdle && this.fatal === null) this.sessions.enter(session)
   }
 }

@@ -2,9 +2,8 @@
 import { Answer, type Description, Status, undescribed } from './answer.ts'
 import type { DateClass, Times } from './cells.ts'
 import type { PostgresPort } from './port.ts'
-import { ended, mustSucceed } from './refusals.ts'
-import type { Statement } from './statements.ts'
-import type { EncodedParams } from './values.ts'
+import { ended, explainParameterCount, mustSucceed } from './refusals.ts'
+import { type EncodedParams, Twofold } from './values.ts'
 import { Wire } from './wire.ts'
 
 /** Has what lies in {@link wire} executed; {@link answer} holds what came of it. */
@@ -26,13 +25,28 @@ export class Line {
     this.fatal = null
   }
 
-  /** Executes a prepared statement. */
-  execute(statement: Statement, params: EncodedParams, times?: Times): void {
-    const { wire } = this
-    wire.bind(statement.name, params, statement.types)
+  /**
+   * Executes the unnamed statement, as `pg` does. PostgreSQL parses and plans it on every call, so
+   * literals such as `'now'`, the search path, and the plan never come from an earlier call.
+   */
+  execute(sql: string, params: EncodedParams): void {
+    const { answer, wire } = this
+    const description = undescribed()
+    // The text of a date or an array depends on whether the parameter has a JSON type.
+    if (params.some((param) => param instanceof Twofold)) {
+      wire.parse('', sql)
+      wire.describe('')
+      wire.sync()
+      this.send(description)
+      if (answer.error !== null) return
+    }
+    wire.parse('', sql)
+    wire.bind('', params, description.types)
+    wire.describePortal()
     wire.execute()
     wire.sync()
-    this.send(statement, times)
+    this.send(description)
+    answer.error = explainParameterCount(answer.error, params.length)
   }
 
   /** A statement of ours; answers its rows. Throws when it fails. */

@@ -26,7 +26,7 @@ export const discardRefusal = refusal(
 )
 
 /** Whether a statement of this kind is never sent as it is. */
-export const isRefused = (kind: SqlKind): boolean =>
+const isRefused = (kind: SqlKind): boolean =>
   kind === 'begin' || kind === 'commit' || kind === 'rollback' || kind === 'copyIn'
 
 /** Why a statement is not even sent; null if it is. `isIdle`: no transaction is open. */
@@ -53,17 +53,19 @@ export function refusalOfScript(
   return sql.includes('\0') ? zeroRefusal : null
 }
 
-/** A statement has other parameters than it was given. */
-export const wrongCount = (wanted: number, given: number): DatabaseErrorFields =>
-  refusal('08P01', `the statement has ${wanted} parameters, but ${given} values were given`)
+/** Rewords PostgreSQL's error about the number of parameters, and returns any other unchanged. */
+export function explainParameterCount(
+  error: DatabaseErrorFields | null,
+  given: number,
+): DatabaseErrorFields | null {
+  const wanted = error?.code === '08P01' && / requires (\d+)$/.exec(error.message)?.[1]
+  if (!wanted) return error
+  return refusal('08P01', `the statement has ${wanted} parameters, but ${given} values were given`)
+}
 
 /** What everything is answered once the database has ended. */
 export const ended = (because: string | null): DatabaseErrorFields =>
   refusal('57P02', `the database has ended: ${because}`)
-
-/** Whether a statement has to be prepared anew: tables changed behind our back, in a function. */
-export const isStale = ({ code, message }: DatabaseErrorFields): boolean =>
-  code === '26000' || (code === '0A000' && message.startsWith('cached plan must not change'))
 
 /** For statements of ours, which have nothing to fail by. */
 export function mustSucceed(error: DatabaseErrorFields | null): void {

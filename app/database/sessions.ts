@@ -37,8 +37,6 @@ export interface Desk {
   readonly history: boolean
   /** Executes statements of ours; answers the last rows, none where the database ends. */
   command(sql: string): unknown[]
-  /** Tables have got other names: statements may mean others now. */
-  renamed(): void
 }
 
 /** Stands for the database's owner among the services that a connection acts for. */
@@ -158,7 +156,6 @@ export class Sessions {
     const put = putInSql(settings, own, this.#taken(), this.#litter)
     const role = session === null ? '' : `; set role ${roleOf(session.service)}`
     this.#desk.command(`reset role; ${historySql(history)}; ${put}${role}`)
-    if (Object.keys(held?.tables ?? {}).length > 0) this.#desk.renamed()
     this.#litter = []
     this.#isStale = false
   }
@@ -171,7 +168,6 @@ export class Sessions {
     if (row === undefined) return
     const { held } = row
     const tables = Object.keys(held.tables)
-    if (tables.length > 0) this.#desk.renamed()
     if (session.isOpen) this.#outside.set(session, held)
     else this.#litter.push(...tables)
   }

@@ -116,7 +116,7 @@ export function readFinalTables(
     const place = placeOf(row.schema, row.table)
     const sql = `select orrery_row.* ${fromSql(row)} limit ${finalRowsLimit + 1}`
     const read = (times?: null) => {
-      const rows = connection.askAgain(sql, times)
+      const rows = connection.ask(sql, times)
       if (rows.length > finalRowsLimit) {
         rows.length = finalRowsLimit
         if (times !== null) cut.push(place)

@@ -47,14 +47,13 @@ test('wire: messages, byte by byte', () => {
   wire.execute()
   wire.sync()
   wire.send()
-  wire.close('s1')
   wire.query('begin')
   wire.send()
   expect(port.sent).toMatchInlineSnapshot(`
     [
       "P\\0\\0\\0\\13s1\\0select\\20$1\\0\\0\\0D\\0\\0\\0\\8Ss1\\0S\\0\\0\\0\\4",
       "B\\0\\0\\0*\\0s1\\0\\0\\0\\0\\5\\0\\0\\0\\2\\c3\\a9\\ff\\ff\\ff\\ff\\0\\0\\0\\3{1}\\0\\0\\0\\3[1]\\0\\0\\0\\0\\0\\0E\\0\\0\\0\\9\\0\\0\\0\\0\\0S\\0\\0\\0\\4",
-      "C\\0\\0\\0\\8Ss1\\0Q\\0\\0\\0\\abegin\\0",
+      "Q\\0\\0\\0\\abegin\\0",
     ]
   `)
 })

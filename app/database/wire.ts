@@ -6,13 +6,12 @@ import { isJsonType, Twofold } from './values.ts'
 /** First byte of each message, as in the protocol's table. */
 export const message = {
   bind: 66,
-  close: 67,
   describe: 68,
   execute: 69,
   parse: 80,
   query: 81,
   sync: 83,
-  // What comes back. `C` and `D` mean other things in this direction.
+  // What comes back. `D` and `E` mean other things in this direction.
   commandComplete: 67,
   dataRow: 68,
   error: 69,
@@ -98,14 +97,6 @@ export class Wire {
 
   sync(): void {
     this.#begin(message.sync, 0)
-    this.#end()
-  }
-
-  /** Forgets a named statement. */
-  close(name: string): void {
-    this.#begin(message.close, name.length)
-    this.#byte(statementByte)
-    this.#text(name)
     this.#end()
   }
 

@@ -2,9 +2,14 @@
 import { Answer, Status, undescribed } from '../database/answer.ts'
 import { installHistorySql, planWithoutOwnTriggers } from '../database/installed.ts'
 import type { Transaction } from '../database/job.ts'
-import { mustSucceed, refusalBefore, refusalOfScript, wrongCount } from '../database/refusals.ts'
+import {
+  explainParameterCount,
+  mustSucceed,
+  refusalBefore,
+  refusalOfScript,
+} from '../database/refusals.ts'
 import { statementWords } from '../database/sql.ts'
-import { Statement } from '../database/statements.ts'
+import { classifyStatement, type Statement } from '../database/statements.ts'
 import { type EncodedParams, Twofold } from '../database/values.ts'
 import { Wire } from '../database/wire.ts'
 import { Patience } from './patience.ts'
@@ -12,20 +17,6 @@ import type { LinePort } from './port.ts'
 
 /** Goes on whenever what it has sent is answered; until then others have their turn. */
 export type Exchange<T> = Generator<void, T, void>
-
-/** What a statement is, by its text: asked again and again. */
-const known = new Map<string, Statement>()
-const mostKnown = 1_000
-
-function statementOf(sql: string): Statement {
-  let statement = known.get(sql)
-  if (statement === undefined) {
-    if (known.size >= mostKnown) known.clear()
-    statement = new Statement('', sql)
-    known.set(sql, statement)
-  }
-  return statement
-}
 
 /** These change what the planner knows, which filling the tables again does not take back. */
 const isSpoiling = /^\s*(analyze|vacuum|cluster|reindex)\b/i
@@ -58,7 +49,7 @@ export class Connection {
   *execute(text: string, params: EncodedParams): Exchange<Statement | null> {
     const heard = this.patience.hear(text)
     const sql = typeof heard === 'string' ? heard : text
-    const statement = statementOf(sql)
+    const statement = classifyStatement(sql)
     const refused =
       typeof heard === 'object' && heard ? heard : refusalBefore(statement, this.isIdle)
     if (refused !== null) {
@@ -76,7 +67,7 @@ export class Connection {
     wire.execute()
     wire.sync()
     yield* this.#exchange()
-    this.#explainCount(params.length)
+    this.answer.error = explainParameterCount(this.answer.error, params.length)
     if (isSpoiling.test(sql)) this.#spoil()
     if (statement.isPlan) this.answer.rows = planWithoutOwnTriggers(this.answer.rows)
     if (this.answer.error !== null) return statement
@@ -102,12 +93,6 @@ export class Connection {
     this.#wire.query(sql)
     yield* this.#exchange()
     if (this.answer.error === null && this.isIdle) yield* this.#besides(installHistorySql)
-  }
-
-  #explainCount(given: number): void {
-    const { error } = this.answer
-    const wanted = error?.code === '08P01' && / requires (\d+)$/.exec(error.message)?.[1]
-    if (wanted) this.answer.error = wrongCount(Number(wanted), given)
   }
 
   *#typesOf(sql: string): Exchange<readonly number[]> {

@@ -54,12 +54,58 @@ test('a volatile function in a view is called for each query', () => {
   expect(query('select * from samples')).not.toEqual(query('select * from samples'))
 })
 
-test.each([['select $1::timestamptz as at', ['now'], 50]])(
-  '%s follows the clock',
-  (sql, params, laterMs) => {
-    const jobs = [0, laterMs].map((atMs) => time.send(atMs, session, sql, params))
-    time.run()
-    const [first, second] = jobs.map(({ result }) => (result!.rows[0] as { at: Date }).at.getTime())
-    expect(second! - first!).toBe(laterMs)
-  },
-)
+test.each([
+  ['select $1::timestamptz as at', ['now'], 50],
+  ["select 'now'::timestamptz as at", [], 50],
+  ["select 'today'::timestamptz as at", [], 86_400_000],
+  ["select lower('[now,)'::tstzrange) as at", [], 50],
+])('%s follows the clock', (sql, params, laterMs) => {
+  const jobs = [0, laterMs].map((atMs) => time.send(atMs, session, sql, params))
+  time.run()
+  const [first, second] = jobs.map(({ result }) => (result!.rows[0] as { at: Date }).at.getTime())
+  expect(second! - first!).toBe(laterMs)
+})
+
+/** Runs the statements in one transaction and returns the rows or the error of the last one. */
+function queryInTransaction(...statements: string[]): unknown {
+  const steps = ['begin', ...statements, 'commit']
+  const startMs = time.nowUs() / 1000
+  const { jobs } = time.transaction(
+    session,
+    1,
+    steps.map((sql, i) => [startMs + 5 * i, sql]),
+  )
+  time.run()
+  const { result, error } = jobs.at(-2)!
+  return error?.message ?? result!.rows
+}
+
+test('the same query follows the search path to a table with other columns', () => {
+  query('create schema archive')
+  query("create table archive.orders as select 9 as id, 'paid' as status")
+  const sql = 'select * from orders order by id limit 1'
+  expect(queryInTransaction(sql)).toEqual([{ id: 1, item: 'tea' }])
+  expect(queryInTransaction('set local search_path = archive', sql)).toEqual([
+    { id: 9, status: 'paid' },
+  ])
+})
+
+test('the same query sees a column that a function has added', () => {
+  query(`create function widen() returns void language sql
+    as 'alter table orders add column quantity int default 2'`)
+  const sql = 'select * from orders where id = 1'
+  query(sql)
+  expect(queryInTransaction('select widen()', sql)).toEqual([{ id: 1, item: 'tea', quantity: 2 }])
+})
+
+test('a repeated query is always planned for its parameter values', () => {
+  // The planner evaluates the division only when it knows the value of the parameter.
+  const sql = 'select 10 / $1::int + id from orders where id = 99'
+  for (let i = 0; i < 10; i++) expect(query(sql, [1])).toEqual([])
+  expect(query(sql, [0])).toBe('22012 division by zero')
+})
+
+test('a query leaves no prepared statement in the session', () => {
+  query('select item from orders where id = $1', [1])
+  expect(query('select name from pg_prepared_statements')).toEqual([])
+})

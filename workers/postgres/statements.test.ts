@@ -50,7 +50,7 @@ test('statements: migrations are applied once in a database’s life', () => {
 })
 
 // Rule 4: statements are forgotten when tables change.
-test('statements: cached statements survive changes of tables', () => {
+test('statements: repeated statements follow changes of tables', () => {
   const all = 'select * from orders'
   time.ask(one, insert, [1])
   expect(time.ask(one, all)).toEqual([{ id: 1, item: 'tea' }])
@@ -86,15 +86,6 @@ test('statements: a change of tables that is rolled back is forgotten with what 
   expect(jobs[3]!.result?.rows).toEqual([{ id: 1, item: 'tea', paid: null }])
   time.ask(one, insert, [2])
   expect(time.ask(one, all)).toEqual([{ id: 2, item: 'tea' }])
-})
-
-test('statements: more statements than are cached go on working', () => {
-  for (let i = 0; i < 300; i++) expect(time.ask(one, `select ${i} as n`)).toEqual([{ n: i }])
-  expect(time.ask(one, 'select 0 as n')).toEqual([{ n: 0 }])
-  // 256, and the oldest of them, which is closed with the next message.
-  const known = 'select count(*)::int as n from pg_prepared_statements'
-  expect(time.ask(one, known)).toEqual([{ n: 257 }])
-  expect(time.ask(one, known)).toEqual([{ n: 256 }])
 })
 
 // Rule 7: nothing waits in real time.
@@ -250,24 +241,4 @@ test('statements: shapes tell columns, keys and first rows', async () => {
     { service: 'order', table: 'orders', columns: ['id', 'item'], key: [0], rows: [] },
     { service: 'order', table: 'lines', columns: ['id'], key: [], rows: [] },
   ])
-})
-
-test('statements: statements prepared before the snapshot are there after it, and answer the same', async () => {
-  const other = await bootPostgres(await testImage())
-  const timeline = new Timeline(other)
-  timeline.actor.admit()
-  timeline.actor.connection.prepare(one, 'select $1::int + 1 as n')
-  const prepared = timeline.actor.state()
-  other.snapshot()
-  timeline.restart(other, prepared)
-  let messages = 0
-  other.port.watch = () => messages++
-  const session = new Session('order', 'order')
-  timeline.ask(session, 'select 1')
-  messages = 0
-  expect(timeline.ask(session, 'select $1::int + 1 as n', [4])).toEqual([{ n: 5 }])
-  expect(messages).toBe(1)
-  expect(timeline.ask(session, 'select $1::int + 2 as n', [4])).toEqual([{ n: 6 }])
-  expect(messages).toBe(3)
-  other.close()
 })
