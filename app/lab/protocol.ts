@@ -30,8 +30,6 @@ export type Report =
   | Progress
   | Done
   | SweepProgress
-  /** From now on a sweep's runs may begin wrong: if one hangs, that need not be the lab's doing. */
-  | { readonly type: 'hurries'; readonly run: number }
   | SweepDone
   | Judged
   | Described

@@ -27,8 +27,6 @@ export interface SweepSpec {
   readonly services?: readonly string[]
   /** Only every `of`-th schedule, from the `index`-th on: how a sweep is spread over processes. */
   readonly part?: { readonly index: number; readonly of: number }
-  /** No run begins before all memory of its databases was compared. It finds the same, slower. */
-  readonly isCareful?: boolean
   /** Instead of sweeping, reduce these violations of the same sweep to their smallest schedule. */
   readonly reduce?: readonly Violation[]
 }

@@ -22,12 +22,12 @@ export type WorkCommand = Exclude<Command, { type: 'stop' | 'query' }>
 export class Job {
   readonly run: number
   readonly kind: JobKind
-  watch: Watch
+  readonly watch: Watch
   readonly limits: Limits
   readonly done: Promise<Final>
   /** Why it was asked to stop, once it was. */
   stopping: Problem | null = null
-  #command: WorkCommand
+  readonly #command: WorkCommand
   #listener: (report: Report) => void
   #resolve: (final: Final) => void = () => {}
   #startedMs = 0
@@ -35,7 +35,6 @@ export class Job {
   #violations = 0
   #ended = false
   #hasTold = false
-  #hurries = false
 
   constructor(command: WorkCommand, listener: (report: Report) => void) {
     this.run = command.run
@@ -65,23 +64,9 @@ export class Job {
     return this.#command
   }
 
-  /** Has a sweep that got stuck in haste be one without; false for other work. */
-  becomeCareful(): boolean {
-    const command = this.#command
-    if (!this.#hurries || command.type !== 'sweep' || this.stopping !== null) return false
-    this.#hurries = false
-    this.#command = { ...command, spec: { ...command.spec, isCareful: true } }
-    this.watch = new Watch(this.kind, this.limits)
-    return true
-  }
-
   /** Passes a report on. */
   hear(report: Report): void {
     if (this.#ended) return
-    if (report.type === 'hurries') {
-      this.#hurries = true
-      return
-    }
     if (report.type === 'sweep-progress') {
       this.#schedules = report.done
       this.#violations = report.violations

@@ -558,26 +558,6 @@ describe('supervisor: stopping', () => {
     expect(result.perSecond).toBeCloseTo(40 / 2)
   })
 
-  test.each(['hangs', 'dies'])('a sweep that %s in haste is begun anew, once', async (how) => {
-    const { clock, processes, supervisor } = setUp()
-    const sweep = { base: spec, mode: 'seeds', seeds: 100 } as const
-    const heard: string[] = []
-    const work = supervisor.sweep(sweep, ({ type }) => heard.push(type))
-    const fail = (process: FakeProcess) => {
-      if (how === 'dies') process.exit({ code: 70, signal: null, said: '' })
-      else stuck(clock, process, work.id, 40_000)
-    }
-    processes[0]!.report({ type: 'ready' })
-    processes[0]!.report({ type: 'hurries', run: work.id })
-    fail(processes[0]!)
-    expect(heard.filter((type) => type !== 'alive')).toEqual([])
-    processes[1]!.report({ type: 'ready' })
-    const careful = { type: 'sweep', run: work.id, spec: { ...sweep, isCareful: true } }
-    expect(processes[1]!.sent).toEqual([careful])
-    fail(processes[1]!)
-    expect((await work.done).result.error).not.toBeNull()
-  })
-
   test('close ends all, and what was unfinished resolves', async () => {
     const { clock, processes, supervisor } = setUp()
     processes[0]!.report({ type: 'ready' })

@@ -238,7 +238,6 @@ class ProcessSupervisor implements Supervisor {
     const { job } = seat
     // What it did before may have been its end: work of which nothing was told yet is begun anew.
     if (job !== null && seat.isUsed && !job.hasTold && job.stopping === null) this.#give(job)
-    else if (job?.becomeCareful()) this.#give(job)
     else if (job !== null) {
       const problem = job.stopping ?? exitProblem(exit, job)
       job.abandon(problem, this.#options.clock.now())
@@ -281,8 +280,7 @@ class ProcessSupervisor implements Supervisor {
   /** Takes the process away from under the work. */
   #end(seat: Seat, job: Job, problem: Problem): void {
     this.#remove(seat)
-    if (job.becomeCareful()) this.#give(job)
-    else job.abandon(job.stopping ?? problem, this.#options.clock.now())
+    job.abandon(job.stopping ?? problem, this.#options.clock.now())
     if (!this.#closed) this.#addSpares()
   }
 

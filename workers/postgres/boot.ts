@@ -8,7 +8,6 @@ import { unpackExtension } from './extensions.ts'
 import { copyOnWrite } from './files.ts'
 import { thaw } from './frozen.ts'
 import { bareInstance, type Instance } from './glue.ts'
-import type { Haste } from './hot-pages.ts'
 import { PglitePort } from './port.ts'
 import { type State, States } from './states.ts'
 import { Surroundings } from './virtual.ts'
@@ -116,9 +115,9 @@ export class Database {
    * Puts the database back to its snapshot, byte for byte. False if that cannot be done, since a
    * library was loaded or memory grew too much: then {@link rebuild}.
    */
-  restore(haste?: Haste): boolean {
+  restore(): boolean {
     if (this.#snapshot === null) throw new Error('there is no snapshot to restore')
-    return this.#goTo(this.#snapshot, haste)
+    return this.#goTo(this.#snapshot)
   }
 
   /** The same in the middle of a run. Whoever writes down what it is sent sees an empty message. */
@@ -204,10 +203,10 @@ export class Database {
     return { state, random, timeUs, libraries: libraries.length }
   }
 
-  #goTo({ state, random, timeUs, libraries }: Moment, haste?: Haste): boolean {
+  #goTo({ state, random, timeUs, libraries }: Moment): boolean {
     if (this.#outside.libraries.length !== libraries) return false
     if (this.#instance!.module.HEAPU8.length > maxMemoryBytes) return false
-    this.#states.restore(state, haste)
+    this.#states.restore(state)
     this.#outside.putRandom(random)
     this.#outside.setClock(timeUs)
     this.port.ended = null

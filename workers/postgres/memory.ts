@@ -1,8 +1,7 @@
 /**
  * The memory of one Postgres, kept and put back in chunks. It has no write barrier, so all that can
- * have been written is compared: every time, or in {@link Haste} after several runs.
+ * have been written is compared on every restore.
  */
-import { type Haste, HotPages } from './hot-pages.ts'
 import { constantsEnd, stackFloor } from './layout.ts'
 import type { PostgresModule } from './module.ts'
 
@@ -29,13 +28,6 @@ export class Memory {
   #chunks: readonly Buffer[]
   /** The lowest chunk of the stack that has ever held anything. */
   #deepest: number
-  /** Of the state it was last put back to, if that was ever done in haste. */
-  #hot: HotPages | null = null
-  /** In which it was last put back, and to what. */
-  #haste: Haste | undefined
-  #state: MemoryState | null = null
-  /** Runs that have begun from memory that was not compared, since all of it last was. */
-  #doubts = 0
 
   /** `breakAt`: address of the word that says where used memory ends. `chunks`: what it holds. */
   constructor(module: PostgresModule, breakAt: number, chunks: readonly Buffer[]) {
@@ -66,60 +58,17 @@ export class Memory {
     return { chunks, stack: this.#module.stackSave(), ownBytes }
   }
 
-  /** Of several times in a row within one haste, only the first is sure to compare all. */
-  restore(state: MemoryState, haste?: Haste): void {
-    if (state.chunks !== this.#hot?.chunks) {
-      this.audit()
-      this.#haste = undefined
-      this.#hot = haste === undefined ? null : new HotPages(state.chunks)
-    }
-    this.#putBack(state, haste === undefined || haste !== this.#haste)
-    this.#haste = haste
-    this.#state = state
-    haste?.watch(this)
-  }
-
-  get calm(): number {
-    return this.#hot?.calm ?? 0
-  }
-
-  /** Compares all, if the last time was in haste, which is told of what it would have missed. */
-  audit(): void {
-    if (this.#haste === undefined) return
-    this.#putBack(this.#state!, true)
-    // Nothing runs before it is put back once more, so that time leaves no doubt.
-    this.#doubts = -1
-  }
-
-  #putBack({ chunks, stack }: MemoryState, comparesAll: boolean): void {
+  restore({ chunks, stack }: MemoryState): void {
     // Read before it is put back with the rest.
     const used = this.#usedBytes()
     const bytes = (chunks.length - 1) * chunkBytes + chunks.at(-1)!.length
     const memory = this.#view(bytes)
-    const seemsWhole = this.#hot?.putBack(memory) === true
-    if (comparesAll || !seemsWhole) this.#compare(memory, chunks)
-    else this.#doubts++
+    this.#eachWritable(bytes, (i, at) => {
+      if (!holds(memory, at, chunks[i]!)) memory.set(chunks[i]!, at)
+    })
     this.#module.HEAPU8.fill(0, bytes, Math.max(bytes, used))
     this.#module.stackRestore(stack)
     this.#chunks = chunks
-  }
-
-  #compare(memory: Buffer, chunks: readonly Buffer[]): void {
-    let hasDiffered = false
-    this.#eachWritable(memory.length, (i, at) => {
-      if (holds(memory, at, chunks[i]!)) return
-      hasDiffered = true
-      this.#hot?.learn(memory, i)
-      memory.set(chunks[i]!, at)
-    })
-    if (hasDiffered) this.#haste?.missed()
-    // A Postgres that began beside a missed page may have written anywhere, even to constants.
-    if (hasDiffered && this.#doubts > 0) {
-      for (const [i, chunk] of chunks.entries()) {
-        if (!holds(memory, i * chunkBytes, chunk)) memory.set(chunk, i * chunkBytes)
-      }
-    }
-    this.#doubts = 0
   }
 
   /** All chunks but those of constants, and of the stack where it has never been: 10 of 24 MB. */

@@ -7,7 +7,6 @@
  * Memory is compared (`memory.ts`); what happens to files is watched.
  */
 import { allNodes, pageBits, watchAttributes, watchFolders, watchWrites } from './files.ts'
-import type { Haste } from './hot-pages.ts'
 import { Memory, type MemoryState } from './memory.ts'
 import type { FileNode, FileStream, PostgresModule } from './module.ts'
 
@@ -106,9 +105,9 @@ export class States {
     return state
   }
 
-  /** Puts everything back, byte for byte; in haste, if its audit says so. */
-  restore(state: State, haste?: Haste): void {
-    this.#memory.restore(state.memory, haste)
+  /** Puts everything back, byte for byte. */
+  restore(state: State): void {
+    this.#memory.restore(state.memory)
     for (const node of this.#last === state ? this.#touched : state.nodes.keys()) {
       const saved = state.nodes.get(node)
       if (saved !== undefined) this.#restoreFile(saved)

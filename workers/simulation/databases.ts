@@ -5,7 +5,6 @@ import type * as api from '../../app/lab/realm.ts'
 import type { DatabasePlan } from '../../app/lab/realm.ts'
 import type { Problem } from '../../app/lab/run.ts'
 import { bootPostgres, type Database } from '../postgres/boot.ts'
-import type { Haste } from '../postgres/hot-pages.ts'
 import { type MigratingServer, ServerPool } from '../server/pool.ts'
 import {
   type CopiedTable,
@@ -170,11 +169,11 @@ export class DatabasePool {
   }
 
   /** Puts databases back to their snapshots and has their randomness follow the seed. */
-  async restore(prepared: readonly PreparedDatabase[], seed: number, haste?: Haste): Promise<void> {
+  async restore(prepared: readonly PreparedDatabase[], seed: number): Promise<void> {
     for (const one of prepared) {
       if (this.#servers.restore(one, seed)) continue
       const { database } = this.#kept.find((kept) => kept.prepared === one)!
-      if (!database.restore(haste)) await database.rebuild()
+      if (!database.restore()) await database.rebuild()
       database.reseed(seed)
     }
   }

@@ -8,7 +8,6 @@ import type { Migration } from '../../app/lab/rehearsal.ts'
 import type { Doing, Problem, RunSpec } from '../../app/lab/run.ts'
 import type { Recording, RunParts } from '../../app/lab/run-parts.ts'
 import type { Session } from '../../app/lab/session.ts'
-import type { Haste } from '../postgres/hot-pages.ts'
 import { type Asking, namesAsked, SqlChecks } from '../sql/checks.ts'
 import { DatabasePool } from './databases.ts'
 import { withDrain } from './drain.ts'
@@ -38,8 +37,6 @@ export function sha256(): Hash {
 export interface Prepared {
   readonly parts: RunParts
   readonly databases: readonly PreparedDatabase[]
-  /** Its databases are put back in haste: see `batches.ts`. */
-  readonly haste?: Haste
 }
 
 type Files = Omit<ThreadData, 'isWarm'>
@@ -117,8 +114,8 @@ export class Host {
 
   /** Makes the run anew from its seed and faults, over restored databases. */
   async begin(prepared: Prepared, recording: Recording): Promise<ReadyRun | Problem> {
-    const { parts, databases, haste } = prepared
-    await this.pool.restore(databases, parts.seed, haste)
+    const { parts, databases } = prepared
+    await this.pool.restore(databases, parts.seed)
     return this.#guarded(parts, () => this.realm.api.makeRun(parts, databases, recording))
   }
 
@@ -142,7 +139,7 @@ export class Host {
     { session, tables }: ReadyRun,
     exercise?: string,
   ): Promise<Outcome> {
-    const ask = await this.#askOf(prepared, session, { exercise, haste: prepared.haste })
+    const ask = await this.#askOf(prepared, session, { exercise })
     return session.finish(tables(), { exercise, ask })
   }
 

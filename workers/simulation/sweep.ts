@@ -7,12 +7,11 @@ import type { SweepResult, SweepSpec } from '../../app/lab/sweep.ts'
 import { Findings } from '../../app/sweep/findings.ts'
 import type { Schedule, Share, Source } from '../../app/sweep/schedule.ts'
 import { mostOf, needsRun, sourceOf, type Undisturbed } from '../../app/sweep/sources.ts'
-import { Batches } from './batches.ts'
 import { compareRuns } from './compare.ts'
-import type { Host } from './host.ts'
+import type { Host, Prepared } from './host.ts'
 import { isProblem } from './lab.ts'
 import type { ThreadMessage } from './messages.ts'
-import { type Asked, brokeOff } from './one-schedule.ts'
+import { type Asked, brokeOff, one } from './one-schedule.ts'
 import { fingerprintOf, reduceAll } from './reduce.ts'
 import { SweepMemory } from './sweep-memory.ts'
 
@@ -83,26 +82,33 @@ class Walk {
     if (isProblem(prepared)) return prepared
     // Else V8 goes through all that the databases hold every second, for 4 MB of garbage.
     if (prepared.databases.length > 0) setFlagsFromString('--heap-growing-percent=100')
-    const batches = new Batches(this.#host, prepared, new SweepMemory(this.#run, this.#tell), {
-      isCareful: this.#spec.isCareful === true,
-      take: (schedule, outcome) => this.#take(schedule, outcome),
-      hurries: () => this.#tell({ type: 'report', report: { type: 'hurries', run: this.#run } }),
-    })
+    const memory = new SweepMemory(this.#run, this.#tell)
     let problem: Problem | null = null
     for (let i = 0; i < seeds && problem === null; i++) {
       const share = shareOf(this.#spec, i)
-      if (share !== null) problem = await this.#seed(batches, i, share)
+      if (share !== null) problem = await this.#seed(prepared, memory, i, share)
     }
-    return (await batches.settle()) ?? problem ?? (this.#host.stopping ? stopped : null)
+    return problem ?? (this.#host.stopping ? stopped : null)
   }
 
-  async #seed(batches: Batches, index: number, share: Share): Promise<Problem | null> {
+  async #seed(
+    prepared: Prepared,
+    memory: SweepMemory,
+    index: number,
+    share: Share,
+  ): Promise<Problem | null> {
     const { base, seeds, mode } = this.#spec
     const seed = base.seed + index
     const needs = needsRun(mode)
     let undisturbed: Undisturbed | null = null
     if (needs !== 'no') {
-      const ran = await batches.alone({ place: 0, seed, faults: [] }, watching(needs === 'watched'))
+      const ran = await one(
+        this.#host,
+        prepared,
+        { seed, faults: [] },
+        memory,
+        watching(needs === 'watched'),
+      )
       if (isProblem(ran)) return ran
       if (this.#host.stopping) return stopped
       if (brokeOff(ran.outcome) !== null) return brokeOff(ran.outcome)
@@ -113,27 +119,20 @@ class Walk {
     for (let plan = source.next(); plan !== null; plan = source.next()) {
       const { number, faults, watched } = plan
       const schedule = { place: number * seeds + index, seed, faults }
-      const problem = await (watched
-        ? this.#watched(batches, schedule, source)
-        : batches.add(schedule))
-      if (problem !== null) return problem
+      const ran = await one(this.#host, prepared, schedule, memory, watching(watched))
+      if (isProblem(ran)) return ran
       if (this.#host.stopping) return stopped
+      // The choices of order in a watched run lead to further plans.
+      if (watched) source.ran(ran.session.sim.orders!)
+      ran.session.release()
+      const problem = this.#take(schedule, ran.outcome)
+      if (problem !== null) return problem
       this.#progress(source)
     }
     this.#total += source.total
     this.pruned += source.pruned
     this.limited ||= source.limited
     return null
-  }
-
-  /** A run whose choices of order lead to further plans. */
-  async #watched(batches: Batches, schedule: Schedule, source: Source): Promise<Problem | null> {
-    const ran = await batches.alone(schedule, watching(true))
-    if (isProblem(ran)) return ran
-    if (this.#host.stopping) return stopped
-    source.ran(ran.session.sim.orders!)
-    ran.session.release()
-    return this.#take(schedule, ran.outcome)
   }
 
   #take(schedule: Schedule, outcome: Outcome): Problem | null {

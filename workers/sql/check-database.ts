@@ -5,7 +5,6 @@
 import type { RunSource } from '../../app/lab/run-rows.ts'
 import { type RunTable, runTables } from '../../app/trace/run-tables.ts'
 import type { Database } from '../postgres/boot.ts'
-import type { Haste } from '../postgres/hot-pages.ts'
 import type { State, States } from '../postgres/states.ts'
 import { ask, nothing, type Told } from './ask.ts'
 import { command } from './command.ts'
@@ -79,10 +78,10 @@ export class CheckDatabase {
   }
 
   /** Takes a run's tables in. The answer puts queries to them, until the next run. */
-  judge(judged: Judged, haste?: Haste): (sql: string) => Told {
+  judge(judged: Judged): (sql: string) => Told {
     const isSmall = judged.source.reader.count <= mostPlannedFor
     const ask = (sql: string) => this.#ask(sql, isSmall ? this.#prepared.get(sql) : undefined)
-    this.#fill(judged, haste)
+    this.#fill(judged)
     return (sql) => {
       const told = ask(sql)
       if (told.problem?.code !== notAllowed || this.#readsAll.has(sql)) return told
@@ -92,12 +91,12 @@ export class CheckDatabase {
     }
   }
 
-  #fill({ source, queries, tables, timeUs }: Judged, haste?: Haste): void {
+  #fill({ source, queries, tables, timeUs }: Judged): void {
     this.#database.port.clock(timeUs)
     const readsAll = queries.some((sql) => this.#readsAll.has(sql))
     const shapes = tables.map((table) => [placeOf(table), table.columns])
     const kind = JSON.stringify([queries, readsAll, shapes])
-    if (this.#ready?.kind === kind) this.#restore(this.#ready.state, haste)
+    if (this.#ready?.kind === kind) this.#restore(this.#ready.state)
     else {
       this.#ready = null
       this.#wanted = wantedBy(queries, readsAll)
@@ -144,8 +143,8 @@ export class CheckDatabase {
     }
   }
 
-  #restore(state: State, haste?: Haste): void {
-    this.#states.restore(state, haste)
+  #restore(state: State): void {
+    this.#states.restore(state)
     this.#database.port.outside.putRandom(this.#random)
   }
 }

@@ -2,7 +2,6 @@
 import type { Session } from '../../app/lab/session.ts'
 import type { AskSql } from '../../app/lab/sql-check.ts'
 import type { Database } from '../postgres/boot.ts'
-import type { Haste } from '../postgres/hot-pages.ts'
 import { CheckDatabase } from './check-database.ts'
 import type { CopiedTable } from './copied.ts'
 import { namesIn } from './run-database.ts'
@@ -22,7 +21,6 @@ type Start = () => Promise<Database>
 export interface Asking {
   /** Id of an exercise to judge too. */
   readonly exercise?: string | undefined
-  readonly haste?: Haste | undefined
   /** In place of the usual way, if one is needed. */
   readonly start?: Start
 }
@@ -49,7 +47,7 @@ export class SqlChecks {
   async of(
     session: Session,
     tables: readonly CopiedTable[],
-    { exercise, haste, start = this.#start }: Asking,
+    { exercise, start = this.#start }: Asking,
   ): Promise<AskSql | undefined> {
     const queries = queriesOf(session, exercise)
     if (queries.length === 0) return undefined
@@ -57,6 +55,6 @@ export class SqlChecks {
     this.#database ??= new CheckDatabase(await start())
     const metrics = namesAsked(session, exercise).has('metrics') ? session.totals() : {}
     const source = { reader: session.reader(session.sim.recorder.shown), checks: [], metrics }
-    return this.#database.judge({ source, queries, tables, timeUs: session.sim.now }, haste)
+    return this.#database.judge({ source, queries, tables, timeUs: session.sim.now })
   }
 }
