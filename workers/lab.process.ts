@@ -11,14 +11,11 @@ import { Forwarder } from './simulation/forwarder.ts'
 import type { ThreadData, ThreadMessage } from './simulation/messages.ts'
 import { SqlDesk } from './sql/desk.ts'
 import { SharedForwarder } from './threads/forwarder.ts'
-import { holdOptimizing } from './webassembly.ts'
 
 /** Local time and language of the machine must not reach a run. */
 process.env.TZ = 'UTC'
 
 const heartbeatMs = 50
-/** A first run that takes longer has use for optimized code, ms. */
-const firstRunMs = 1_500
 
 interface ParentPort {
   postMessage(message: unknown): void
@@ -86,12 +83,7 @@ const beat = setInterval(() => {
 }, heartbeatMs)
 beat.unref()
 
-let isFirst = true
 function obey(command: Command): void {
-  if (isFirst && command.type === 'run') {
-    isFirst = false
-    setTimeout(holdOptimizing(), firstRunMs).unref()
-  }
   if (command.type !== 'query') worker.postMessage(command)
   else {
     const { run, of, question } = command

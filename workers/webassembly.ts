@@ -14,13 +14,3 @@ export function compileSparingly(): void {
   setFlagsFromString(`--wasm-tiering-budget=${optimizedAfter}`)
   setFlagsFromString('--wasm-lazy-validation')
 }
-
-/**
- * Has nothing be compiled a second time, in any thread, until the answer is called. Two functions
- * of Postgres get there within any first run, and take a third of a second from it.
- */
-export function holdOptimizing(): () => void {
-  // Only the function with this number may; there is none.
-  setFlagsFromString('--wasm-tier-up-filter=999999')
-  return () => setFlagsFromString('--wasm-tier-up-filter=-1')
-}

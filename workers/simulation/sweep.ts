@@ -1,6 +1,5 @@
 /** Many schedules of one lab, one after another over restored databases; no fingerprints. */
 
-import { setFlagsFromString } from 'node:v8'
 import type { Outcome } from '../../app/lab/outcome.ts'
 import type { Problem } from '../../app/lab/run.ts'
 import type { SweepResult, SweepSpec } from '../../app/lab/sweep.ts'
@@ -80,8 +79,6 @@ class Walk {
     const { base, seeds } = this.#spec
     const prepared = await this.#host.prepare(base)
     if (isProblem(prepared)) return prepared
-    // Else V8 goes through all that the databases hold every second, for 4 MB of garbage.
-    if (prepared.databases.length > 0) setFlagsFromString('--heap-growing-percent=100')
     const memory = new SweepMemory(this.#run, this.#tell)
     let problem: Problem | null = null
     for (let i = 0; i < seeds && problem === null; i++) {
