@@ -7,6 +7,7 @@ import type { Session } from '../../app/lab/session.ts'
 import type { Schedule } from '../../app/sweep/schedule.ts'
 import { type Host, type Prepared, sha256 } from './host.ts'
 import { isProblem } from './lab.ts'
+import { traceLimitsFor } from './run.ts'
 import type { SweepMemory } from './sweep-memory.ts'
 
 /** Why a run has no verdict; an error of the learner's that nobody caught leaves it one. */
@@ -15,7 +16,7 @@ export function brokeOff({ error }: Outcome): Problem | null {
 }
 
 const recordingIn = (memory: SweepMemory, parts: RunParts): Recording => ({
-  options: { rows: parts.limits.checkedRows, payloadBytes: parts.limits.checkedBytes, hash: null },
+  options: { ...traceLimitsFor(parts.limits), hash: null },
   ports: { allocate: (_kind, size) => memory.take(size), ...memory.ports },
   header: memory.header,
   history: false,

@@ -1,7 +1,8 @@
 /** One run for somebody who watches: trace in shared memory, progress, checks, result. */
 
+import type { RecorderOptions } from '../../app/engine/recording.ts'
 import type { Simulation } from '../../app/engine/simulation.ts'
-import { defaultLimits } from '../../app/lab/limits.ts'
+import { defaultLimits, type Limits } from '../../app/lab/limits.ts'
 import type { Outcome } from '../../app/lab/outcome.ts'
 import type { Doing, Done, Problem, Progress, RunResult, RunSpec } from '../../app/lab/run.ts'
 import type { Recording } from '../../app/lab/run-parts.ts'
@@ -91,18 +92,22 @@ export function tellPhase(
   tell({ type: 'report', report: progress })
 }
 
+/** How much of a trace is kept. Checks depend on this, so single runs and sweeps both use it. */
+export function traceLimitsFor(limits: Limits): Omit<RecorderOptions, 'hash'> {
+  const { traceRows, payloadBytes, checkedRows, checkedBytes } = limits
+  return {
+    rows: Math.max(traceRows, checkedRows),
+    payloadBytes: Math.max(payloadBytes, checkedBytes),
+    shown: { rows: traceRows, payloadBytes },
+  }
+}
+
 /** Where a run of one thread is recorded, and its process told of it. */
 export function recordingFor(spec: RunSpec, run: number, tell: Tell): Recording {
-  const { traceRows, payloadBytes, ...limits } = { ...defaultLimits, ...spec.limits }
   const header = new SharedArrayBuffer(headerNumbers * 8)
   tell({ type: 'begin', run, header })
   return {
-    options: {
-      rows: Math.max(traceRows, limits.checkedRows),
-      payloadBytes: Math.max(payloadBytes, limits.checkedBytes),
-      shown: { rows: traceRows, payloadBytes },
-      hash: sha256(),
-    },
+    options: { ...traceLimitsFor({ ...defaultLimits, ...spec.limits }), hash: sha256() },
     ports: {
       allocate: (kind, size) => {
         const bytes = new SharedArrayBuffer(size)
