@@ -11,7 +11,7 @@ import type { Session } from '../../app/lab/session.ts'
 import { type Asking, namesAsked, SqlChecks } from '../sql/checks.ts'
 import { DatabasePool } from './databases.ts'
 import { withDrain } from './drain.ts'
-import { isProblem, partsOf } from './lab.ts'
+import { isProblem, partsOf, redefine } from './lab.ts'
 import type { ThreadData } from './messages.ts'
 import { openRealm, type Realm } from './realm.ts'
 import { seesNumbers } from './statements.ts'
@@ -114,8 +114,11 @@ export class Host {
 
   /** Makes the run anew from its seed and faults, over restored databases. */
   async begin(prepared: Prepared, recording: Recording): Promise<ReadyRun | Problem> {
-    const { parts, databases } = prepared
-    await this.pool.restore(databases, parts.seed)
+    const { databases } = prepared
+    await this.pool.restore(databases, prepared.parts.seed)
+    const definition = redefine(this.realm, prepared.parts.definition)
+    if (isProblem(definition)) return definition
+    const parts = { ...prepared.parts, definition }
     return this.#guarded(parts, () => this.realm.api.makeRun(parts, databases, recording))
   }
 

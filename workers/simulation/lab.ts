@@ -11,6 +11,7 @@ import type { Realm } from './realm.ts'
 /** Compiled files and definitions are kept by their text. */
 const keptModules = new Map<string, Compiled | Problem>()
 const keptDefinitions = new Map<string, Definition>()
+const modulesByDefinition = new WeakMap<Definition, Record<string, Compiled>>()
 
 function kept(file: string, text: string, compile: typeof compileService): Compiled | Problem {
   const key = `${file}\0${text}`
@@ -50,7 +51,17 @@ export function definitionOf(realm: Realm, lab: LabFiles): Definition | Problem 
   const definition = realm.api.defineLab(lab.id, modules, realm.makeFunction)
   if (isProblem(definition)) return definition
   keptDefinitions.set(key, definition)
+  modulesByDefinition.set(definition, modules)
   return definition
+}
+
+/**
+ * Evaluates the files of a definition from {@link definitionOf} again. Each run needs its own
+ * evaluation, because top-level variables in those files would otherwise carry over between runs.
+ */
+export function redefine(realm: Realm, definition: Definition): Definition | Problem {
+  const modules = modulesByDefinition.get(definition)!
+  return realm.api.defineLab(definition.id, modules, realm.makeFunction)
 }
 
 /** Everything a run needs but its databases. */
