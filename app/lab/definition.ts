@@ -61,8 +61,8 @@ function refuseUnknown(file: string, what: string, keys: readonly string[], valu
   }
 }
 
-/** `run.metric('…')` in a check's function, or the table `metrics` in its query. */
-const measuring = /\bmetric\s*(\?\.\s*)?\(/
+/** Any mention of `metric` in a check's code, since it can be passed as a value, or of `metrics` in SQL. */
+const measuring = /\bmetric\b/
 const asksMetrics = (checks: readonly Check[], code: string): boolean =>
   measuring.test(code) || checks.some(({ sql = '' }) => /\bmetrics\b/i.test(sql))
 

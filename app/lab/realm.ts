@@ -15,8 +15,8 @@ import type { RowChange } from '../trace/format.ts'
 import { instanceNames, serviceOf } from '../trace/named.ts'
 import { written } from '../world/builtins.ts'
 import type { Platform } from '../world/platform.ts'
-import { keepStacks } from '../world/stack.ts'
-import { enterLab, installWorld, leaveCode } from '../world/world.ts'
+import { resetStackLimit } from '../world/stack.ts'
+import { enterLab, enterRun, installWorld, leaveCode } from '../world/world.ts'
 import { judgeComparison } from './comparison.ts'
 import type { Compiled, MakeFunction } from './compiled.ts'
 import { type Definition, define, describe, knobsOf, LabError, scenarioOf } from './definition.ts'
@@ -41,6 +41,8 @@ export function defineLab(
   makeFunction: MakeFunction,
 ): Definition | Problem {
   let at = `${id}/lab.ts`
+  // Top-level code must not see the clock or the random numbers of an earlier run.
+  enterRun(null)
   freshTurns()
   // Made first: what its files change of the language is the lab's.
   const definition = {}
@@ -235,11 +237,7 @@ export function makeRun(
 ): ReadyRun {
   let own: SimulatedDatabases | null = null
   const { spec } = parts.definition
-  // A sweep reads no stacks, and making them was a fifth of the time of a lab that throws. But
-  // services may.
-  const { services } = parts
-  const isRead = Object.values(services).some(({ code }) => /stack|\\u/i.test(code))
-  keepStacks(isRead || recording.options.hash !== null)
+  resetStackLimit()
   const session = new Session({
     recording: recording.options,
     ports: recording.ports,

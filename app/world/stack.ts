@@ -12,10 +12,10 @@ export const aroundFile = '$file'
 /** Frames that V8 keeps of a stack. */
 const mostFrames = 10
 
-/** Whether errors made from now on know where. */
-export function keepStacks(isKept: boolean): void {
+/** Sets the number of frames that errors record to the default of Node.js. */
+export function resetStackLimit(): void {
   const limits = Error as unknown as { stackTraceLimit: number }
-  limits.stackTraceLimit = isKept ? mostFrames : 0
+  limits.stackTraceLimit = mostFrames
 }
 
 /**
