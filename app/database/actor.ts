@@ -203,6 +203,7 @@ export class DatabaseActor<J extends Job> {
    * database has ended.
    */
   finalTables(): FinalTables {
+    this.connection.becomeOwner()
     return readFinalTables(this.connection, this.#placeOf, this.#before)
   }
 

@@ -96,11 +96,12 @@ export class Connection {
 
   /** Asks as the owner of the database, outside any transaction; answers the last one's rows. */
   ask(sql: string, times?: Times): unknown[] {
-    this.#asOwner()
+    this.becomeOwner()
     return this.#line.command(sql, times)
   }
 
-  #asOwner(): void {
+  /** Rolls back any open transaction and sets aside the role and settings of the last session. */
+  becomeOwner(): void {
     if (!this.isIdle) this.#line.command('rollback')
     this.sessions.enter(null)
   }

@@ -142,6 +142,9 @@ export class Host {
     { session, tables }: ReadyRun,
     exercise?: string,
   ): Promise<Outcome> {
+    // Opening each service's tables removes its session settings, such as DateStyle, from the
+    // connection. That must happen before rows are copied for SQL checks, as it does in `finish`.
+    if (namesAsked(session, exercise).size > 0) Object.values(tables())
     const ask = await this.#askOf(prepared, session, { exercise })
     return session.finish(tables(), { exercise, ask })
   }
