@@ -36,20 +36,19 @@ export interface TextAnswer {
 const batchRows = 100
 
 /**
- * Executes one statement, in the transaction that is open, as far as the limits allow; `prepared`
- * is its name if it has one. Throws what the port throws when the backend ends.
+ * Executes one statement, in the transaction that is open, as far as the limits allow.
+ * Throws what the port throws when the backend ends.
  */
 export function executeText(
   port: PostgresPort,
   wire: Wire,
   sql: string,
   limits: TextLimits,
-  prepared = '',
 ): TextAnswer {
   const reading = new Reading(port, limits)
-  if (prepared === '') wire.parse('', sql)
-  wire.describe(prepared)
-  wire.bind(prepared, [], [])
+  wire.parse('', sql)
+  wire.describe('')
+  wire.bind('', [], [])
   for (let left = limits.rows + 1; ; left -= batchRows) {
     wire.execute(Math.min(left, batchRows))
     wire.sync()

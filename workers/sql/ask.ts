@@ -25,16 +25,15 @@ export type Told = Pick<SqlAnswer, 'columns' | 'rows' | 'tag' | 'problem'> & {
 }
 
 /**
- * Asks in the transaction that is open; `prepared` is the query's name if it has one. A backend
- * that ends over it is a problem like others.
+ * Asks in the transaction that is open. A backend that ends over it is a problem like others.
  */
-export function ask(port: AskedPort, sql: string, rows: number, prepared = ''): Told {
+export function ask(port: AskedPort, sql: string, rows: number): Told {
   if (sql.trim() === '') return nothing({ message: 'There is no query to run.' })
   if (sql.includes('\0')) return nothing({ message: 'A query cannot contain a zero character.' })
   const wire = new Wire(port)
   try {
     const limits = { rows, bytes: answerBytes, cellBytes }
-    const answer = executeText(port, wire, sql, limits, prepared)
+    const answer = executeText(port, wire, sql, limits)
     if (answer.error !== null) return nothing(sqlProblem(answer.error, sql))
     const { rows: cells, tag } = answer
     const notes = notesOf(answer, rows)

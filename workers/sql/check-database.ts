@@ -13,8 +13,6 @@ import { fillTable, namesIn, reader, readerSql, tableSql, whole } from './run-da
 
 /** Witnesses of one check; more only raise the count. */
 const mostWitnesses = 1_000
-/** Events of a run for which a plan made over empty tables is still a good one. */
-const mostPlannedFor = 10_000
 /** Memory never shrinks: above this a fresh instance is cheaper to keep. */
 const maxMemoryBytes = 512 << 20
 
@@ -54,10 +52,6 @@ export class CheckDatabase {
   readonly #states: States
   readonly #random: Uint32Array
   readonly #empty: State
-  /** Queries by text → the names they are prepared by. */
-  readonly #prepared = new Map<string, string>()
-  /** Queries that were refused a column they do not name, as `select *` is. */
-  readonly #readsAll = new Set<string>()
   #wanted: readonly Wanted[] = []
   /** Where runs of one kind begin, and which kind that is. */
   #ready: { readonly kind: string; readonly state: State } | null = null
@@ -79,30 +73,31 @@ export class CheckDatabase {
 
   /** Takes a run's tables in. The answer puts queries to them, until the next run. */
   judge(judged: Judged): (sql: string) => Told {
-    const isSmall = judged.source.reader.count <= mostPlannedFor
-    const ask = (sql: string) => this.#ask(sql, isSmall ? this.#prepared.get(sql) : undefined)
-    this.#fill(judged)
+    this.#fill(judged, false)
     return (sql) => {
-      const told = ask(sql)
-      if (told.problem?.code !== notAllowed || this.#readsAll.has(sql)) return told
-      this.#readsAll.add(sql)
-      this.#fill(judged)
-      return ask(sql)
+      const told = this.#ask(sql)
+      if (!this.#needsAllColumns(told)) return told
+      // Only a query that builds further SQL from its rows gets past the trial in `#prepare`.
+      this.#fill(judged, true)
+      return this.#ask(sql)
     }
   }
 
-  #fill({ source, queries, tables, timeUs }: Judged): void {
-    this.#database.port.clock(timeUs)
-    const readsAll = queries.some((sql) => this.#readsAll.has(sql))
+  /** Whether a query was refused a column that it does not name, as `select *` is. */
+  #needsAllColumns({ problem }: Told): boolean {
+    return problem?.code === notAllowed && this.#wanted.some(({ only }) => only !== undefined)
+  }
+
+  #fill({ source, queries, tables, timeUs }: Judged, readsAll: boolean): void {
     const shapes = tables.map((table) => [placeOf(table), table.columns])
     const kind = JSON.stringify([queries, readsAll, shapes])
-    if (this.#ready?.kind === kind) this.#restore(this.#ready.state)
-    else {
+    if (this.#ready?.kind !== kind) {
       this.#ready = null
-      this.#wanted = wantedBy(queries, readsAll)
-      this.#prepare(queries, tables)
+      this.#prepare(queries, tables, readsAll)
       this.#ready = this.isFit ? { kind, state: this.#states.take() } : null
     }
+    if (this.#ready !== null) this.#restore(this.#ready.state)
+    this.#database.port.clock(timeUs)
     for (const { table, only } of this.#wanted) fillTable(this.#database, table.name, source, only)
     for (const table of tables) copyIn(this.#database, placeOf(table), table.rows)
   }
@@ -111,9 +106,11 @@ export class CheckDatabase {
     this.#database.close()
   }
 
-  /** Makes where such a run begins. */
-  #prepare(queries: readonly string[], tables: readonly CopiedTable[]): void {
+  /** Creates the empty tables. The resulting state must depend on nothing but the arguments. */
+  #prepare(queries: readonly string[], tables: readonly CopiedTable[], readsAll: boolean): void {
     this.#restore(this.#empty)
+    this.#database.port.clock(0)
+    this.#wanted = wantedBy(queries, readsAll)
     const made = this.#wanted.map(({ table, only }) => tableSql(table, only))
     command(this.#database.port, [readerSql, ...made].join(';'))
     const schemas = createTables(this.#database, tables, reader)
@@ -122,22 +119,19 @@ export class CheckDatabase {
     for (const place of [...own, ...tables.map(placeOf)]) {
       copyIn(this.#database, place, new Uint8Array(0))
     }
-    // Asked of empty tables, a query costs little, and what it needs is at hand afterwards.
-    this.#prepared.clear()
-    for (const [i, sql] of queries.entries()) {
-      if (this.#ask(sql).problem !== null) continue
-      command(this.#database.port, `prepare orrery_check_${i} as ${sql}`)
-      this.#prepared.set(sql, `orrery_check_${i}`)
-      this.#ask(sql, this.#prepared.get(sql))
+    // A trial on the empty tables fills the catalog caches and reveals any refused column.
+    const trials = queries.map((sql) => this.#ask(sql))
+    if (this.isFit && trials.some((told) => this.#needsAllColumns(told))) {
+      this.#prepare(queries, tables, true)
     }
   }
 
-  #ask(sql: string, prepared?: string): Told {
+  #ask(sql: string): Told {
     const { port } = this.#database
     if (!this.isFit) return nothing({ message: 'A query before it ended its Postgres.' })
     command(port, `begin transaction read only; set local role ${reader}`)
     try {
-      return ask(port, sql, mostWitnesses, prepared)
+      return ask(port, sql, mostWitnesses)
     } finally {
       if (this.isFit) command(port, 'rollback')
     }
