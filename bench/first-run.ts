@@ -2,11 +2,13 @@
 import path from 'node:path'
 import type { Report } from '../app/lab/protocol.ts'
 import { nodeFork } from '../workers/fork.ts'
+import { createCostFigure, measureReferenceJob } from './baselines.ts'
 import { type Figure, median, patternFiles, root, rounds } from './measure.ts'
 
 /** A process that did nothing for so long has made itself ready, ms. */
 const quietMs = 3_000
-const budgetMs = 600
+/** The budget, as a multiple of the time of the reference job. */
+const limit = 1.75
 const lab = () =>
   patternFiles('transactional-outbox', [
     'lab.ts',
@@ -69,10 +71,9 @@ export async function firstRunFigures(): Promise<Figure[]> {
     for (let i = 0; i < rounds; i++) samples.push(await firstRun(isAtOnce))
     const middle = (of: keyof Took) => median(samples.map((sample) => sample[of]))
     const ms = middle('waitMs')
-    const start = isAtOnce ? `, with the ${middle('startMs').toFixed(0)} ms of its start` : ''
-    const baseline = `${middle('cpuMs').toFixed(0)} ms of processor time${start}`
-    const row = { baseline, ratio: null, budget: `≤ ${budgetMs} ms` }
-    return { what, value: `${ms.toFixed(0)} ms`, ...row, met: ms <= budgetMs }
+    const start = isAtOnce ? ` after a ${middle('startMs').toFixed(0)} ms start` : ''
+    const text = `${ms.toFixed(0)} ms (${middle('cpuMs').toFixed(0)} ms CPU)${start}`
+    return createCostFigure(what, { amount: ms, text }, await measureReferenceJob('wall'), limit)
   }
   return [
     await figure('first run of transactional-outbox, a moment after the start', false),

@@ -5,15 +5,12 @@ import { type Host, sha256 } from '../workers/simulation/host.ts'
 import { isProblem } from '../workers/simulation/lab.ts'
 import { sweep } from '../workers/simulation/sweep.ts'
 import {
-  cpuMs,
-  type Figure,
-  hostOf,
-  interleaved,
-  median,
-  patternFiles,
-  runOf,
-  timed,
-} from './measure.ts'
+  createCostFigure,
+  createRateFigure,
+  referenceEvents,
+  timeReferenceJob,
+} from './baselines.ts'
+import { cpuMs, type Figure, hostOf, interleaved, patternFiles, runOf, timed } from './measure.ts'
 import { statementsAlone } from './statements.ts'
 
 const rowsKept = 1_000_000
@@ -52,17 +49,20 @@ async function speedUp(host: Host): Promise<Figure> {
   const lab = edited(busy, 'lab.ts', 'min: 5, max: 40, default: 20', 'min: 1, max: 40, default: 3')
   const virtualMs = 20_000
   const run = () => runOf(host, lab, 'server-dies', { rows: rowsKept, hash: sha256() })
-  const ms = (await interleaved({ run })).median('run')
-  return {
-    what: 'load-balancer at 1,000 requests/s, with trace',
-    value: `${Math.round(virtualMs / ms)}× real time`,
-    baseline: '',
-    ratio: null,
-    budget: '≥ 300×',
-    met: virtualMs / ms >= 300,
-  }
+  const ms = await interleaved({ run, reference: timeReferenceJob })
+  return createCostFigure(
+    'load-balancer at 1,000 requests/s, with trace',
+    { amount: ms.median('run'), text: `${Math.round(virtualMs / ms.median('run'))}× real time` },
+    {
+      amount: ms.median('reference'),
+      text: `${ms.median('reference').toFixed(0)} ms for the simjs job`,
+    },
+    0.2,
+  )
 }
 
+/** The approximate memory that one database uses. */
+const databaseBytes = 24 << 20
 const sqlRequests = 1_500
 const sqlLab: LabFiles = {
   id: 'statements',
@@ -107,12 +107,19 @@ async function sqlFigures(host: Host): Promise<Figure[]> {
   const statements = 2 * sqlRequests
   const perMs = (name: 'simulated' | 'straight') =>
     `${(statements / rate.median(name)).toFixed(1)} k/s`
-  const restores: number[] = []
-  for (let i = 0; i < 10; i++) {
-    await runOf(host, sqlLab, 'steady', { rows: 0, hash: null })
-    restores.push(await cpuMs(() => host.pool.restore(prepared.databases, i)))
+  const source = Buffer.alloc(databaseBytes, 1)
+  const target = Buffer.alloc(databaseBytes, 2)
+  const restoring = await interleaved({
+    restore: async () => {
+      await runOf(host, sqlLab, 'steady', { rows: 0, hash: null })
+      return cpuMs(() => host.pool.restore(prepared.databases, 1))
+    },
+    copy: () => cpuMs(async () => void source.copy(target)),
+  })
+  const timeOf = (name: 'restore' | 'copy', suffix = '') => {
+    const amount = restoring.median(name)
+    return { amount, text: `${amount.toFixed(2)} ms${suffix}` }
   }
-  const restoreMs = median(restores)
   return [
     {
       what: 'SQL in simulation, against its messages straight through',
@@ -122,14 +129,12 @@ async function sqlFigures(host: Host): Promise<Figure[]> {
       budget: '≥ 0.6×',
       met: ratio >= 0.6,
     },
-    {
-      what: 'restoring a database between schedules',
-      value: `${restoreMs.toFixed(2)} ms`,
-      baseline: '',
-      ratio: null,
-      budget: '≤ 3 ms',
-      met: restoreMs <= 3,
-    },
+    createCostFigure(
+      'restoring a database between schedules',
+      timeOf('restore'),
+      timeOf('copy', ' to copy 24 MB'),
+      1.5,
+    ),
   ]
 }
 
@@ -147,29 +152,13 @@ async function swept(host: Host, lab: LabFiles, scenario: string, seeds: number)
   return (schedules / ms) * 1_000
 }
 
-async function sweepFigure(
-  host: Host,
-  what: string,
-  given: { lab: LabFiles; scenario: string; seeds: number; least: number },
-): Promise<Figure> {
-  const { lab, scenario, seeds, least } = given
-  await swept(host, lab, scenario, seeds)
-  const samples: number[] = []
-  for (let i = 0; i < 3; i++) samples.push(await swept(host, lab, scenario, seeds))
-  const rate = median(samples)
-  return {
-    what,
-    value: `${rate.toFixed(0)} schedules/s`,
-    baseline: '',
-    ratio: null,
-    budget: `≥ ${least}/s`,
-    met: rate >= least,
-  }
-}
-
-/** Beside what Postgres alone would allow: no engine, no restoring, no checks in SQL. */
-async function outboxFigure(host: Host): Promise<Figure> {
-  const [lab, seeds, least] = [outbox(), 40, 120]
+/**
+ * Compares a sweep with its statements alone: the messages that one run sent to its databases,
+ * replayed without the engine, the restore, or the database of the SQL checks.
+ */
+export async function outboxFigures(): Promise<Figure[]> {
+  const host = await hostOf()
+  const [lab, seeds, limit] = [outbox(), 40, 0.3]
   const scenario = firstScenario(lab)
   const prepared = await host.prepare(spec(lab, scenario))
   if (isProblem(prepared)) throw new Error(prepared.message)
@@ -185,14 +174,17 @@ async function outboxFigure(host: Host): Promise<Figure> {
     },
   })
   const rate = 1_000 / ms.median('swept')
-  return {
-    what: 'sweep with SQL: transactional-outbox, 20 orders',
-    value: `${rate.toFixed(0)} schedules/s`,
-    baseline: `${(1_000 / ms.median('straight')).toFixed(0)}/s, its statements alone`,
-    ratio: ms.ratio('straight', 'swept'),
-    budget: `≥ ${least}/s`,
-    met: rate >= least,
-  }
+  const ratio = ms.ratio('straight', 'swept')
+  return [
+    {
+      what: 'sweep with SQL: transactional-outbox, 20 orders',
+      value: `${rate.toFixed(0)} schedules/s`,
+      baseline: `${(1_000 / ms.median('straight')).toFixed(0)}/s, its statements alone`,
+      ratio,
+      budget: `≥ ${limit}×`,
+      met: ratio >= limit,
+    },
+  ]
 }
 
 /**
@@ -203,54 +195,46 @@ async function costFigures(host: Host): Promise<Figure[]> {
   const sizes = [10, 100].map((count) =>
     edited(breaker(), 'lab.ts', 'rate: knobs.rate,', `rate: knobs.rate, count: ${count},`),
   )
-  const points: { events: number; us: number }[] = []
-  for (const lab of sizes) {
-    const { events } = await timed(host, lab, 'outage', { rows: 0, hash: null })
-    await swept(host, lab, 'outage', 1_000)
-    const samples: number[] = []
-    for (let i = 0; i < 5; i++) samples.push(1e6 / (await swept(host, lab, 'outage', 400)))
-    points.push({ events, us: median(samples) })
-  }
-  const [small, large] = points as [(typeof points)[0], (typeof points)[0]]
-  const eventUs = (large.us - small.us) / (large.events - small.events)
-  const fixedUs = small.us - small.events * eventUs
-  const row = { baseline: '', ratio: null }
+  const [smallLab, largeLab] = sizes as [LabFiles, LabFiles]
+  const countEvents = async (lab: LabFiles) =>
+    (await timed(host, lab, 'outage', { rows: 0, hash: null })).events
+  const smallEvents = await countEvents(smallLab)
+  const largeEvents = await countEvents(largeLab)
+  const us = await interleaved({
+    small: async () => 1e6 / (await swept(host, smallLab, 'outage', 400)),
+    large: async () => 1e6 / (await swept(host, largeLab, 'outage', 400)),
+    simjsEvent: async () => (1_000 * (await timeReferenceJob())) / referenceEvents,
+  })
+  const eventUs = (us.median('large') - us.median('small')) / (largeEvents - smallEvents)
+  const fixedUs = us.median('small') - smallEvents * eventUs
+  const simjsUs = us.median('simjsEvent')
+  const eventRate = (costUs: number, suffix = '') => ({
+    amount: 1 / costUs,
+    text: `${(1 / costUs).toFixed(2)} M events/s${suffix}`,
+  })
+  const simjsRate = eventRate(simjsUs, ' in simjs')
   return [
-    {
-      ...row,
-      what: 'sweep without SQL, per core: events',
-      value: `${(1 / eventUs).toFixed(2)} M events/s`,
-      budget: '≥ 1.2 M/s',
-      met: eventUs <= 1 / 1.2,
-    },
-    {
-      ...row,
-      what: 'the same: a schedule besides its events',
-      value: `${fixedUs.toFixed(0)} µs`,
-      budget: '≤ 250 µs',
-      met: fixedUs <= 250,
-    },
+    createRateFigure('sweep without SQL, per core: events', eventRate(eventUs), simjsRate, 0.85),
+    createCostFigure(
+      'the same: a schedule besides its events',
+      { amount: fixedUs, text: `${fixedUs.toFixed(0)} µs` },
+      { amount: simjsUs, text: `${simjsUs.toFixed(2)} µs for one simjs event` },
+      350,
+    ),
+    createCostFigure(
+      `sweep without SQL: 100 requests, ${largeEvents} events each`,
+      { amount: us.median('large'), text: `${(1e6 / us.median('large')).toFixed(0)} schedules/s` },
+      { amount: simjsUs, text: `${simjsUs.toFixed(2)} µs for one simjs event` },
+      // This is the sum of the two budgets above.
+      Math.round(largeEvents / 0.85 + 350),
+    ),
   ]
 }
 
 /** Rows of the budget about labs. */
 export async function labFigures(): Promise<Figure[]> {
   const host = await hostOf()
-  const hundred = edited(breaker(), 'lab.ts', 'rate: knobs.rate,', 'rate: knobs.rate, count: 100,')
-  const { events } = await timed(host, hundred, 'outage', { rows: 0, hash: null })
-  return [
-    await speedUp(host),
-    ...(await sqlFigures(host)),
-    ...(await costFigures(host)),
-    await sweepFigure(host, `sweep without SQL: 100 requests, ${events} events each`, {
-      lab: hundred,
-      scenario: 'outage',
-      seeds: 400,
-      // 1.2 M events a second, and 250 µs a schedule.
-      least: Math.round(1e6 / (events / 1.2 + 250)),
-    }),
-    await outboxFigure(host),
-  ]
+  return [await speedUp(host), ...(await sqlFigures(host)), ...(await costFigures(host))]
 }
 
 /** The scenario a new reader sees. */

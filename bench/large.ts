@@ -6,6 +6,7 @@ import path from 'node:path'
 import type { Report } from '../app/lab/protocol.ts'
 import type { LabFiles } from '../app/lab/run.ts'
 import { nodeFork } from '../workers/fork.ts'
+import { createCostFigure, measureEmptyProcess, measureReferenceJob } from './baselines.ts'
 import { type Figure, root } from './measure.ts'
 
 const allRequests = 600_000
@@ -79,21 +80,18 @@ function measured(): Promise<{ seconds: number; memoryMb: number }> {
 /** Rows of the budget about large runs. */
 export async function largeFigures(): Promise<Figure[]> {
   const { seconds, memoryMb } = await measured()
-  const rest = { baseline: '', ratio: null }
   return [
-    {
-      what: '300,000 requests/s for 2 s, six hops, 2,000 machines',
-      value: `${seconds.toFixed(1)} s`,
-      budget: '≤ 20 s',
-      met: seconds <= 20,
-      ...rest,
-    },
-    {
-      what: 'the same: the most memory its process held',
-      value: `${memoryMb.toFixed(0)} MB`,
-      budget: '≤ 512 MB',
-      met: memoryMb <= 512,
-      ...rest,
-    },
+    createCostFigure(
+      '300,000 requests/s for 2 s, six hops, 2,000 machines',
+      { amount: seconds * 1_000, text: `${seconds.toFixed(1)} s` },
+      await measureReferenceJob('cpu'),
+      58,
+    ),
+    createCostFigure(
+      'the same: the most memory its process held',
+      { amount: memoryMb, text: `${memoryMb.toFixed(0)} MB` },
+      measureEmptyProcess(),
+      13,
+    ),
   ]
 }

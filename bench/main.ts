@@ -1,7 +1,8 @@
 /** One part of the bench, as a program: prints its figures as JSON. */
+import { createCostFigure, measureReferenceJob } from './baselines.ts'
 import { engineFigures } from './engine.ts'
 import { firstRunFigures } from './first-run.ts'
-import { labFigures } from './labs.ts'
+import { labFigures, outboxFigures } from './labs.ts'
 import { largeFigures } from './large.ts'
 import type { Figure } from './measure.ts'
 import { memoryFigures } from './memory.ts'
@@ -9,20 +10,17 @@ import { threadFigures } from './threads.ts'
 import { traceOpen } from './trace-open.ts'
 
 async function traceFigures(): Promise<Figure[]> {
-  return traceOpen().figures.map(({ what, ms, budgetMs }) => ({
-    what,
-    value: `${ms.toFixed(1)} ms`,
-    baseline: '',
-    ratio: null,
-    budget: `≤ ${budgetMs} ms`,
-    met: ms <= budgetMs,
-  }))
+  const reference = await measureReferenceJob('wall')
+  return traceOpen().figures.map(({ what, ms, limit }) =>
+    createCostFigure(what, { amount: ms, text: `${ms.toFixed(1)} ms` }, reference, limit),
+  )
 }
 
 const parts: Record<string, () => Promise<Figure[]>> = {
   engine: engineFigures,
   large: largeFigures,
   labs: labFigures,
+  outbox: outboxFigures,
   first: firstRunFigures,
   memory: memoryFigures,
   trace: traceFigures,

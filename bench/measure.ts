@@ -12,8 +12,8 @@ export interface Figure {
   readonly what: string
   readonly value: string
   readonly baseline: string
-  /** To the baseline; null where there is none. */
-  readonly ratio: number | null
+  /** The value divided by its baseline, which is measured in the same run. */
+  readonly ratio: number
   readonly budget: string
   readonly met: boolean
 }

@@ -3,6 +3,7 @@ import path from 'node:path'
 import type { Report } from '../app/lab/protocol.ts'
 import type { LabFiles } from '../app/lab/run.ts'
 import { nodeFork } from '../workers/fork.ts'
+import { createCostFigure, measureEmptyProcess } from './baselines.ts'
 import { type Figure, median, root } from './measure.ts'
 
 /** Services that each have a database and write a row a request. */
@@ -65,16 +66,11 @@ export async function memoryFigures(): Promise<Figure[]> {
   }
   const one = median(ones)
   const further = (median(fours) - one) / 3
-  const figure = (what: string, mb: number, most: number): Figure => ({
-    what,
-    value: `${mb.toFixed(0)} MB`,
-    baseline: '',
-    ratio: null,
-    budget: `≤ ${most} MB`,
-    met: mb <= most,
-  })
+  const empty = measureEmptyProcess()
+  const figure = (what: string, mb: number, limit: number): Figure =>
+    createCostFigure(what, { amount: mb, text: `${mb.toFixed(0)} MB` }, empty, limit)
   return [
-    figure('a lab process with one database, after a run', one, 350),
-    figure('each further database', further, 60),
+    figure('a lab process with one database, after a run', one, 9),
+    figure('each further database', further, 1.5),
   ]
 }

@@ -1,5 +1,5 @@
 /**
- * `npm run bench [engine|large|labs|first|memory|trace|threads]`: every figure beside its baseline
+ * `npm run bench [engine|large|labs|outbox|first|memory|trace|threads]`: every figure beside its baseline
  * and its budget, each part in a process of its own. Ends with 0 whether or not budgets are met:
  * it reports.
  */
@@ -11,7 +11,7 @@ import { build } from 'vite'
 
 const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)))
 const out = path.join(root, 'out', 'bench')
-const parts = ['engine', 'large', 'labs', 'first', 'memory', 'trace', 'threads']
+const parts = ['engine', 'large', 'labs', 'outbox', 'first', 'memory', 'trace', 'threads']
 const wanted = process.argv.slice(2)
 const unknown = wanted.find((name) => !parts.includes(name))
 if (unknown !== undefined) {
@@ -59,10 +59,9 @@ function measure(part) {
 }
 
 function line({ what, value, baseline, ratio, budget, met }) {
-  const against = baseline === '' ? '' : ` of ${baseline}`
-  const times = ratio === null ? '' : `${ratio.toFixed(2)}×`
-  const row = [what.padEnd(58), value.padStart(24), times.padStart(7), budget.padStart(16)]
-  return `${row.join('  ')}  ${met ? 'met    ' : 'NOT MET'} ${against}`.trimEnd()
+  const times = `${ratio.toPrecision(3)}×`
+  const row = [what.padEnd(58), value.padStart(24), times.padStart(9), budget.padStart(10)]
+  return `${row.join('  ')}  ${met ? 'met    ' : 'NOT MET'}  baseline: ${baseline}`
 }
 
 process.stdout.write(`Node ${process.version}, ${process.platform} ${process.arch}\n`)

@@ -12,7 +12,8 @@ import { outboxRun } from '../tests/fixtures/outbox-run.ts'
 export interface TraceFigure {
   readonly what: string
   readonly ms: number
-  readonly budgetMs: number
+  /** The budget, as a multiple of the time of the reference job. */
+  readonly limit: number
 }
 
 const orders = 2_500
@@ -23,28 +24,28 @@ const jumps = 400
 export function traceOpen(rounds = 5): { events: number; figures: TraceFigure[] } {
   const made = outboxRun({ orders, crashEvery: 118 })
   const samples = Array.from({ length: rounds }, () => measure(made))
-  const figure = (what: string, budgetMs: number, of: (sample: Sample) => number): TraceFigure => ({
+  const figure = (what: string, limit: number, of: (sample: Sample) => number): TraceFigure => ({
     what,
     ms: median(samples.map(of)),
-    budgetMs,
+    limit,
   })
   return {
     events: made.rows,
     figures: [
-      figure('open: rows appended and every index built', 1_000, ({ openMs }) => openMs),
-      figure('open: row changes taken in', 1_000, ({ changesMs }) => changesMs),
+      figure('open: rows appended and every index built', 2.9, ({ openMs }) => openMs),
+      figure('open: row changes taken in', 2.9, ({ changesMs }) => changesMs),
       figure(
         'scrub: a far jump, all panes’ state and 12 steps in words',
-        16,
+        0.046,
         ({ jumpMs }) => jumpMs,
       ),
-      figure('scrub: 99 in 100 such jumps', 16, ({ jumpP99Ms }) => jumpP99Ms),
+      figure('scrub: 99 in 100 such jumps', 0.046, ({ jumpP99Ms }) => jumpP99Ms),
       figure(
         'filter: steps of one request found in the whole run',
-        100,
+        0.29,
         ({ filterMs }) => filterMs,
       ),
-      figure('search: every event’s line read for a word', 500, ({ searchMs }) => searchMs),
+      figure('search: every event’s line read for a word', 1.45, ({ searchMs }) => searchMs),
     ],
   }
 }
@@ -117,14 +118,4 @@ function timed(work: () => void): number {
 
 function median(values: readonly number[]): number {
   return [...values].sort((a, b) => a - b)[values.length >> 1]!
-}
-
-/** The figures as lines of text. */
-export function traceOpenText(): string {
-  const { events, figures } = traceOpen()
-  const lines = figures.map(({ what, ms, budgetMs }) => {
-    const verdict = ms <= budgetMs ? 'met' : 'not met'
-    return `  ${what.padEnd(58)} ${ms.toFixed(2).padStart(8)} ms   of ${budgetMs} ms   ${verdict}`
-  })
-  return [`Trace of ${events.toLocaleString('en-US')} events`, ...lines].join('\n')
 }

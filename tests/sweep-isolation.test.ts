@@ -93,7 +93,7 @@ const cases: readonly Case[] = [
   },
   {
     name: 'top-level code does not see the clock or the random numbers of an earlier run',
-    labSetup: 'const origin = [Reflect.get(Date, 'now')(), Reflect.get(Math, 'random')()]',
+    labSetup: "const origin = [Reflect.get(Date, 'now')(), Reflect.get(Math, 'random')()]",
     load: 'payload: (n) => ({ n, origin })',
     handler: insertId,
     check: '() => []',

@@ -101,7 +101,7 @@ test('the same query sees a column that a function has added', () => {
 test('a repeated query is always planned for its parameter values', () => {
   // The planner evaluates the division only when it knows the value of the parameter.
   const sql = 'select 10 / $1::int + id from orders where id = 99'
-  for (let i = 0; i < 10; i++) expect(query(sql, [1])).toEqual([])
+  for (let i = 1; i <= 10; i++) expect(query(sql, [i])).toEqual([])
   expect(query(sql, [0])).toBe('22012 division by zero')
 })
 

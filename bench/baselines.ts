@@ -1,0 +1,66 @@
+/**
+ * Baselines for rows that have no competing implementation. Every budget is a ratio to a baseline
+ * measured in the same run, so a slower machine does not by itself cause a missed budget.
+ */
+import { execFileSync } from 'node:child_process'
+import { cpuMs, type Figure, interleaved, median } from './measure.ts'
+import { customers, loadSimjs, messages } from './simjs.ts'
+
+/** A measured quantity, and how to print it. */
+export interface Measurement {
+  readonly amount: number
+  readonly text: string
+}
+
+/** Each round trip of the reference job consists of four simjs events. */
+export const referenceEvents = 4 * customers
+
+let referenceJob: (() => void) | undefined
+
+/** Runs the reference job, the request/response queue in simjs, and returns its CPU time in ms. */
+export function timeReferenceJob(): Promise<number> {
+  referenceJob ??= messages(loadSimjs())
+  return cpuMs(async () => referenceJob!())
+}
+
+/** Returns the median time of the reference job in ms, on the clock that the row itself uses. */
+export async function measureReferenceJob(clock: 'cpu' | 'wall'): Promise<Measurement> {
+  const job = async () => {
+    const startMs = performance.now()
+    const usedMs = await timeReferenceJob()
+    return clock === 'cpu' ? usedMs : performance.now() - startMs
+  }
+  const amount = (await interleaved({ job })).median('job')
+  return { amount, text: `${amount.toFixed(0)} ms for the simjs job` }
+}
+
+/** Returns the resident memory of a Node.js process that does nothing, in MB. */
+export function measureEmptyProcess(): Measurement {
+  const sample = () => Number(execFileSync(process.execPath, ['-p', 'process.memoryUsage.rss()']))
+  const amount = median([sample(), sample(), sample()]) / 2 ** 20
+  return { amount, text: `${amount.toFixed(0)} MB for an empty Node.js process` }
+}
+
+/** Creates a row for a cost, which may be at most `limit` times its baseline. */
+export function createCostFigure(
+  what: string,
+  cost: Measurement,
+  baseline: Measurement,
+  limit: number,
+): Figure {
+  const ratio = cost.amount / baseline.amount
+  const budget = `≤ ${limit}×`
+  return { what, value: cost.text, baseline: baseline.text, ratio, budget, met: ratio <= limit }
+}
+
+/** Creates a row for a rate, which must be at least `limit` times its baseline. */
+export function createRateFigure(
+  what: string,
+  rate: Measurement,
+  baseline: Measurement,
+  limit: number,
+): Figure {
+  const ratio = rate.amount / baseline.amount
+  const budget = `≥ ${limit}×`
+  return { what, value: rate.text, baseline: baseline.text, ratio, budget, met: ratio >= limit }
+}
