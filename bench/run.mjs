@@ -59,7 +59,7 @@ function measure(part) {
 }
 
 function line({ what, value, baseline, ratio, budget, met }) {
-  const times = `${ratio.toPrecision(3)}×`
+  const times = `${Number(ratio.toPrecision(3))}×`
   const row = [what.padEnd(58), value.padStart(24), times.padStart(9), budget.padStart(10)]
   return `${row.join('  ')}  ${met ? 'met    ' : 'NOT MET'}  baseline: ${baseline}`
 }

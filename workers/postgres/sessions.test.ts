@@ -180,7 +180,6 @@ test('sessions: what a migration left in its session is the first instance’s',
 })
 
 test('sessions: those that have nothing of their own cost nothing', () => {
-  // Not answered from memory.
   const sql = 'select count(*)::int as n, random() from seen'
   time.ask(one, sql)
   let messages = 0
