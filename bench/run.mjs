@@ -1,7 +1,7 @@
 /**
- * `npm run bench [engine|large|labs|outbox|first|memory|trace|threads]`: every figure beside its baseline
- * and its budget, each part in a process of its own. Ends with 0 whether or not budgets are met:
- * it reports.
+ * `npm run bench [engine|large|labs|outbox|first|memory|trace|threads]` prints every figure beside
+ * its baseline and its budget. Each part runs in its own process. The exit code is 0 even if a
+ * budget is missed.
  */
 import { spawn } from 'node:child_process'
 import { mkdirSync, rmSync } from 'node:fs'

@@ -61,7 +61,7 @@ function refuseUnknown(file: string, what: string, keys: readonly string[], valu
   }
 }
 
-/** Any mention of `metric` in a check's code, since it can be passed as a value, or of `metrics` in SQL. */
+/** Any mention of `metric` counts, because a check can pass the function on as a value. */
 const measuring = /\bmetric\b/
 const asksMetrics = (checks: readonly Check[], code: string): boolean =>
   measuring.test(code) || checks.some(({ sql = '' }) => /\bmetrics\b/i.test(sql))
