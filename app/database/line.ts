@@ -2,55 +2,51 @@
 import { Answer, type Description, Status, undescribed } from './answer.ts'
 import type { DateClass, Times } from './cells.ts'
 import type { PostgresPort } from './port.ts'
-import { Reads } from './reads.ts'
-import { ended, mustSucceed } from './refusals.ts'
-import type { Statement } from './statements.ts'
-import type { EncodedParams } from './values.ts'
+import { ended, explainParameterCount, mustSucceed } from './refusals.ts'
+import { type EncodedParams, Twofold } from './values.ts'
 import { Wire } from './wire.ts'
 
 /** Has what lies in {@link wire} executed; {@link answer} holds what came of it. */
 export class Line {
   readonly answer: Answer
   readonly wire: Wire
-  readonly reads: Reads
   /** How the backend ended; null while it lives. */
   fatal: string | null = null
 
   constructor(port: PostgresPort, dates: DateClass) {
     this.answer = new Answer(port, dates)
     this.wire = new Wire(port)
-    this.reads = new Reads(port)
   }
 
   /** Goes on after a restore of the database. */
-  reset(hasCode: boolean): void {
+  reset(): void {
     this.wire.clear()
-    this.reads.reset(hasCode)
     this.answer.status = Status.idle
     this.fatal = null
   }
 
-  /** Executes a prepared statement, or remembers what it answered. */
-  execute(statement: Statement, params: EncodedParams, times?: Times): void {
-    const { answer, reads, wire } = this
-    const key = reads.keyOf(statement, params, answer.status)
-    const known = reads.find(key)
-    if (known > 0) {
-      answer.read(known, statement, times)
-      return
+  /**
+   * Executes the unnamed statement, as `pg` does. PostgreSQL parses and plans it on every call, so
+   * literals such as `'now'`, the search path, and the plan never come from an earlier call.
+   */
+  execute(sql: string, params: EncodedParams): void {
+    const { answer, wire } = this
+    const description = undescribed()
+    // The text of a date or an array depends on whether the parameter has a JSON type.
+    if (params.some((param) => param instanceof Twofold)) {
+      wire.parse('', sql)
+      wire.describe('')
+      wire.sync()
+      this.send(description)
+      if (answer.error !== null) return
     }
-    wire.bind(statement.name, params, statement.types)
+    wire.parse('', sql)
+    wire.bind('', params, description.types)
+    wire.describePortal()
     wire.execute()
     wire.sync()
-    const length = this.#exchange(statement, times)
-    if (key === null) reads.passed(statement)
-    else if (answer.error === null) reads.keep(key, statement, length, answer.rows.length)
-  }
-
-  /** Sends whatever may change what was read before. */
-  send(description: Description = undescribed(), times?: Times): void {
-    this.reads.forget()
-    this.#exchange(description, times)
+    this.send(description)
+    answer.error = explainParameterCount(answer.error, params.length)
   }
 
   /** A statement of ours; answers its rows. Throws when it fails. */
@@ -71,13 +67,12 @@ export class Line {
     }
   }
 
-  /** Answers the length of what came. */
-  #exchange(description: Description, times?: Times): number {
+  /** Sends the messages in {@link wire} and reads the response into {@link answer}. */
+  send(description: Description = undescribed(), times?: Times): void {
     if (this.fatal === null) {
       try {
-        const length = this.wire.send()
-        this.answer.read(length, description, times)
-        return length
+        this.answer.read(this.wire.send(), description, times)
+        return
       } catch (thrown) {
         // The port's error belongs to another realm: only its words may go on.
         this.fatal = String((thrown as { message?: unknown }).message ?? thrown)
@@ -86,6 +81,5 @@ export class Line {
     this.wire.clear()
     this.answer.refuse(ended(this.fatal))
     this.answer.status = Status.idle
-    return 0
   }
 }

@@ -37,8 +37,6 @@ export interface Desk {
   readonly history: boolean
   /** Executes statements of ours; answers the last rows, none where the database ends. */
   command(sql: string): unknown[]
-  /** Tables have got other names: statements may mean others now. */
-  renamed(): void
 }
 
 /** Stands for the database's owner among the services that a connection acts for. */
@@ -79,13 +77,6 @@ export class Sessions {
   /** No session has anything of its own. */
   get #isPlain(): boolean {
     return this.#settings.size + this.#things.size === 0
-  }
-
-  /** Runs will begin with this service: the connection acts for it already. */
-  expect(service: string): void {
-    if (!this.#isPlain) return
-    this.#actFor(service)
-    this.#acts = service
   }
 
   /** The session may have these from now on. */
@@ -165,7 +156,6 @@ export class Sessions {
     const put = putInSql(settings, own, this.#taken(), this.#litter)
     const role = session === null ? '' : `; set role ${roleOf(session.service)}`
     this.#desk.command(`reset role; ${historySql(history)}; ${put}${role}`)
-    if (Object.keys(held?.tables ?? {}).length > 0) this.#desk.renamed()
     this.#litter = []
     this.#isStale = false
   }
@@ -178,7 +168,6 @@ export class Sessions {
     if (row === undefined) return
     const { held } = row
     const tables = Object.keys(held.tables)
-    if (tables.length > 0) this.#desk.renamed()
     if (session.isOpen) this.#outside.set(session, held)
     else this.#litter.push(...tables)
   }

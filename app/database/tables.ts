@@ -52,8 +52,8 @@ function fromSql({ schema, table, key }: Table): string {
 }
 
 /** Every table with its first rows. */
-export function readTables(connection: Connection): TableState[] {
-  return tablesOf(connection, null).map((row) => {
+export function readTables(connection: Connection, catalogue: Catalogue): TableState[] {
+  return catalogue.tables.map((row) => {
     const isLong = row.pages > longTablePages
     const limit = isLong ? ` limit ${firstRowsLimit}` : ''
     const found = connection.ask(`select orrery_row::text as row ${fromSql(row)}${limit}`)
@@ -116,7 +116,7 @@ export function readFinalTables(
     const place = placeOf(row.schema, row.table)
     const sql = `select orrery_row.* ${fromSql(row)} limit ${finalRowsLimit + 1}`
     const read = (times?: null) => {
-      const rows = connection.askAgain(sql, times)
+      const rows = connection.ask(sql, times)
       if (rows.length > finalRowsLimit) {
         rows.length = finalRowsLimit
         if (times !== null) cut.push(place)
