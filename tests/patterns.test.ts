@@ -181,7 +181,8 @@ describe.each(runnable)('%s', (id) => {
       const meant = description.scenarios.filter((it) => spec.scenarios[it.id]!.crashPoints)
       return allWrong(meant, async ({ id: scenario }) => {
         const base = specOf('pattern', scenario)
-        if (isDeep) return sweep({ base, mode: 'crash-points', seeds: 1 })
+        // A scenario's `crashPoints` promises only that the lab survives crashes at SDK calls.
+        if (isDeep) return sweep({ base, mode: 'crash-points', crashes: 'calls', seeds: 1 })
         const files = { ...lab.files, 'exercises.ts': survival(scenario) }
         const answer = { lab: { id, files }, exercise: 'survive', code: services }
         const { solved, runs, failed, error } = (await supervisor.judge(answer).done).verdict

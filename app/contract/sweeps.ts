@@ -21,6 +21,8 @@ export const sweepMethods = {
       max: many.optional(),
       /** Only what concerns these; default all. */
       services: z.array(z.string().min(1).max(100)).max(100).optional(),
+      /** `calls` crashes instances only at their SDK calls. The default is `all`. */
+      crashes: z.enum(['all', 'calls']).optional(),
     }),
     result: z.object({ run: z.int() }),
     says: 'Starts a search for a schedule that breaks a check; `stopRun` ends it, `sweepDone` tells.',

@@ -11,7 +11,11 @@ export interface PlannedTrial {
   /** The first of `seeds` in a row. */
   readonly seed: number
   readonly seeds: number
-  /** In place of the scenario's faults, a crash at each call of each service. */
+  /**
+   * Replaces the scenario's faults with crashes at SDK calls, a sample of what a sweep tries with
+   * `crashes: 'calls'`. Grading does not use the complete set of crash points, because that would
+   * change the verdicts of released exercises.
+   */
   readonly crashPoints: boolean
 }
 

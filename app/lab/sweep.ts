@@ -4,11 +4,18 @@ import type { Problem, RunSpec } from './run.ts'
 
 /**
  * What varies between the runs of a sweep, besides the seed. `seeds`: nothing. `crash-points`: a
- * crash before and after every SDK call. `messages`: messages lost, doubled and delayed. `orders`:
+ * crash at each point of a {@link CrashSet}. `messages`: messages lost, doubled and delayed. `orders`:
  * which message comes first. `mix`: a few of all these, drawn at random. `comparisons` is another
  * thing: the runs are those that the lab's comparisons are about, and no others.
  */
 export type SweepMode = 'seeds' | 'crash-points' | 'messages' | 'orders' | 'mix' | 'comparisons'
+
+/**
+ * The crash points of a sweep. `all` crashes every instance (around its SDK calls, after each
+ * request or message that it handles, and while it is idle), every database, and the broker.
+ * `calls` crashes instances only before and after their SDK calls, as exercise grading does.
+ */
+export type CrashSet = 'all' | 'calls'
 
 /** Many runs in search of one that breaks a check: seeds × fault plans. */
 export interface SweepSpec {
@@ -25,6 +32,8 @@ export interface SweepSpec {
   readonly max?: number
   /** Only faults that concern these services; default all. */
   readonly services?: readonly string[]
+  /** The crash points of `crash-points` and `mix`. The default is `all`. */
+  readonly crashes?: CrashSet
   /** Only every `of`-th schedule, from the `index`-th on: how a sweep is spread over processes. */
   readonly part?: { readonly index: number; readonly of: number }
   /** No run begins before all memory of its databases was compared. It finds the same, slower. */
@@ -85,6 +94,60 @@ export interface ComparisonResult {
   readonly seeds: number
   readonly failed: number
 }
+/** The reason why a sweep injected no fault into a target. */
+export type SkipReason =
+  /** The target is not among the selected services, and none of them uses it. */
+  | 'not-selected'
+  /** The sweep used `crashes: 'calls'`, and the target makes no SDK call. */
+  | 'calls-only'
+  /** The service or instance never ran. */
+  | 'never-started'
+  /** No instance used the broker. */
+  | 'unused'
+  /** A service is named `broker`, so a fault cannot address the built-in broker. */
+  | 'name-taken'
+  /** No message to the target can be overtaken by another. */
+  | 'no-alternative'
+  | 'limit'
+  | 'stopped'
+/** What a sweep did to one instance, database, broker, link, or message destination. */
+export interface TargetCoverage {
+  /** For example `shop#1`, `database/order`, `broker`, or the link `shop → bank`. */
+  readonly target: string
+  /** The number of single faults that apply to it, over all seeds; null if they are random. */
+  readonly points: number | null
+  /** The number of runs that injected a fault into it. */
+  readonly runs: number
+  /** Why `runs` is 0; otherwise null. */
+  readonly skipped: SkipReason | null
+}
+/** What a sweep tried and what it did not try. A count is null if it is unknown or unbounded. */
+export interface SweepCoverage {
+  readonly seeds: { readonly first: number; readonly requested: number; readonly tried: number }
+  /** In modes that inject faults, these counts cover only the seeds that were tried. */
+  readonly schedules: {
+    readonly available: number | null
+    readonly planned: number | null
+    readonly skippedByLimit: number | null
+    readonly skippedByStop: number | null
+  }
+  /** The faults that the sweep itself injected, and those that only other sweeps inject. */
+  readonly faultKinds: {
+    readonly tried: readonly Fault['kind'][]
+    readonly notTried: readonly Fault['kind'][]
+  }
+  /** The largest number of faults that the sweep injects into one run. */
+  readonly faultsPerRun: number
+  /** Whether the runs included the faults that the scenario declares. */
+  readonly scenarioFaults: boolean
+  /** Null in modes that inject no crashes. */
+  readonly crashes: { readonly points: CrashSet; readonly restartAfterMs: number } | null
+  readonly targets: readonly TargetCoverage[]
+  /** The trace reached its size limit, so later events contributed no crash points. */
+  readonly isTraceTruncated: boolean
+  /** A process ended without a report, so the counts leave out its runs. */
+  readonly isRecordIncomplete: boolean
+}
 /** What a sweep has found. */
 export interface SweepResult {
   readonly lab: string
@@ -108,6 +171,8 @@ export interface SweepResult {
   /** Schedules whose run did not come to its end, or could not be judged, and why not. */
   readonly unfinished: Unfinished | null
   readonly error: Problem | null
+  /** The result of `search` always has this, but a single process may have reported none. */
+  readonly coverage?: SweepCoverage
   /** In the mode of that name. */
   readonly comparisons?: readonly ComparisonResult[]
 }

@@ -1,6 +1,7 @@
 /** A search for what breaks: a sweep over several processes, then its findings reduced. */
 import type { Report } from '../lab/protocol.ts'
 import type { SweepDone, SweepSpec } from '../lab/sweep.ts'
+import { joinCoverage } from '../sweep/coverage.ts'
 import { spreadSweep } from './spread.ts'
 import type { Supervisor, Work } from './supervisor.ts'
 
@@ -21,7 +22,8 @@ export function search(
   let current = swept
   const { id } = swept
   const reduced = async (): Promise<SweepDone> => {
-    const { result } = await swept.done
+    const { result: found } = await swept.done
+    const result = { ...found, coverage: found.coverage ?? joinCoverage(spec, [found], found) }
     const over = (done: SweepDone) => {
       listener(done)
       return done

@@ -12,6 +12,7 @@ import type {
   Violation,
 } from '../lab/sweep.ts'
 import { joinedComparisons } from '../sweep/comparisons.ts'
+import { joinCoverage } from '../sweep/coverage.ts'
 import type { Supervisor, Work } from './supervisor.ts'
 
 /**
@@ -44,7 +45,10 @@ export function spreadSweep(
   const run = works[0]!.id
   const done = Promise.all(works.map((work) => work.done)).then((dones): SweepDone => {
     const results = dones.map(({ result }) => result)
-    const joined: SweepDone = { type: 'sweep-done', run, result: joinedResult(results, failure) }
+    const result = joinedResult(results, failure)
+    const isRecorded = results.some(({ coverage }) => coverage !== undefined)
+    const coverage = isRecorded ? { coverage: joinCoverage(spec, results, result) } : {}
+    const joined: SweepDone = { type: 'sweep-done', run, result: { ...result, ...coverage } }
     listener(joined)
     return joined
   })

@@ -1,26 +1,22 @@
-/** A crash on both sides of every SDK call that an undisturbed run makes. */
+/** Crash points at SDK calls. `crash-targets.ts` adds all other crash points of a sweep. */
 import type { CallSite } from '../engine/crash.ts'
 import type { Replica } from '../engine/instance.ts'
-import type { Simulation } from '../engine/simulation.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 
 /** A crashed instance is back after this long, virtual ms. */
 export const sweepRestartMs = 300
 
-/** Plans of one crash each; `services` limits whose calls are meant. */
-export function crashPoints(sim: Simulation, services?: readonly string[]): (readonly Fault[])[] {
-  const plans: (readonly Fault[])[] = []
-  for (const replica of sim.deployment.replicas.values()) {
-    if (services !== undefined && !services.includes(replica.service.name)) continue
-    for (let call = 1; call <= replica.calls; call++) {
-      plans.push(...bothSides(nameAlone(replica), call))
-    }
-  }
-  return plans
+/** Returns one plan for each side of each SDK call that the replica made. */
+export function callCrashes(target: string, { calls }: Replica): (readonly Fault[])[] {
+  return Array.from({ length: calls }, (_, index) => bothSides(target, index + 1)).flat()
 }
 
-/** The first of several may have no number, and its name then means all of them. */
-const nameAlone = ({ name, service }: Replica) =>
+/**
+ * Names an instance for grading and for `crashes: 'calls'`. A first instance without a number gets
+ * `#1` only if its service still has several instances at the end of the run. Released exercises
+ * were graded with this rule, so it must not change.
+ */
+export const legacyTargetName = ({ name, service }: Replica): string =>
   name === service.name && service.replicas.length > 1 ? `${name}#1` : name
 
 const bothSides = (target: string, call: number) =>
@@ -43,6 +39,6 @@ export function crashSites(sites: readonly CallSite[]): (readonly Fault[])[] {
   }
   return [...places.values()].flatMap((calls) => {
     const chosen = new Set([calls[0]!, calls[calls.length >> 1]!])
-    return [...chosen].flatMap(({ replica, call }) => bothSides(nameAlone(replica), call))
+    return [...chosen].flatMap(({ replica, call }) => bothSides(legacyTargetName(replica), call))
   })
 }

@@ -24,7 +24,8 @@
 import { type Orders, patienceMs } from '../engine/orders.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 import { choicesOf } from './choices.ts'
-import type { Planned, Share, Source } from './schedule.ts'
+import { groupBy, interleave, sampleGroups } from './sampling.ts'
+import { type Planned, type Scope, type Share, type Source, targetOf } from './schedule.ts'
 
 interface Node {
   readonly faults: readonly Fault[]
@@ -56,6 +57,7 @@ export interface OrderBounds {
 export class OrderSource implements Source {
   pruned = 0
   limited = false
+  readonly scope: Scope
   readonly #bounds: OrderBounds
   readonly #branches: Branch[] = []
   readonly #count: number
@@ -64,21 +66,37 @@ export class OrderSource implements Source {
   #current: { branch: Branch; node: Node } | null = null
   #undisturbed: boolean
 
-  constructor(undisturbed: Orders, bounds: OrderBounds, share: Share) {
+  constructor(undisturbed: Orders, bounds: OrderBounds, share: Share, seed = 1) {
     this.#bounds = bounds
     const { index, of, limit } = share
     this.#undisturbed = index === 0
-    const { nodes, pruned } = this.#further({ faults: [], last: -1 }, undisturbed)
+    const { nodes: all, pruned } = this.#further({ faults: [], last: -1 }, undisturbed)
     if (index === 0) this.pruned = pruned
-    nodes.sort((a, b) => byOf(a) - byOf(b) || a.last - b.last)
+    all.sort((a, b) => byOf(a) - byOf(b) || a.last - b.last)
+    const byTarget = groupBy(all, ({ faults }) => targetOf(faults[0]!))
+    // The undisturbed order takes one place of the limit.
+    this.limited = all.length > limit - 1
+    const nodes = this.limited
+      ? interleave(sampleGroups([...byTarget.values()], limit - 1, seed))
+      : all
+    const destinations = new Set(undisturbed.log!.dues.map(({ way }) => way.to))
+    this.scope = {
+      targets: [...destinations].map((target) => {
+        const points = byTarget.get(target)?.length ?? 0
+        const reason = bounds.concerns(target) ? 'no-alternative' : 'not-selected'
+        return { target, points, excluded: points > 0 ? null : reason }
+      }),
+      // With a higher bound, further orders become known only as the runs are made.
+      available: bounds.bound === 1 ? all.length + 1 : null,
+      planned: bounds.bound === 1 ? nodes.length + 1 : null,
+    }
     this.#count = nodes.length
     const least = Math.floor((limit - 1) / Math.max(1, nodes.length))
     const more = (limit - 1) % Math.max(1, nodes.length)
     for (const [number, node] of nodes.entries()) {
       if (number % of !== index) continue
       const branch = { number, limit: least + (number < more ? 1 : 0), waiting: [node], taken: 0 }
-      if (branch.limit > 0) this.#branches.push(branch)
-      else this.limited = true
+      this.#branches.push(branch)
     }
   }
 

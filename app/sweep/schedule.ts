@@ -1,5 +1,6 @@
 /** A schedule is all that differs between the runs of a sweep: a seed and a list of faults. */
 import type { Orders } from '../engine/orders.ts'
+import type { SkipReason } from '../lab/sweep.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 
 /** One run of a sweep. */
@@ -19,6 +20,35 @@ export interface Planned {
   readonly watched: boolean
 }
 
+/** A target of a sweep and the number of single faults that apply to it. */
+export interface ScopeTarget {
+  readonly target: string
+  readonly points: number | null
+  readonly excluded: SkipReason | null
+}
+
+/** The plans of one seed across all parts of a sweep. A count is null if it is not known ahead. */
+export interface Scope {
+  readonly targets: readonly ScopeTarget[]
+  readonly available: number | null
+  /** The number of plans that fit within the limit. */
+  readonly planned: number | null
+  readonly isTraceTruncated?: boolean
+}
+
+/** Returns the name under which the coverage of a sweep counts a fault. */
+export function targetOf(fault: Fault): string {
+  if ('target' in fault) return fault.target
+  if ('from' in fault) return linkName(fault)
+  if ('to' in fault) return fault.to
+  return fault.kind === 'partition' ? linkName({ from: fault.a, to: fault.b }) : fault.service
+}
+
+/** Names one direction of a link. */
+export function linkName({ from, to }: { readonly from: string; readonly to: string }): string {
+  return `${from} → ${to}`
+}
+
 /** The fault plans of one seed that fall to one part of a sweep. */
 export interface Source {
   /** Plans this part has or will have, as far as is known. */
@@ -27,6 +57,7 @@ export interface Source {
   readonly pruned: number
   /** There were more than the limit. */
   readonly limited: boolean
+  readonly scope: Scope
   next(): Planned | null
   /** How the watched plan that {@link next} answered last went. */
   ran(orders: Orders): void
@@ -44,13 +75,16 @@ export class ListSource implements Source {
   readonly total: number
   readonly pruned = 0
   readonly limited: boolean
+  readonly scope: Scope
   readonly #plans: Iterator<readonly Fault[]>
   readonly #share: Share
   #number = 0
 
-  /** `count`: how many `plans` there are. */
-  constructor(plans: Iterable<readonly Fault[]>, count: number, share: Share) {
+  /** `plans` yields all available plans or, if those exceed the limit, at least that many. */
+  constructor(plans: Iterable<readonly Fault[]>, scope: Omit<Scope, 'planned'>, share: Share) {
     const { index, of, limit } = share
+    const count = scope.available ?? limit
+    this.scope = { ...scope, planned: Math.min(count, limit) }
     this.#plans = plans[Symbol.iterator]()
     this.#share = share
     this.limited = count > limit

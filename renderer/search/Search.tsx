@@ -11,6 +11,7 @@ import { labStore } from '../store/lab.ts'
 import { settingsStore } from '../store/settings.ts'
 import { useStore } from '../store/store.ts'
 import { t } from '../words/words.ts'
+import { Coverage } from './Coverage.tsx'
 import {
   choose,
   chooseMode,
@@ -206,6 +207,7 @@ function Outcome() {
       ))}
       {problem !== null && <p className="search-problem">{problem}</p>}
       <Findings result={result} />
+      <Coverage mode={asked.mode} result={result} />
     </section>
   )
 }

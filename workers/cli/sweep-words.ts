@@ -1,6 +1,6 @@
 /** What a sweep varies, as written after `sweep <lab>`. */
 import { instead } from '../../app/catalogue/names.ts'
-import type { SweepMode } from '../../app/lab/sweep.ts'
+import type { CrashSet, SweepMode } from '../../app/lab/sweep.ts'
 import type { Flag } from './flag.ts'
 import { type Given, UsageError, whole } from './usage-error.ts'
 
@@ -11,6 +11,7 @@ export interface SweepWords {
   /** Absent words are the sweep's to fill. */
   readonly bound?: number
   readonly services?: readonly string[]
+  readonly crashes?: CrashSet
   readonly max?: number
   readonly delayMs?: number
   /** File for the smallest failing schedule. */
@@ -27,10 +28,13 @@ export const sweepModes: readonly SweepMode[] = [
   'comparisons',
 ]
 
+const crashSets: readonly CrashSet[] = ['all', 'calls']
+
 /** Flags of `sweep` besides those that say which run. */
 export const sweepFlags: Record<string, Flag> = {
   mode: { value: sweepModes.join('|') },
   'crash-points': {},
+  crashes: { value: crashSets.join('|') },
   seeds: { value: 'n' },
   bound: { value: 'k' },
   services: { value: 'a,b' },
@@ -42,6 +46,7 @@ export const sweepFlags: Record<string, Flag> = {
 const usedBy: Readonly<Record<string, readonly SweepMode[]>> = {
   bound: ['messages', 'orders', 'mix'],
   services: ['crash-points', 'messages', 'orders', 'mix'],
+  crashes: ['crash-points', 'mix'],
   delay: ['messages', 'orders', 'mix'],
 }
 
@@ -75,15 +80,24 @@ export function sweepWords(given: Given): SweepWords {
     ?.split(',')
     .filter((name) => name !== '')
   if (services?.length === 0) throw new UsageError('--services takes names: --services a,b.')
+  const crashes = crashSetOf(given)
   return {
     mode,
     seeds: number('seeds', 1_000_000) ?? (mode === 'seeds' ? (max ?? 200) : 1),
     ...(bound === undefined ? {} : { bound }),
     ...(services === undefined ? {} : { services }),
+    ...(crashes === undefined ? {} : { crashes }),
     ...(max === undefined ? {} : { max }),
     ...(delayMs === undefined ? {} : { delayMs }),
     ...(file === undefined ? {} : { file }),
   }
+}
+
+function crashSetOf(given: Given): CrashSet | undefined {
+  const [written] = given.get('crashes') ?? []
+  const crashes = crashSets.find((one) => one === written)
+  if (written === undefined || crashes !== undefined) return crashes
+  throw new UsageError(`--crashes must be "all" or "calls", but it is "${written}".`)
 }
 
 function modeOf(given: Given): SweepMode {

@@ -20,6 +20,7 @@ import type { Request } from './request.ts'
 import { follow } from './run.ts'
 import { saveReplay } from './save.ts'
 import { type Bench, type Prepared, prepare } from './session.ts'
+import { coverageLines } from './sweep-coverage.ts'
 import { figure, grouped, span, table, wrapped } from './table.ts'
 import { UsageError } from './usage-error.ts'
 
@@ -52,7 +53,10 @@ export async function sweep(
   const { result } = await work.done
   end()
   if (request.json) await terminal.print(toJson(result))
-  else await terminal.print(...summary(bench, spec, result, request.run.code))
+  else {
+    const findings = summary(bench, spec, result, request.run.code)
+    await terminal.print(...findings, ...coverageLines(spec.mode, result, terminal.width))
+  }
   if (file !== undefined) terminal.tell(await keep(bench, file, spec, result))
   if (result.error === null) return 0
   terminal.tell(terminal.style('red', problemLine(result.error)))

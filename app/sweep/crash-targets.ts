@@ -1,0 +1,169 @@
+/**
+ * Finds everything in a run that can crash (instances, databases, and the broker) and the points
+ * at which a sweep crashes each of them.
+ */
+import { isBroker } from '../engine/broker-outage.ts'
+import type { Replica } from '../engine/instance.ts'
+import type { Simulation } from '../engine/simulation.ts'
+import type { SkipReason, SweepSpec } from '../lab/sweep.ts'
+import type { Fault, When } from '../sdk/orrery.d.ts'
+import { chunkRows, endsLife, Kind } from '../trace/format.ts'
+import { databasePrefix, ownName } from '../trace/named.ts'
+import { callCrashes, legacyTargetName, sweepRestartMs } from './crash-points.ts'
+
+/** A component and its crash points. */
+export interface CrashTarget {
+  /** The name that a fault uses: `shop#1`, `database/order`, or `broker`. */
+  readonly target: string
+  /** One plan for each crash point. The list is empty if the target is excluded. */
+  readonly plans: readonly (readonly Fault[])[]
+  readonly excluded: SkipReason | null
+}
+
+/** Every target also crashes at this many evenly spaced times, which covers its idle periods. */
+const timedPoints = 10
+
+const startsHandler = new Set<number>([Kind.arrive, Kind.receive, Kind.start, Kind.deliver])
+const endsHandler = new Set<number>([Kind.reply, Kind.fail, Kind.ack, Kind.nack])
+/** These rows have no effect outside the instance. */
+const diagnostics = new Set<number>([Kind.log, Kind.state, Kind.count])
+const brokerSteps = new Set<number>([Kind.accept, Kind.deliver, Kind.ack, Kind.nack])
+
+/** Lists the crash targets of a finished run that had no crash injected. */
+export function findCrashTargets(
+  sim: Simulation,
+  { services, crashes = 'all' }: Pick<SweepSpec, 'services' | 'crashes'>,
+): CrashTarget[] {
+  const isSelected = (service: string): boolean => services?.includes(service) ?? true
+  const callsOnly = crashes === 'calls'
+  const activity = readActivity(sim)
+  const { lanes } = sim.recorder
+  const targets: CrashTarget[] = []
+  const exclude = (target: string, excluded: SkipReason): void =>
+    void targets.push({ target, plans: [], excluded })
+
+  const replicas = [...sim.deployment.replicas.values()]
+  for (const replica of replicas) {
+    const target = callsOnly ? legacyTargetName(replica) : ownName(lanes[replica.lane]!, lanes)
+    const plans = callCrashes(target, replica)
+    const points = callsOnly ? [] : instancePoints(activity[replica.lane]!, sim.endUs)
+    if (!isSelected(replica.service.name)) exclude(target, 'not-selected')
+    else if (plans.length + points.length === 0) {
+      exclude(target, callsOnly ? 'calls-only' : 'never-started')
+    } else targets.push({ target, plans: plans.concat(plansAt(target, points)), excluded: null })
+  }
+  for (const { name, made } of sim.deployment.services.values()) {
+    if (made.length === 0) exclude(name, 'never-started')
+  }
+
+  /** Databases and the broker can crash only at a time, so their points are times. */
+  const addServer = (target: string, users: Replica[], steps: 'statementsUs' | 'messagesUs') => {
+    if (callsOnly) return exclude(target, 'calls-only')
+    const selected = users.filter(({ service }) => isSelected(service.name))
+    if (selected.length === 0) return exclude(target, 'not-selected')
+    const stepsUs = selected.flatMap(({ lane }) => activity[lane]![steps])
+    targets.push({
+      target,
+      plans: plansAt(target, aroundTimes(stepsUs, sim.endUs)),
+      excluded: null,
+    })
+  }
+  for (const database of new Set(lanes.flatMap((lane) => lane.database ?? []))) {
+    const users = replicas.filter(({ lane }) => lanes[lane]!.database === database)
+    addServer(`${databasePrefix}${database}`, users, 'statementsUs')
+  }
+  // A truncated trace does not show who uses the broker later, so every instance counts then.
+  const isTruncated = sim.recorder.kept < sim.recorder.count
+  const clients = replicas.filter(({ lane }) => isTruncated || activity[lane]!.usesBroker)
+  if (!isBroker(sim, 'broker')) {
+    if (clients.length > 0) exclude('broker (built in)', 'name-taken')
+  } else if (clients.length === 0) exclude('broker', 'unused')
+  else addServer('broker', clients, 'messagesUs')
+  return targets
+}
+
+/** What the trace records about one instance. */
+interface Activity {
+  /** The rows after which the instance crashes. */
+  readonly rows: number[]
+  /** The periods in which the instance is running. */
+  readonly uptimes: { fromUs: number; untilUs: number }[]
+  /** The times at which its database executes its statements. */
+  readonly statementsUs: number[]
+  /** The times at which it exchanges a message or an acknowledgment with the broker. */
+  readonly messagesUs: number[]
+  usesBroker: boolean
+  /** The row that started a handler, until the instance does anything else; otherwise 0. */
+  handlerRow: number
+}
+
+/** Reads the trace once and returns the activity of each lane. */
+function readActivity({ recorder, messaging }: Simulation): Activity[] {
+  const activity = recorder.lanes.map(
+    (): Activity => ({
+      rows: [],
+      uptimes: [],
+      statementsUs: [],
+      messagesUs: [],
+      usesBroker: false,
+      handlerRow: 0,
+    }),
+  )
+  for (let row = 1; row <= recorder.kept; row++) {
+    const chunk = recorder.chunks[Math.floor((row - 1) / chunkRows)]!
+    const index = (row - 1) % chunkRows
+    const kind = chunk.kind[index]!
+    if (diagnostics.has(kind)) continue
+    const timeUs = chunk.time[index]!
+    const lane = chunk.instance[index]!
+    const peer = chunk.peer[index]!
+    const own = activity[lane]!
+    const client = lane === messaging.lane ? activity[peer]! : own
+    if (brokerSteps.has(kind)) client.messagesUs.push(timeUs)
+    if (brokerSteps.has(kind) || peer === messaging.lane) client.usesBroker = true
+    if (kind === Kind.execute) own.statementsUs.push(timeUs)
+    if (endsHandler.has(kind)) {
+      // A handler without SDK calls has no other point between its request and its response.
+      if (own.handlerRow !== 0) own.rows.push(own.handlerRow)
+      own.rows.push(row)
+    } else if (kind === Kind.ready) {
+      own.rows.push(row)
+      own.uptimes.push({ fromUs: timeUs, untilUs: Number.POSITIVE_INFINITY })
+    } else if (endsLife(kind)) {
+      const uptime = own.uptimes.at(-1)
+      if (uptime !== undefined) uptime.untilUs = Math.min(uptime.untilUs, timeUs)
+    }
+    own.handlerRow = startsHandler.has(kind) ? row : 0
+  }
+  return activity
+}
+
+function instancePoints({ rows, uptimes }: Activity, endUs: number): When[] {
+  const timesUs = evenTimes(endUs).filter((timeUs) =>
+    uptimes.some(({ fromUs, untilUs }) => fromUs < timeUs && timeUs < untilUs),
+  )
+  return [...rows.map((event) => ({ event })), ...timesUs.map(atTime)]
+}
+
+/** A timed crash precedes the other events of its microsecond, so `t` is before a step at `t`. */
+function aroundTimes(stepsUs: readonly number[], endUs: number): When[] {
+  const timesUs = new Set([...stepsUs.flatMap((us) => [us, us + 1]), ...evenTimes(endUs)])
+  return [...timesUs]
+    .filter((timeUs) => timeUs <= endUs)
+    .sort((a, b) => a - b)
+    .map(atTime)
+}
+
+function evenTimes(endUs: number): number[] {
+  return Array.from({ length: timedPoints }, (_, index) =>
+    Math.round(((index + 0.5) * endUs) / timedPoints),
+  )
+}
+
+function atTime(timeUs: number): When {
+  return { atMs: timeUs / 1000 }
+}
+
+function plansAt(target: string, points: readonly When[]): (readonly Fault[])[] {
+  return points.map((when) => [{ kind: 'crash', target, when, restartAfterMs: sweepRestartMs }])
+}
