@@ -4,9 +4,16 @@ import { setFlagsFromString } from 'node:v8'
 import type { Outcome } from '../../app/lab/outcome.ts'
 import type { Problem } from '../../app/lab/run.ts'
 import type { SweepResult, SweepSpec } from '../../app/lab/sweep.ts'
+import { CoverageRecorder } from '../../app/sweep/coverage.ts'
 import { Findings } from '../../app/sweep/findings.ts'
 import type { Schedule, Share, Source } from '../../app/sweep/schedule.ts'
-import { mostOf, needsRun, sourceOf, type Undisturbed } from '../../app/sweep/sources.ts'
+import {
+  mostOf,
+  needsRun,
+  sharesSeeds,
+  sourceOf,
+  type Undisturbed,
+} from '../../app/sweep/sources.ts'
 import { Batches } from './batches.ts'
 import { compareRuns } from './compare.ts'
 import type { Host } from './host.ts'
@@ -51,6 +58,7 @@ export async function sweep(host: Host, run: number, asked: SweepSpec, tell: Tel
     shrunk: reduced?.shrunk ?? [],
     unfinished,
     error: problem,
+    coverage: walked.coverage.summarize(found.schedules, problem !== null),
   }
   tell({ type: 'report', report: { type: 'sweep-done', run, result } })
 }
@@ -59,6 +67,7 @@ export async function sweep(host: Host, run: number, asked: SweepSpec, tell: Tel
 class Walk {
   pruned = 0
   limited = false
+  readonly coverage: CoverageRecorder
   readonly #host: Host
   readonly #run: number
   readonly #spec: SweepSpec
@@ -75,6 +84,7 @@ class Walk {
     this.#spec = spec
     this.#tell = tell
     this.#found = found
+    this.coverage = new CoverageRecorder(spec)
   }
 
   async all(): Promise<Problem | null> {
@@ -110,6 +120,7 @@ class Walk {
     }
     const source = sourceOf(this.#spec, seed, undisturbed, share)
     this.#seeds++
+    this.coverage.addSeed(source.scope)
     for (let plan = source.next(); plan !== null; plan = source.next()) {
       const { number, faults, watched } = plan
       const schedule = { place: number * seeds + index, seed, faults }
@@ -139,6 +150,7 @@ class Walk {
   #take(schedule: Schedule, outcome: Outcome): Problem | null {
     const problem = brokeOff(outcome)
     if (problem !== null && schedule.faults.length === 0) return problem
+    this.coverage.addRun(schedule)
     if (problem !== null) this.#found.unfinishedBy(schedule, problem)
     else this.#found.add(schedule, outcome.checks)
     return null
@@ -167,7 +179,7 @@ function shareOf(spec: SweepSpec, seed: number): Share | null {
   const { index, of } = spec.part ?? { index: 0, of: 1 }
   const limit = Math.ceil((mostOf(spec) - seed) / spec.seeds)
   if (limit <= 0) return null
-  if (needsRun(spec.mode) !== 'no' && spec.seeds < of * 2) {
+  if (sharesSeeds(spec, of)) {
     return { index: (index + seed) % of, of, limit }
   }
   return seed % of === index ? { index: 0, of: 1, limit } : null
