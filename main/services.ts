@@ -132,12 +132,13 @@ const preferenceHandlers = (files: UserFiles): PreferenceHandlers => ({
 })
 
 function sweepSpec(base: RunSpec, asked: Parameters<Handlers['startSweep']>[0]): SweepSpec {
-  const { mode, seeds, bound, delayMs, max, services } = asked
+  const { mode, seeds, bound, delayMs, max, services, crashes } = asked
   return {
     ...{ base, mode, seeds },
     ...(bound === undefined ? {} : { bound }),
     ...(delayMs === undefined ? {} : { delayMs }),
     ...(max === undefined ? {} : { max }),
     ...(services === undefined ? {} : { services }),
+    ...(crashes === undefined ? {} : { crashes }),
   }
 }

@@ -19,13 +19,14 @@ export const usage = `Usage: ${orrery} <command>
       [--json]
   sweep <lab>                   many runs, in search of one that breaks a check
       [--mode seeds]            vary the seed alone; the default, with 200 seeds
-      [--mode crash-points]     crash before and after every call of every service
+      [--mode crash-points]     crash every instance, every database and the broker
       [--mode messages]         lose, double and delay every message
       [--mode orders]           have messages overtake each other
       [--mode mix]              a few of all these at random
       [--mode comparisons]      instead, what the lab claims of several runs side by side
       [--seeds n]               this many seeds, from --seed on; default 1
       [--bound k]               most faults at once; default 1, in mix 3
+      [--crashes all|calls]     calls: crash instances only at their SDK calls; default all
       [--services a,b]          only what concerns these services
       [--max n]                 most schedules tried; default 1,000 from messages on
       [--delay ms]              how long a message is late or waits for others; default 250
