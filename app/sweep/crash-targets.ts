@@ -22,6 +22,8 @@ export interface CrashTarget {
 
 /** Every target also crashes at this many evenly spaced times, which covers its idle periods. */
 const timedPoints = 10
+/** Those times end this long before the run does, so that the target can restart and recover. */
+const recoveryUs = 1_000_000
 
 const startsHandler = new Set<number>([Kind.arrive, Kind.receive, Kind.start, Kind.deliver])
 const endsHandler = new Set<number>([Kind.reply, Kind.fail, Kind.ack, Kind.nack])
@@ -62,11 +64,12 @@ export function findCrashTargets(
     const selected = users.filter(({ service }) => isSelected(service.name))
     if (selected.length === 0) return exclude(target, 'not-selected')
     const stepsUs = selected.flatMap(({ lane }) => activity[lane]![steps])
-    targets.push({
-      target,
-      plans: plansAt(target, aroundTimes(stepsUs, sim.endUs)),
-      excluded: null,
-    })
+    // The engine treats a failed first start as an error in the lab and gives no verdict.
+    const startedUs = users
+      .filter((replica) => replica.service.made.indexOf(replica) < replica.service.declared)
+      .reduce((latest, { lane }) => Math.max(latest, activity[lane]!.uptimes[0]?.fromUs ?? 0), 0)
+    const plans = plansAt(target, aroundTimes(stepsUs, startedUs, sim.endUs))
+    targets.push({ target, plans, excluded: null })
   }
   for (const database of new Set(lanes.flatMap((lane) => lane.database ?? []))) {
     const users = replicas.filter(({ lane }) => lanes[lane]!.database === database)
@@ -146,17 +149,18 @@ function instancePoints({ rows, uptimes }: Activity, endUs: number): When[] {
 }
 
 /** A timed crash precedes the other events of its microsecond, so `t` is before a step at `t`. */
-function aroundTimes(stepsUs: readonly number[], endUs: number): When[] {
+function aroundTimes(stepsUs: readonly number[], startedUs: number, endUs: number): When[] {
   const timesUs = new Set([...stepsUs.flatMap((us) => [us, us + 1]), ...evenTimes(endUs)])
   return [...timesUs]
-    .filter((timeUs) => timeUs <= endUs)
+    .filter((timeUs) => startedUs < timeUs && timeUs <= endUs)
     .sort((a, b) => a - b)
     .map(atTime)
 }
 
 function evenTimes(endUs: number): number[] {
+  const spanUs = Math.max(endUs / 2, endUs - recoveryUs)
   return Array.from({ length: timedPoints }, (_, index) =>
-    Math.round(((index + 0.5) * endUs) / timedPoints),
+    Math.round(((index + 0.5) * spanUs) / timedPoints),
   )
 }
 

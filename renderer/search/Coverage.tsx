@@ -93,6 +93,7 @@ function describeNotTried(coverage: SweepCoverage, isSample: boolean): string[] 
     sentences.push(t('search.coverageOtherKinds', { kinds: listKinds(faultKinds.notTried) }))
   }
   if (crashes !== null) sentences.push(t('search.coverageOutages', { ms: crashes.restartAfterMs }))
+  if (crashes?.points === 'all') sentences.push(t('search.coverageStartup'))
   if (coverage.isTraceTruncated) sentences.push(t('search.coverageTruncated'))
   if (coverage.isRecordIncomplete) sentences.push(t('search.coverageIncomplete'))
   return sentences

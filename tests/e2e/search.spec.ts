@@ -18,8 +18,13 @@ test('search: what breaks is found, told in words, and opened', async ({ context
 
   const found = dialog.getByRole('region', { name: 'What was found' })
   await expect(found).toContainText('8 runs', { timeout: 90_000 })
+  const tried = found.getByRole('region', { name: 'Tried', exact: true })
+  await expect(tried.getByRole('rowheader')).toHaveText(['broker', 'database/order', 'order'])
+  const notTried = found.getByRole('region', { name: 'Not tried' })
+  await expect(notTried).toContainText('shipping: outside the selected services')
+  await expect(notTried).toContainText('skipped because of the run limit')
   const finding = found.getByRole('listitem').filter({ hasText: 'every stored order is announced' })
-  await expect(finding.first()).toContainText('order crashes')
+  await expect(finding.first()).toContainText(/(order|broker) crashes/)
   await expect(finding.first()).toContainText('nothing smaller found in')
 
   await finding.first().getByRole('button', { name: /^Open/ }).click()

@@ -84,8 +84,9 @@ function describeNotTried(coverage: SweepCoverage, isSample: boolean): string[] 
   if (crashes !== null) {
     const restart = `restarts after ${crashes.restartAfterMs} ms with its disk intact`
     lines.push(`Disk loss and longer outages: each crashed target ${restart}.`)
-    if (crashes.points === 'calls')
-      lines.push(`Crashes between requests: ${reasons['calls-only']}.`)
+    if (crashes.points === 'all')
+      lines.push('Database and broker crashes during the initial startup of their clients.')
+    else lines.push(`Crashes between requests: ${reasons['calls-only']}.`)
   }
   if (coverage.isTraceTruncated) {
     lines.push('The trace reached its size limit, so later events contributed no crash points.')
