@@ -18,10 +18,14 @@ const againMs = 5_000
 /** Ends the names of files that are being written; such a file left behind means nothing. */
 export const temporaryEnd = '.writing'
 
+/** Called right before a file is replaced or removed. If it throws, the write fails. */
+export type BeforeReplace = (text: string | null) => void
+
 /** Changes that are not on the disk yet. */
 interface Pending {
   /** Null removes the file. */
   text: string | null
+  beforeReplace?: BeforeReplace | undefined
   firstMs: number
   /** The disk would not have it, and is tried again. */
   refused: boolean
@@ -58,10 +62,11 @@ export class Writer {
    * something later, is on the disk; rejects with `storage` when the disk refuses, keeps the text,
    * and goes on trying.
    */
-  save(file: string, text: string | null): Promise<void> {
+  save(file: string, text: string | null, beforeReplace?: BeforeReplace): Promise<void> {
     const now = this.#clock.now()
     const pending = this.#pending.get(file) ?? newPending(now)
     pending.text = text
+    pending.beforeReplace = beforeReplace
     pending.cancel()
     const dueMs = Math.min(quietMs, Math.max(0, pending.firstMs + latestMs - now))
     pending.cancel = this.#clock.after(dueMs, () => void this.#write(file))
@@ -95,6 +100,7 @@ export class Writer {
     for (const [file, pending] of this.#pending) {
       pending.cancel()
       try {
+        pending.beforeReplace?.(pending.text)
         replaceNow(file, pending.text)
         this.#pending.delete(file)
       } catch {
@@ -116,7 +122,7 @@ export class Writer {
     const waiting = pending.waiting.splice(0)
     // What changes from here on is the first that this write will not have.
     pending.firstMs = this.#clock.now()
-    const writing = replace(file, text).then(
+    const writing = replace(file, text, pending.beforeReplace).then(
       () => {
         // Only what was written is saved.
         if (pending.text === text && pending.waiting.length === 0) this.#pending.delete(file)
@@ -148,8 +154,9 @@ function newPending(firstMs: number): Pending {
 const temporaryOf = (file: string, how: 'later' | 'now') =>
   path.join(path.dirname(file), `.${path.basename(file)}.${how}${temporaryEnd}`)
 
-async function replace(file: string, text: string | null): Promise<void> {
+async function replace(file: string, text: string | null, before?: BeforeReplace): Promise<void> {
   if (text === null) {
+    before?.(text)
     await rm(file, { force: true })
     return
   }
@@ -163,6 +170,7 @@ async function replace(file: string, text: string | null): Promise<void> {
     } finally {
       await handle.close()
     }
+    before?.(text)
     await rename(temporary, file)
   } catch (error) {
     // Half a file on a full disk only takes room.
