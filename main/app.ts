@@ -43,7 +43,7 @@ export function startApp(options: AppOptions): App {
   const windows = createWindows()
   const supervisor = createSupervisor({ fork: options.fork, clock: realClock })
   const files = new UserFiles(dataFolder, windows.broadcast)
-  const ownLabs = new OwnLabs(dataFolder)
+  const ownLabs = new OwnLabs(dataFolder, undefined, windows.broadcast)
   const replays = new Replays(dataFolder)
   const history = new History(dataFolder)
   const study = new Study(dataFolder)

@@ -22,12 +22,12 @@ export function ownLabHandlers(
         const { files: copied } = await desk.lab(lab)
         return own.copy(copied, await files.edits(lab), (id) => files.knows(id))
       }),
-    saveLabFile: async ({ lab, file, text }) => {
+    saveLabFile: async ({ lab, file, text, baseHash }) => {
       owned(lab)
       if (text === null && !file.startsWith('services/')) {
         throw fail('invalid', `A lab can’t be without ${file}.`)
       }
-      await own.save(lab, file, text)
+      await own.save(lab, file, text, baseHash)
       // Behind the answer: the file is safe, whatever is wrong with it.
       void desk.describeAnew(lab)
       return {}

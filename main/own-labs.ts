@@ -3,9 +3,11 @@ import { existsSync, mkdirSync, rmSync } from 'node:fs'
 import { mkdir, rename, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { fail } from '../app/contract/failure.ts'
+import type { Emit } from '../app/contract/host.ts'
 import { labId } from '../app/contract/values.ts'
 import { temporaryEnd, Writer } from './durable.ts'
 import { reasonOf } from './refusal.ts'
+import { Texts } from './texts.ts'
 
 /** Path in a lab's folder → text. */
 type Files = Readonly<Record<string, string>>
@@ -16,11 +18,15 @@ export class OwnLabs {
   readonly folder: string
   readonly #data: string
   readonly #writer: Writer
+  readonly #texts: Texts
+  readonly #broadcast: Emit
 
-  constructor(dataFolder: string, writer = new Writer()) {
+  constructor(dataFolder: string, writer = new Writer(), broadcast: Emit = () => {}) {
     this.folder = path.join(dataFolder, 'labs')
     this.#data = dataFolder
     this.#writer = writer
+    this.#texts = new Texts(writer, (message, detail) => broadcast('notice', { message, detail }))
+    this.#broadcast = broadcast
   }
 
   /** Whether there is such a lab. */
@@ -43,8 +49,20 @@ export class OwnLabs {
   }
 
   /** Resolves when the file is on the disk, or for null off it. */
-  async save(id: string, file: string, text: string | null): Promise<void> {
-    await this.#writer.save(path.join(this.#folderOf(id), file), text)
+  async save(
+    id: string,
+    file: string,
+    text: string | null,
+    baseHash?: string | null,
+  ): Promise<void> {
+    const subject = { lab: id, file, kind: 'lab' } as const
+    await this.#texts.save(path.join(this.#folderOf(id), file), text, {
+      baseHash,
+      // A copy inside the lab's folder would be reported as a file that does not belong there.
+      copyPrefix: `${this.#binned(id)}.${file.replaceAll('/', '.')}`,
+      onConflict: (copy) => this.#broadcast('fileConflict', { ...subject, copy }),
+    })
+    this.#broadcast('fileSaved', subject)
   }
 
   /**

@@ -81,29 +81,29 @@ type WritingHandlers = Pick<Handlers, 'saveFile' | 'resetFile' | 'saveNote' | 'm
 
 /** What a reader writes about a lab: code, a note, how far they are. */
 const writing = (desk: Desk, files: UserFiles): WritingHandlers => ({
-  saveFile: async ({ lab, file, text }) => {
+  saveFile: async ({ lab, file, text, baseHash }) => {
     const { saved } = await desk.inTurn(async () => {
       const known = await desk.serviceFiles(lab)
       if (!known.has(file)) throw fail('not-found', `${lab} has no service file ${file}.`)
       const wasEdited = files.isEdited(lab)
-      const saved = files.saveEdit(lab, file, text)
+      const saved = files.saveEdit(lab, file, text, baseHash)
       if (!wasEdited) desk.changed(lab)
       return { saved }
     })
     await saved
     return {}
   },
-  resetFile: async ({ lab, file }, { emit }) => {
-    const { removed, saved } = await desk.inTurn(() => files.removeEdits(lab, file))
+  resetFile: async ({ lab, file, baseHashes }, { emit }) => {
+    const { removed, saved } = await desk.inTurn(() => files.removeEdits(lab, file, baseHashes))
     desk.changed(lab)
     // They are gone until Orrery is closed, whatever the disk says.
     await saved.catch(({ message, detail }) => emit('notice', { message, detail }))
     return { removed }
   },
-  saveNote: async ({ lab, text }) => {
+  saveNote: async ({ lab, text, baseHash }) => {
     const { saved } = await desk.inTurn(async () => {
       await desk.serviceFiles(lab)
-      return { saved: files.saveNote(lab, text) }
+      return { saved: files.saveNote(lab, text, baseHash) }
     })
     await saved
     return {}

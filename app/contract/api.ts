@@ -18,11 +18,13 @@ import { replayMethods } from './replays.ts'
 import { answersToLesson, studyMethods } from './study.ts'
 import { sweepEvents, sweepMethods } from './sweeps.ts'
 import {
+  baseHash,
   exerciseId,
   fileName,
   labId,
   progress,
   sourceText,
+  textHash,
   titled,
   trusted,
   whichRun,
@@ -131,17 +133,21 @@ export const methods = {
   },
   ...ownLabMethods,
   saveFile: {
-    params: z.strictObject({ lab: labId, file: fileName, text: sourceText }),
+    params: z.strictObject({ lab: labId, file: fileName, text: sourceText, baseHash }),
     result: done,
     says: 'Keeps an edited service file; may be called on every key, answers when it is on the disk.',
   },
   resetFile: {
-    params: z.strictObject({ lab: labId, file: fileName.optional() }),
+    params: z.strictObject({
+      lab: labId,
+      file: fileName.optional(),
+      baseHashes: z.record(z.string(), textHash).optional(),
+    }),
     result: z.object({ removed: files }),
     says: 'Removes one edited file, or all of a lab, and answers their texts so it can be undone.',
   },
   saveNote: {
-    params: z.strictObject({ lab: labId, text: sourceText }),
+    params: z.strictObject({ lab: labId, text: sourceText, baseHash }),
     result: done,
     says: "Keeps the reader's own note on a lab; an empty text removes it.",
   },
@@ -207,6 +213,13 @@ export interface Alive {
 export interface FileSaved {
   readonly lab: string
   readonly file: string
+  /** `note` is the user's note, and `lab` is a file of a custom lab. A service edit has no kind. */
+  readonly kind?: 'note' | 'lab'
+}
+/** A save replaced a version that its author had not seen. */
+export interface FileConflict extends FileSaved {
+  /** The path of the copy that holds the replaced version. */
+  readonly copy: string
 }
 /** A sentence for the reader, and what a bug report needs. */
 export interface Notice {
@@ -244,7 +257,11 @@ export const events = {
   },
   fileSaved: {
     payload: trusted<FileSaved>('FileSaved'),
-    says: 'An edited file is on the disk as last sent; to every window.',
+    says: 'A service edit, a note, or a file of a custom lab was saved or removed; to every window.',
+  },
+  fileConflict: {
+    payload: trusted<FileConflict>('FileConflict'),
+    says: 'A save replaced a version other than its `baseHash`, which is kept in `copy`; to every window.',
   },
   labChanged: {
     payload: trusted<LabSummary>('LabSummary'),

@@ -1,6 +1,6 @@
 /** Calls about labs of the reader's own, each begun as a copy of another. */
 import { z } from 'zod'
-import { fileName, labId, sourceText } from './values.ts'
+import { baseHash, fileName, labId, sourceText } from './values.ts'
 
 /** What a lab is made of besides its services, as far as the window shows it. */
 export const definitionParts = ['lab.ts', 'checks.ts', 'exercises.ts'] as const
@@ -27,6 +27,7 @@ export const ownLabMethods = {
       file: part,
       /** Null takes a service out of the lab. */
       text: sourceText.nullable(),
+      baseHash,
     }),
     result: z.object({}),
     says: 'Keeps a part of a lab of the reader’s own; `labChanged` tells how the lab is described then.',

@@ -21,6 +21,10 @@ export const fileName = z
   .regex(/^(?!(?:con|prn|aux|nul|com\d|lpt\d)[.@])[a-z0-9][a-z0-9_-]{0,62}(?:@[a-z0-9_-]+)?\.ts$/i)
 /** A source file as edited; 512 kB is fifty times the longest a lab ships. */
 export const sourceText = z.string().max(512 << 10)
+/** A version of a text file, as `hashText` computes it. */
+export const textHash = z.string().regex(/^[0-9a-f]{16}$/)
+/** The version that an edit started from; null if the file did not exist. */
+export const baseHash = textHash.nullable().optional()
 /** A number as a run is seeded with: a whole number from 0 to 2⁵³ − 1. */
 export const seed = z.int().nonnegative()
 /** Knob id → value. */
