@@ -5,9 +5,10 @@
 import { existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import path from 'node:path'
-import type { Payload } from '../app/contract/api.ts'
+import type { FileSaved, Payload } from '../app/contract/api.ts'
 import type { Emit } from '../app/contract/host.ts'
 import { fileName, labId } from '../app/contract/values.ts'
+import { hashText } from '../app/formats/text-hash.ts'
 import { temporaryEnd, Writer } from './durable.ts'
 import { PreferencesFile } from './preferences.ts'
 import { ProgressFiles } from './progress.ts'
@@ -131,22 +132,40 @@ export class UserFiles {
     }
   }
 
-  /** Resolves when the edit is on the disk. */
-  async saveEdit(lab: string, file: string, text: string): Promise<void> {
+  /** Resolves when the edit is on the disk. `baseHash` identifies the text that it started from. */
+  async saveEdit(lab: string, file: string, text: string, baseHash?: string | null): Promise<void> {
     const target = this.#editPath(lab, file)
     this.#edited.add(lab)
-    await this.#texts.save(target, text)
-    this.#broadcast('fileSaved', { lab, file })
+    await this.#save(target, text, { lab, file }, baseHash)
   }
 
-  /** Removes one edit, or all of a lab; answers what they were, and when they are off the disk. */
+  /** Saves a text and tells every window about the save and about any conflict. */
+  async #save(
+    target: string,
+    text: string | null,
+    subject: FileSaved,
+    baseHash: string | null | undefined,
+  ): Promise<void> {
+    const onConflict = (copy: string): void => this.#broadcast('fileConflict', { ...subject, copy })
+    await this.#texts.save(target, text, { baseHash, onConflict })
+    this.#broadcast('fileSaved', subject)
+  }
+
+  /**
+   * Removes one edit, or all of a lab; answers what they were, and when they are off the disk.
+   * If `baseHashes` is given, any version that it does not list is kept in a copy.
+   */
   async removeEdits(
     lab: string,
     file?: string,
+    baseHashes?: Readonly<Record<string, string>>,
   ): Promise<{ removed: Record<string, string>; saved: Promise<unknown> }> {
     const edits = await this.edits(lab)
     const names = file === undefined ? Object.keys(edits) : [file].filter((name) => name in edits)
-    const saved = names.map((name) => this.#texts.save(this.#editPath(lab, name), null))
+    const saved = names.map((name) => {
+      const baseHash = baseHashes && (baseHashes[name] ?? null)
+      return this.#save(this.#editPath(lab, name), null, { lab, file: name }, baseHash)
+    })
     if (names.length === Object.keys(edits).length) this.#edited.delete(lab)
     const removed = Object.fromEntries(names.map((name) => [name, edits[name]!]))
     return { removed, saved: Promise.all(saved) }
@@ -180,8 +199,12 @@ export class UserFiles {
   }
 
   /** Resolves when the note is on the disk; an empty one is removed. */
-  saveNote(lab: string, text: string): Promise<void> {
-    return this.#texts.save(this.#notePath(lab), text === '' ? null : text)
+  saveNote(lab: string, text: string, baseHash?: string | null): Promise<void> {
+    const target = this.#notePath(lab)
+    const subject = { lab, file: path.basename(target), kind: 'note' } as const
+    // A window cannot tell an empty note from a missing one.
+    const base = baseHash === null ? hashText('') : baseHash
+    return this.#save(target, text === '' ? null : text, subject, base)
   }
 
   // ---- the end -----------------------------------------------------------------------------

@@ -1,9 +1,12 @@
 /** The open lab: its contents as they came, the reader's files, and what of them is shown. */
 import type { Catalogue, LabContents, LabSummary } from '../../app/contract/api.ts'
+import { hashText } from '../../app/formats/text-hash.ts'
 import { t } from '../words/words.ts'
 import type { Address } from './address.ts'
 import { client, hush, tell, tellFailure } from './client.ts'
 import { adopted, type Files, filesOf, mine, pattern, textOf, variantsOf } from './code.ts'
+import { Drafts } from './drafts.ts'
+import { flushNotes, noteDrafts } from './own-note.ts'
 import { prefer } from './preferences.ts'
 import { chooseFor, definitionStore, fitsSettings, type Scenario } from './settings.ts'
 import { createStore } from './store.ts'
@@ -55,7 +58,8 @@ export const labTopic = 'lab'
 export const labStore = createStore<LabState>(closed)
 
 let lastRevision = 0
-function nextRevision(): number {
+/** Returns a new value for {@link LabState.revision}. */
+export function nextRevision(): number {
   lastRevision += 1
   return lastRevision
 }
@@ -95,7 +99,9 @@ function replaceSummary(summary: LabSummary): void {
 export async function openLab(address: Address): Promise<void> {
   const { lab } = address
   if (lab === null) return labStore.set(closed)
-  await flushEdits()
+  await Promise.all([flushEdits(), flushNotes()])
+  // A save that is still in flight would keep the loaded text from becoming the base of new edits.
+  await Promise.all([codeDrafts.settled(), noteDrafts.settled()])
   if (labStore.get().id !== lab) hush(labTopic)
   labStore.set({ ...closed, id: lab })
   let contents: LabContents
@@ -107,6 +113,7 @@ export async function openLab(address: Address): Promise<void> {
   }
   // Another lab may have been asked for meanwhile.
   if (labStore.get().id !== lab) return
+  acceptAsBase(lab, contents)
   const scenario = chooseFor(contents.summary.description, address)
   if (contents.summary.own) definitionStore.set({ lab, files: contents.definition })
   const edited = Object.keys(contents.edits).length > 0
@@ -122,6 +129,15 @@ export async function openLab(address: Address): Promise<void> {
   })
   prefer({ lastLab: lab })
   markProgress('opened')
+}
+
+/** Records the loaded texts as the versions that later edits start from. */
+function acceptAsBase(lab: string, contents: LabContents): void {
+  for (const file of filesOf(contents)) codeDrafts.accept(draftKey(lab, file), contents.edits[file])
+  for (const [file, text] of Object.entries(contents.definition)) {
+    codeDrafts.accept(draftKey(lab, file), text)
+  }
+  noteDrafts.accept(lab, contents.ownNote || null)
 }
 
 /** Shows the open lab with other code; the reader's own stays, and a file that is gone is left. */
@@ -177,11 +193,19 @@ export function compareWith(against: string | null): void {
   labStore.set({ against })
 }
 
-/** What saves a file, by lab and name: one may be left before the disk has them. */
-const unsaved = new Map<string, () => Promise<unknown>>()
+/** The unsaved code of all labs, because the user can leave a lab before its files are saved. */
+export const codeDrafts = new Drafts()
+
+/** Identifies a file in {@link codeDrafts}. */
+export function draftKey(lab: string, file: string): string {
+  return `${lab}/${file}`
+}
+
 function saveLater(lab: string, files: Files): void {
   for (const [file, text] of Object.entries(files)) {
-    unsaved.set(`${lab}/${file}`, () => client().saveFile({ lab, file, text }))
+    codeDrafts.edit(draftKey(lab, file), text, (baseHash) =>
+      client().saveFile({ lab, file, text, baseHash }),
+    )
   }
 }
 let saveTimer: ReturnType<typeof setTimeout> | undefined
@@ -197,7 +221,10 @@ function saveSoon(): void {
  */
 export function editFile(file: string, text: string): void {
   const { contents, variant, edits } = labStore.get()
-  if (!contents || textOf(contents, edits, variant, file) === text) return
+  if (!contents) return
+  // The editor converts the line endings of a reloaded file, which is not an edit by the user.
+  const shown = textOf(contents, edits, variant, file)
+  if (shown?.replaceAll('\r\n', '\n') === text.replaceAll('\r\n', '\n')) return
   if (file in contents.definition) {
     editDefinition(contents, file, text)
     return
@@ -221,7 +248,9 @@ function editDefinition(contents: LabContents, file: string, text: string): void
   const definition = { ...contents.definition, [file]: text }
   labStore.set({ contents: { ...contents, definition }, saving: 'saving' })
   definitionStore.set({ lab, files: definition })
-  unsaved.set(`${lab}/${file}`, () => client().saveLabFile({ lab, file, text }))
+  codeDrafts.edit(draftKey(lab, file), text, (baseHash) =>
+    client().saveLabFile({ lab, file, text, baseHash }),
+  )
   saveSoon()
 }
 
@@ -235,15 +264,12 @@ export function mayEdit(state: LabState): boolean {
 /** Sends what is not yet saved. */
 export async function flushEdits(): Promise<void> {
   clearTimeout(saveTimer)
-  const batch = [...unsaved]
-  unsaved.clear()
-  if (batch.length === 0) return
+  if (!codeDrafts.hasUnsent()) return
   try {
-    await Promise.all(batch.map(([, save]) => save()))
-    if (unsaved.size === 0) labStore.set({ saving: 'saved' })
+    await codeDrafts.flush()
+    if (!codeDrafts.hasUnsent()) labStore.set({ saving: 'saved' })
   } catch (error) {
     // What a later key has not replaced is tried again with the next key, or by Save now.
-    for (const [key, save] of batch) if (!unsaved.has(key)) unsaved.set(key, save)
     labStore.set({ saving: 'failed' })
     tellFailure(error)
   }
@@ -254,10 +280,16 @@ export async function reset(file?: string): Promise<void> {
   const { id, edits } = labStore.get()
   if (id === null) return
   await flushEdits()
-  const { removed } = await client().resetFile(file === undefined ? { lab: id } : { lab: id, file })
+  await codeDrafts.settled()
+  const baseHashes = Object.fromEntries(
+    Object.entries(edits).map(([name, text]) => [name, hashText(text)]),
+  )
+  const which = file === undefined ? { lab: id } : { lab: id, file }
+  const { removed } = await client().resetFile({ ...which, baseHashes })
+  for (const name of Object.keys(removed)) codeDrafts.accept(draftKey(id, name), null)
   if (labStore.get().id !== id) return
   const left = Object.fromEntries(
-    Object.entries(edits).filter(([name]) => file !== undefined && name !== file),
+    Object.entries(labStore.get().edits).filter(([name]) => file !== undefined && name !== file),
   )
   labStore.set({ edits: left, removed, revision: nextRevision(), saving: 'saved' })
   const said = file ? t('store.isAsShippedAgain', { file }) : t('store.allFilesAreAs')

@@ -1,0 +1,83 @@
+import { beforeEach, expect, test, vi } from 'vitest'
+import type { Params } from '../../app/contract/api.ts'
+import type { Client } from '../../app/contract/client.ts'
+import { fail } from '../../app/contract/failure.ts'
+import { hashText } from '../../app/formats/text-hash.ts'
+import { giveClient } from './client.ts'
+import { reloadFiles } from './file-sync.ts'
+import { editFile, flushEdits, labStore, openLab } from './lab.ts'
+
+let disk: Record<string, string>
+let bases: (string | null | undefined)[]
+let failure: Error | null
+let response: Promise<void>
+
+beforeEach(async () => {
+  vi.useFakeTimers()
+  disk = { 'a.ts': 'a0', 'b.ts': 'b0' }
+  bases = []
+  failure = null
+  response = Promise.resolve()
+  giveClient({
+    openLab: async () => {
+      const edits = { ...disk }
+      await response
+      return {
+        summary: { id: 'lab', own: false, description: { services: ['a', 'b'], scenarios: [] } },
+        variants: { pattern: { 'a.ts': 'a', 'b.ts': 'b' } },
+        definition: {},
+        edits,
+        unsaved: [],
+        ownNote: '',
+      }
+    },
+    saveFile: async ({ file, text, baseHash }: Params<'saveFile'>) => {
+      bases.push(baseHash)
+      if (failure !== null) throw failure
+      disk[file] = text
+      return {}
+    },
+    markProgress: async () => ({ progress: 'opened' }),
+  } as unknown as Client)
+  await openLab({ lab: 'lab' })
+})
+
+test('a reload takes external changes but keeps unsaved typing and its base', async () => {
+  editFile('a.ts', 'typed')
+  disk = { 'a.ts': 'external a', 'b.ts': 'external b' }
+  await reloadFiles()
+  expect(labStore.get().edits).toEqual({ 'a.ts': 'typed', 'b.ts': 'external b' })
+  editFile('b.ts', 'typed too')
+  await flushEdits()
+  expect(bases).toEqual([hashText('a0'), hashText('external b')])
+})
+
+test('a slow reload does not undo an edit that was saved in the meantime', async () => {
+  let respond = (): void => {}
+  response = new Promise((resolve) => {
+    respond = resolve
+  })
+  const reloading = reloadFiles()
+  editFile('a.ts', 'typed')
+  await flushEdits()
+  respond()
+  await reloading
+  expect(labStore.get().edits['a.ts']).toBe('typed')
+})
+
+test('a save builds on the one before it, even if that has not been answered', async () => {
+  editFile('a.ts', 'a1')
+  const first = flushEdits()
+  editFile('a.ts', 'a2')
+  await Promise.all([first, flushEdits()])
+  expect(bases).toEqual([hashText('a0'), hashText('a1')])
+})
+
+test('a retry builds on the failed text only if the main process has kept it', async () => {
+  editFile('a.ts', 'a1')
+  for (const next of [new Error('connection lost'), fail('storage', 'disk full'), null]) {
+    failure = next
+    await flushEdits()
+  }
+  expect(bases).toEqual([hashText('a0'), hashText('a0'), hashText('a1')])
+})

@@ -1,0 +1,25 @@
+/** Saves the user's own note on a lab shortly after the last keystroke. */
+import { client, tellFailure } from './client.ts'
+import { Drafts } from './drafts.ts'
+
+const saveAfterMs = 400
+let saveTimer: ReturnType<typeof setTimeout> | undefined
+
+/** The unsaved notes, by lab. */
+export const noteDrafts = new Drafts()
+
+/** Schedules a save. `onSend` is called when the text is sent. An empty note has no file. */
+export function editNote(lab: string, text: string, onSend: () => void): void {
+  noteDrafts.edit(lab, text || null, (baseHash) => {
+    onSend()
+    return client().saveNote({ lab, text, baseHash })
+  })
+  clearTimeout(saveTimer)
+  saveTimer = setTimeout(() => void flushNotes(), saveAfterMs)
+}
+
+/** Sends all unsaved notes now. A note that fails is sent again with the next save. */
+export async function flushNotes(): Promise<void> {
+  clearTimeout(saveTimer)
+  await noteDrafts.flush().catch(tellFailure)
+}
