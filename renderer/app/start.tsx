@@ -18,6 +18,7 @@ import { showLeft } from '../runs/switch.ts'
 import { type Address, parseAddress } from '../store/address.ts'
 import { client, giveClient, tellFailure } from '../store/client.ts'
 import { mine } from '../store/code.ts'
+import { watchFiles } from '../store/file-sync.ts'
 import { flushEdits, labStore, loadCatalogue, openLab } from '../store/lab.ts'
 import { loadPreferences, preferencesStore } from '../store/preferences.ts'
 import { settingsStore } from '../store/settings.ts'
@@ -60,6 +61,7 @@ export async function startWindow(client: Client): Promise<void> {
   )
   listenToKeys()
   keepRuns(rememberRun)
+  watchFiles()
   watchReplays()
   watchStage()
   recallAnswers()

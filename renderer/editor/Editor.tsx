@@ -33,8 +33,9 @@ export function Editor(props: {
   }, [])
   useEffect(() => {
     modelsFor(lab)
-    for (const sibling of siblings) modelOf(sibling)
+    // The view comes first, or it would take a reloaded text in its model for typing.
     view?.show(shown)
+    for (const sibling of siblings) modelOf(sibling)
   }, [view, lab, shown, siblings])
   useTypeProblems(shown.variant)
   useWanted(view, shown.file)

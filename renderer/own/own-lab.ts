@@ -1,13 +1,8 @@
 /** What a reader does with a lab of their own, besides writing its files. */
 import { client, tell, tellFailure } from '../store/client.ts'
-import {
-  catalogueStore,
-  flushEdits,
-  labStore,
-  openLab,
-  showContents,
-  showFile,
-} from '../store/lab.ts'
+import { hashOf } from '../store/drafts.ts'
+import { reloadFiles } from '../store/file-sync.ts'
+import { catalogueStore, flushEdits, labStore, openLab, showFile } from '../store/lab.ts'
 import { t } from '../words/words.ts'
 
 /** Copies the open lab, with the reader's edits, and opens the copy. */
@@ -87,15 +82,14 @@ export async function removeService(file: string): Promise<void> {
 
 /** Answers whether it is done. */
 async function keepService(file: string, text: string | null): Promise<boolean> {
-  const { id } = labStore.get()
+  const { id, contents } = labStore.get()
   if (id === null) return false
+  const baseHash = hashOf(contents?.variants.pattern?.[file])
   await flushEdits()
   try {
-    await client().saveLabFile({ lab: id, file: `services/${file}`, text })
-    const contents = await client().openLab({ lab: id })
-    if (labStore.get().id !== id) return false
-    showContents(contents)
-    return true
+    await client().saveLabFile({ lab: id, file: `services/${file}`, text, baseHash })
+    await reloadFiles()
+    return labStore.get().id === id
   } catch (error) {
     tellFailure(error)
     return false
