@@ -37,7 +37,9 @@ export function checkNames(lab: string, plan: Plan, onThreads: boolean): void {
   const isInstance = (name: string) =>
     services.some((service) => {
       const number = name.startsWith(`${service.name}#`) ? name.slice(service.name.length + 1) : ''
-      return /^[1-9]\d*$/.test(number) && Number(number) <= service.replicas + startedLater
+      // A service that declares a start time is meant to scale, and a sweep crashes every instance.
+      const most = service.startUs > 0 ? Number.POSITIVE_INFINITY : service.replicas + startedLater
+      return /^[1-9]\d*$/.test(number) && Number(number) <= most
     })
   const need = (name: string, what: string, among = names) => {
     if (among.includes(name) || isInstance(name)) return
