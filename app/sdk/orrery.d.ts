@@ -518,6 +518,7 @@ export interface ScenarioSpec {
   /**
    * What the note says of crashes holds here: the lab's test kills each service before and after
    * each line that calls something, in place of the scenario's faults, and no check may break.
+   * These are the crash points of `sweep --crash-points --crashes calls`, not the complete set.
    */
   crashPoints?: boolean
 }
@@ -908,6 +909,7 @@ export interface Trial {
   /**
    * Instead of the scenario's faults: each service dies before and after each call in its code, the
    * first time it is made and once later. That is fifty runs where five lines call something.
+   * Unlike a complete crash sweep, it crashes no database, no broker, and no idle instance.
    */
   crashPoints?: boolean
 }
