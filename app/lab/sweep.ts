@@ -4,7 +4,7 @@ import type { Problem, RunSpec } from './run.ts'
 
 /**
  * What varies between the runs of a sweep, besides the seed. `seeds`: nothing. `crash-points`: a
- * crash at each point of a {@link CrashSet}. `messages`: messages lost, doubled and delayed. `orders`:
+ * crash at each point of a `CrashSet`. `messages`: messages lost, doubled and delayed. `orders`:
  * which message comes first. `mix`: a few of all these, drawn at random. `comparisons` is another
  * thing: the runs are those that the lab's comparisons are about, and no others.
  */
