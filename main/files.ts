@@ -5,6 +5,7 @@
 import { existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import path from 'node:path'
+import { expandFileName, oneForEach } from '../app/catalogue/lab-files.ts'
 import type { FileSaved, Payload } from '../app/contract/api.ts'
 import type { Emit } from '../app/contract/host.ts'
 import { fileName, labId } from '../app/contract/values.ts'
@@ -20,6 +21,9 @@ const probeBytes = 4_096
 /** Strange entries that are told by name. */
 const mostNamed = 4
 
+const isEditName = (file: string): boolean =>
+  expandFileName(file).every((name) => fileName.safeParse(name).success)
+
 /** The reader's files below one data folder, which nobody else writes meanwhile. */
 export class UserFiles {
   readonly #folder: string
@@ -29,7 +33,7 @@ export class UserFiles {
   readonly preferences: PreferencesFile
   readonly progress: ProgressFiles
   /** Labs with edits, as far as known. */
-  readonly #edited: Set<string>
+  readonly #edited = new Set<string>()
   /** What was said already: a disk that refuses does so at every key. */
   readonly #said = new Set<string>()
   #refusal: Payload<'notice'> | null = null
@@ -45,9 +49,14 @@ export class UserFiles {
     this.preferences = new PreferencesFile(folder, writer, say)
     this.progress = new ProgressFiles(folder, writer, say, () => this.#refusal !== null)
     this.refusal()
-    const labs = foldersIn(path.join(folder, 'workspace')).map((lab) => path.basename(lab))
-    this.#edited = new Set(labs.filter((lab) => this.#hasEdits(lab)))
+    this.findEditedLabs()
     this.#sayUnknown()
+  }
+
+  /** Records the labs that have edits on the disk. An import can add such labs at any time. */
+  findEditedLabs(): void {
+    const labs = foldersIn(path.join(this.#folder, 'workspace')).map((lab) => path.basename(lab))
+    for (const lab of labs) if (this.#hasEdits(lab)) this.#edited.add(lab)
   }
 
   /** Whether a folder that refuses everything was told by {@link refusal}. */
@@ -105,6 +114,11 @@ export class UserFiles {
 
   /** The reader's own service files of a lab: file → text. */
   async edits(lab: string): Promise<Record<string, string>> {
+    return oneForEach(await this.#storedEdits(lab))
+  }
+
+  /** The edits by the names that they have on the disk, where `a,b.ts` supplies two services. */
+  async #storedEdits(lab: string): Promise<Record<string, string>> {
     const folder = this.#labFolder(lab)
     const edits: Record<string, string> = {}
     for (const name of await this.#namesIn(folder)) {
@@ -122,7 +136,11 @@ export class UserFiles {
 
   async #namesIn(folder: string): Promise<string[]> {
     try {
-      return (await readdir(folder)).filter((name) => fileName.safeParse(name).success)
+      const names = await readdir(folder)
+      for (const name of names.filter((name) => /^[^.].*\.ts$/.test(name) && !isEditName(name))) {
+        this.#say(`${name} is not used because it is not named after a service.`, folder)
+      }
+      return names.filter(isEditName)
     } catch (error) {
       if (!isMissing(error)) {
         const name = path.basename(folder)
@@ -160,11 +178,21 @@ export class UserFiles {
     file?: string,
     baseHashes?: Readonly<Record<string, string>>,
   ): Promise<{ removed: Record<string, string>; saved: Promise<unknown> }> {
-    const edits = await this.edits(lab)
+    const stored = await this.#storedEdits(lab)
+    const edits = oneForEach(stored)
     const names = file === undefined ? Object.keys(edits) : [file].filter((name) => name in edits)
-    const saved = names.map((name) => {
-      const baseHash = baseHashes && (baseHashes[name] ?? null)
-      return this.#save(this.#editPath(lab, name), null, { lab, file: name }, baseHash)
+    const isAffected = (name: string) => expandFileName(name).some((one) => names.includes(one))
+    const obsolete = Object.keys(stored).filter(isAffected)
+    // A shared file's other services get files of their own before that file is removed.
+    const kept = obsolete.flatMap(expandFileName).filter((name) => !names.includes(name))
+    await Promise.all(kept.map((name) => this.saveEdit(lab, name, edits[name]!)))
+    const folder = this.#labFolder(lab)
+    const saved = obsolete.map((name) => {
+      // A window knows a shared file under the names of its services.
+      const hash = hashText(stored[name]!)
+      const isSeen = expandFileName(name).some((one) => baseHashes?.[one] === hash)
+      const baseHash = baseHashes && (isSeen ? hash : null)
+      return this.#save(path.join(folder, name), null, { lab, file: name }, baseHash)
     })
     if (names.length === Object.keys(edits).length) this.#edited.delete(lab)
     const removed = Object.fromEntries(names.map((name) => [name, edits[name]!]))
@@ -235,7 +263,7 @@ export class UserFiles {
 
   #hasEdits(lab: string): boolean {
     if (!labId.safeParse(lab).success) return false
-    return namesIn(this.#labFolder(lab)).some((name) => fileName.safeParse(name).success)
+    return namesIn(this.#labFolder(lab)).some(isEditName)
   }
 }
 

@@ -5,6 +5,7 @@ import path from 'node:path'
 import { fail } from '../app/contract/failure.ts'
 import type { Emit } from '../app/contract/host.ts'
 import { labId } from '../app/contract/values.ts'
+import { backUpUnlessUtf8 } from './backup.ts'
 import { temporaryEnd, Writer } from './durable.ts'
 import { reasonOf } from './refusal.ts'
 import { Texts } from './texts.ts'
@@ -55,8 +56,11 @@ export class OwnLabs {
     text: string | null,
     baseHash?: string | null,
   ): Promise<void> {
+    const target = path.join(this.#folderOf(id), file)
+    // The editor shows a file that is not UTF-8 with replacement characters, which loses bytes.
+    if (this.#writer.unsaved(target) === undefined) backUpUnlessUtf8(target)
     const subject = { lab: id, file, kind: 'lab' } as const
-    await this.#texts.save(path.join(this.#folderOf(id), file), text, {
+    await this.#texts.save(target, text, {
       baseHash,
       // A copy inside the lab's folder would be reported as a file that does not belong there.
       copyPrefix: `${this.#binned(id)}.${file.replaceAll('/', '.')}`,

@@ -96,7 +96,7 @@ export class Texts {
   #readVersion(file: string): Version | null {
     try {
       const content = readFileSync(file)
-      return { content, hash: hashText(textOfFile(content) ?? content.toString('latin1')) }
+      return { content, hash: hashText(textOfFile(content) ?? content.toString('utf8')) }
     } catch {
       if (isFile(file)) this.#setAside(file)
       return null
