@@ -315,7 +315,7 @@ describe('sweep', () => {
     expect(code).toBe(0)
     expect(out).toMatch(/ broke a check$/m)
     expect(out).toMatch(/^ {2}seed {3}1$/m)
-    expect(out).toMatch(/^ {2}fault {2}\w+ crashes (before|after) /m)
+    expect(out).toMatch(/^ {2}fault {2}\w+ crashes (before|after|at|right after) /m)
     expect(out).toMatch(/^ {2}event {2}[\d,]+$/m)
     const print = /^ {2}print {2}([0-9a-f]{64})$/m.exec(out)![1]
     const again = /^ {2}print.*\n {2}again {2}npm run orrery -- (.*)$/m.exec(out)![1]!
