@@ -45,7 +45,7 @@ export function startApp(options: AppOptions): App {
   const windows = createWindows()
   const unguarded = createSupervisor({ fork: options.fork, clock: realClock })
   const files = new UserFiles(dataFolder, windows.broadcast)
-  const ownLabs = new OwnLabs(dataFolder)
+  const ownLabs = new OwnLabs(dataFolder, undefined, windows.broadcast)
   const replays = new Replays(dataFolder)
   const say = (message: string, detail: string) => windows.broadcast('notice', { message, detail })
   const history = new History(dataFolder, undefined, say)

@@ -6,9 +6,10 @@ import { existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } f
 import { readdir } from 'node:fs/promises'
 import path from 'node:path'
 import { expandFileName, oneForEach } from '../app/catalogue/lab-files.ts'
-import type { Payload } from '../app/contract/api.ts'
+import type { FileSaved, Payload } from '../app/contract/api.ts'
 import type { Emit } from '../app/contract/host.ts'
 import { fileName, labId } from '../app/contract/values.ts'
+import { hashText } from '../app/formats/text-hash.ts'
 import { temporaryEnd, Writer } from './durable.ts'
 import { PreferencesFile } from './preferences.ts'
 import { ProgressFiles } from './progress.ts'
@@ -149,18 +150,33 @@ export class UserFiles {
     }
   }
 
-  /** Resolves when the edit is on the disk. */
-  async saveEdit(lab: string, file: string, text: string): Promise<void> {
+  /** Resolves when the edit is on the disk. `baseHash` identifies the text that it started from. */
+  async saveEdit(lab: string, file: string, text: string, baseHash?: string | null): Promise<void> {
     const target = this.#editPath(lab, file)
     this.#edited.add(lab)
-    await this.#texts.save(target, text)
-    this.#broadcast('fileSaved', { lab, file })
+    await this.#save(target, text, { lab, file }, baseHash)
   }
 
-  /** Removes one edit, or all of a lab; answers what they were, and when they are off the disk. */
+  /** Saves a text and tells every window about the save and about any conflict. */
+  async #save(
+    target: string,
+    text: string | null,
+    subject: FileSaved,
+    baseHash: string | null | undefined,
+  ): Promise<void> {
+    const onConflict = (copy: string): void => this.#broadcast('fileConflict', { ...subject, copy })
+    await this.#texts.save(target, text, { baseHash, onConflict })
+    this.#broadcast('fileSaved', subject)
+  }
+
+  /**
+   * Removes one edit, or all of a lab; answers what they were, and when they are off the disk.
+   * If `baseHashes` is given, any version that it does not list is kept in a copy.
+   */
   async removeEdits(
     lab: string,
     file?: string,
+    baseHashes?: Readonly<Record<string, string>>,
   ): Promise<{ removed: Record<string, string>; saved: Promise<unknown> }> {
     const stored = await this.#storedEdits(lab)
     const edits = oneForEach(stored)
@@ -169,9 +185,15 @@ export class UserFiles {
     const obsolete = Object.keys(stored).filter(isAffected)
     // A shared file's other services get files of their own before that file is removed.
     const kept = obsolete.flatMap(expandFileName).filter((name) => !names.includes(name))
-    await Promise.all(kept.map((name) => this.#texts.save(this.#editPath(lab, name), edits[name]!)))
+    await Promise.all(kept.map((name) => this.saveEdit(lab, name, edits[name]!)))
     const folder = this.#labFolder(lab)
-    const saved = obsolete.map((name) => this.#texts.save(path.join(folder, name), null))
+    const saved = obsolete.map((name) => {
+      // A window knows a shared file under the names of its services.
+      const hash = hashText(stored[name]!)
+      const isSeen = expandFileName(name).some((one) => baseHashes?.[one] === hash)
+      const baseHash = baseHashes && (isSeen ? hash : null)
+      return this.#save(path.join(folder, name), null, { lab, file: name }, baseHash)
+    })
     if (names.length === Object.keys(edits).length) this.#edited.delete(lab)
     const removed = Object.fromEntries(names.map((name) => [name, edits[name]!]))
     return { removed, saved: Promise.all(saved) }
@@ -205,8 +227,12 @@ export class UserFiles {
   }
 
   /** Resolves when the note is on the disk; an empty one is removed. */
-  saveNote(lab: string, text: string): Promise<void> {
-    return this.#texts.save(this.#notePath(lab), text === '' ? null : text)
+  saveNote(lab: string, text: string, baseHash?: string | null): Promise<void> {
+    const target = this.#notePath(lab)
+    const subject = { lab, file: path.basename(target), kind: 'note' } as const
+    // A window cannot tell an empty note from a missing one.
+    const base = baseHash === null ? hashText('') : baseHash
+    return this.#save(target, text === '' ? null : text, subject, base)
   }
 
   // ---- the end -----------------------------------------------------------------------------

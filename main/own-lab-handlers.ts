@@ -33,14 +33,14 @@ export function ownLabHandlers(
         consent.releaseLab(copy.lab)
         return copy
       }),
-    saveLabFile: async ({ lab, file, text }) => {
+    saveLabFile: async ({ lab, file, text, baseHash }) => {
       owned(lab)
       if (text === null && !file.startsWith('services/')) {
         throw fail('invalid', `A lab can’t be without ${file}.`)
       }
       // Loading the lab restricts it if it holds pending code, so this change stays pending too.
       if (consent.hasPending) await desk.inTurn(() => desk.lab(lab))
-      await own.save(lab, file, text)
+      await own.save(lab, file, text, baseHash)
       // Behind the answer: the file is safe, whatever is wrong with it.
       void desk.describeAnew(lab)
       return {}

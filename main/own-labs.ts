@@ -3,10 +3,12 @@ import { existsSync, mkdirSync, rmSync } from 'node:fs'
 import { mkdir, rename, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { fail } from '../app/contract/failure.ts'
+import type { Emit } from '../app/contract/host.ts'
 import { labId } from '../app/contract/values.ts'
 import { backUpUnlessUtf8 } from './backup.ts'
 import { temporaryEnd, Writer } from './durable.ts'
 import { reasonOf } from './refusal.ts'
+import { Texts } from './texts.ts'
 
 /** Path in a lab's folder → text. */
 type Files = Readonly<Record<string, string>>
@@ -17,11 +19,15 @@ export class OwnLabs {
   readonly folder: string
   readonly #data: string
   readonly #writer: Writer
+  readonly #texts: Texts
+  readonly #broadcast: Emit
 
-  constructor(dataFolder: string, writer = new Writer()) {
+  constructor(dataFolder: string, writer = new Writer(), broadcast: Emit = () => {}) {
     this.folder = path.join(dataFolder, 'labs')
     this.#data = dataFolder
     this.#writer = writer
+    this.#texts = new Texts(writer, (message, detail) => broadcast('notice', { message, detail }))
+    this.#broadcast = broadcast
   }
 
   /** Whether there is such a lab. */
@@ -44,11 +50,23 @@ export class OwnLabs {
   }
 
   /** Resolves when the file is on the disk, or for null off it. */
-  async save(id: string, file: string, text: string | null): Promise<void> {
+  async save(
+    id: string,
+    file: string,
+    text: string | null,
+    baseHash?: string | null,
+  ): Promise<void> {
     const target = path.join(this.#folderOf(id), file)
     // The editor shows a file that is not UTF-8 with replacement characters, which loses bytes.
     if (this.#writer.unsaved(target) === undefined) backUpUnlessUtf8(target)
-    await this.#writer.save(target, text)
+    const subject = { lab: id, file, kind: 'lab' } as const
+    await this.#texts.save(target, text, {
+      baseHash,
+      // A copy inside the lab's folder would be reported as a file that does not belong there.
+      copyPrefix: `${this.#binned(id)}.${file.replaceAll('/', '.')}`,
+      onConflict: (copy) => this.#broadcast('fileConflict', { ...subject, copy }),
+    })
+    this.#broadcast('fileSaved', subject)
   }
 
   /**
