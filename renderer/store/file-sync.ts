@@ -54,9 +54,12 @@ export async function reloadFiles(): Promise<void> {
     noteDrafts.accept(lab, fresh.ownNote || null, noteReadAt) && fresh.ownNote !== contents.ownNote
   const withCode = contents.summary.own ? mergeCustomLab(contents, fresh, codeReadAt) : contents
   const hasNewCode = edits !== shownEdits || withCode !== contents
-  if (!hasNewCode && !hasNewNote) return
+  // Code that another window imported must be locked here too.
+  const { needsConsent } = fresh
+  if (!hasNewCode && !hasNewNote && needsConsent === contents.needsConsent) return
 
-  const merged = hasNewNote ? { ...withCode, ownNote: fresh.ownNote } : withCode
+  const ownNote = hasNewNote ? fresh.ownNote : contents.ownNote
+  const merged = { ...withCode, ownNote, needsConsent }
   if (merged.definition !== contents.definition) {
     definitionStore.set({ lab, files: merged.definition })
   }
