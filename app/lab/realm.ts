@@ -16,6 +16,7 @@ import type { LabSpec } from '../sdk/orrery.d.ts'
 import type { RowChange } from '../trace/format.ts'
 import { instanceNames, serviceOf } from '../trace/named.ts'
 import { written } from '../world/builtins.ts'
+import { guardHostFunction, guardHostFunctions, guardPlatform } from '../world/host-functions.ts'
 import type { Platform } from '../world/platform.ts'
 import { keepStacks } from '../world/stack.ts'
 import { enterLab, installWorld, leaveCode } from '../world/world.ts'
@@ -30,11 +31,11 @@ import type { Doing, Problem } from './run.ts'
 import type { Recording, RunParts } from './run-parts.ts'
 import { Session } from './session.ts'
 
-export { judgeComparison, leaveCode, rehearse }
+export { guardHostFunction, judgeComparison, leaveCode, rehearse }
 
 /** Makes this realm the world that labs and services live in; called once. */
 export const installRealm = (platform: Platform) =>
-  installWorld(platform, [CallError, DatabaseError, labWords])
+  installWorld(guardPlatform(platform), [CallError, DatabaseError, labWords])
 
 /** Evaluates a lab's own files; a mistake in them is a problem, not an exception. */
 export function defineLab(
@@ -254,9 +255,10 @@ export function makeRun(
   const { services } = parts
   const isRead = Object.values(services).some(({ code }) => /stack|\\u/i.test(code))
   keepStacks(isRead || recording.options.hash !== null)
+  const { hash } = recording.options
   const session = new Session({
-    recording: recording.options,
-    ports: recording.ports,
+    recording: { ...recording.options, hash: hash && guardHostFunctions(hash) },
+    ports: guardHostFunctions(recording.ports),
     header: recording.header,
     databases:
       databases.length === 0
