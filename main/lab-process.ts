@@ -2,8 +2,8 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import os from 'node:os'
 import path from 'node:path'
-import { defaultLimits } from '../app/lab/limits.ts'
 import type { Report } from '../app/lab/protocol.ts'
+import { labProcessFlags } from '../app/supervisor/flags.ts'
 import { machineWord } from '../app/supervisor/machine.ts'
 import type { Clock, LabProcess } from '../app/supervisor/ports.ts'
 
@@ -31,7 +31,7 @@ export function forkNode(program: string): () => LabProcess {
     const machine = machineWord(process.env, path.delimiter, os.tmpdir())
     const child = fork(program, process.env.ORRERY_COLD ? ['--cold', machine] : [machine], {
       serialization: 'advanced',
-      execArgv: [`--max-old-space-size=${defaultLimits.memoryMb}`],
+      execArgv: [...labProcessFlags],
       env: {},
       stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
     })

@@ -5,8 +5,8 @@ import path from 'node:path'
 import type { Readable } from 'node:stream'
 import { setTimeout } from 'node:timers/promises'
 import { utilityProcess } from 'electron'
-import { defaultLimits } from '../app/lab/limits.ts'
 import type { Report } from '../app/lab/protocol.ts'
+import { labProcessFlags } from '../app/supervisor/flags.ts'
 import { machineWord } from '../app/supervisor/machine.ts'
 import type { Exit, LabProcess } from '../app/supervisor/ports.ts'
 import { saidLength } from './lab-process.ts'
@@ -41,7 +41,7 @@ export function forkUtility(program: string): () => LabProcess {
       {
         serviceName: 'Orrery lab',
         // A utility process takes Chromium's switches, not Node's.
-        execArgv: [`--js-flags=--max-old-space-size=${defaultLimits.memoryMb}`],
+        execArgv: [`--js-flags=${labProcessFlags.join(' ')}`],
         env: environment,
         stdio: ['ignore', 'ignore', 'pipe'],
       },

@@ -2,8 +2,8 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import os from 'node:os'
 import path from 'node:path'
-import { defaultLimits } from '../app/lab/limits.ts'
 import type { Report } from '../app/lab/protocol.ts'
+import { labProcessFlags } from '../app/supervisor/flags.ts'
 import { machineWord } from '../app/supervisor/machine.ts'
 import type { Clock, Exit, LabProcess } from '../app/supervisor/ports.ts'
 
@@ -25,7 +25,7 @@ export function nodeFork(program: string, temper: 'warm' | 'cold' = 'warm'): () 
     const machine = machineWord(process.env, path.delimiter, os.tmpdir())
     const child = fork(program, temper === 'cold' ? ['--cold', machine] : [machine], {
       serialization: 'advanced',
-      execArgv: [`--max-old-space-size=${defaultLimits.memoryMb}`],
+      execArgv: [...labProcessFlags],
       env: {},
       stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
     })

@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url'
 import { Worker } from 'node:worker_threads'
 import type { Command, Report } from '../app/lab/protocol.ts'
 import { machineIn } from '../app/supervisor/machine.ts'
+import { requireNoCodeGeneration } from './code-generation.ts'
 import { Forwarder } from './simulation/forwarder.ts'
 import type { ThreadData, ThreadMessage } from './simulation/messages.ts'
 import { SqlDesk } from './sql/desk.ts'
@@ -15,6 +16,7 @@ import { holdOptimizing } from './webassembly.ts'
 
 /** Local time and language of the machine must not reach a run. */
 process.env.TZ = 'UTC'
+requireNoCodeGeneration()
 
 const heartbeatMs = 50
 /** A first run that takes longer has use for optimized code, ms. */

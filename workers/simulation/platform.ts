@@ -1,11 +1,18 @@
 /** What Node knows of the web's standards, for a realm that has none of Node. */
 import { createHash } from 'node:crypto'
+import { types } from 'node:util'
 import { type Platform, urlParts } from '../../app/world/platform.ts'
 
 const encoder = new TextEncoder()
 const hashes = /^SHA-(1|256|384|512)$/i
 
-/** Nothing here throws: an error of the host's would be a way into it. */
+/**
+ * Lab code can pass its own objects as byte arrays. Node.js would inspect such an object to build an
+ * error message, and would pass host objects to its custom inspection method.
+ */
+const isBytes = (value: unknown): boolean => types.isUint8Array(value)
+
+/** Reports invalid input as null, so that the realm can throw an error of its own. */
 function attempt<T>(act: () => T): T | null {
   try {
     return act()
@@ -19,22 +26,28 @@ export const nodePlatform: Platform = {
   url: (text, base, changed) =>
     attempt(() => {
       const url = new URL(text, base)
-      if (changed !== undefined) Reflect.set(url, ...changed)
+      if (changed !== undefined) Reflect.set(url, changed[0], changed[1])
       return urlParts.map((part) => url[part]).join('\n')
     }),
-  encode: (text, into) => attempt(() => encoder.encodeInto(text, into).written) ?? 0,
+  encode: (text, into) =>
+    typeof text === 'string' && isBytes(into)
+      ? (attempt(() => encoder.encodeInto(text, into).written) ?? 0)
+      : 0,
   decoder: (encoding, { fatal = false, ignoreBOM = false }) =>
     attempt(() => {
-      const decoder = new TextDecoder(encoding, { fatal, ignoreBOM })
+      const decoder = new TextDecoder(encoding, { fatal: !!fatal, ignoreBOM: !!ignoreBOM })
       const decode = (bytes: Uint8Array | undefined, stream: boolean) =>
-        attempt(() => decoder.decode(bytes, { stream }))
+        bytes === undefined || isBytes(bytes)
+          ? attempt(() => decoder.decode(bytes, { stream }))
+          : null
       return { encoding: decoder.encoding, decode }
     }),
   digest: (name, bytes, into) =>
     attempt(() => {
-      if (!hashes.test(name)) return 0
+      if (typeof name !== 'string' || !hashes.test(name) || !isBytes(bytes)) return 0
       const digest = createHash(name.replace('-', '')).update(bytes).digest()
-      into.set(digest)
+      // Lab code can replace `into.set`, which would then receive the host's buffer.
+      Uint8Array.prototype.set.call(into, digest)
       return digest.length
     }) ?? 0,
 }

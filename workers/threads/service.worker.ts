@@ -13,11 +13,13 @@ withDrain((drain) => {
   const { realm: file, database, origin, ...data } = workerData as ServiceData
   const { api, makeFunction } = openRealm(file)
   const poster = (to: { postMessage: typeof port.postMessage }) => {
-    return (bytes: Uint8Array<ArrayBuffer>) => to.postMessage(bytes, [bytes.buffer])
+    return api.guardHostFunction((bytes: Uint8Array<ArrayBuffer>) =>
+      to.postMessage(bytes, [bytes.buffer]),
+    )
   }
   const station = api.makeStation({
     ...data,
-    clock: wallClock(origin),
+    clock: api.guardHostFunction(wallClock(origin)),
     drain,
     post: poster(port),
     askDatabase: database === null ? null : poster(database),
