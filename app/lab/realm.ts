@@ -13,6 +13,8 @@ import type { Tables, TablesOnDemand } from '../database/tables.ts'
 import { CallError, DatabaseError } from '../sdk/errors.ts'
 import { labWords } from '../sdk/lab.ts'
 import type { LabSpec } from '../sdk/orrery.d.ts'
+import { migrateServer } from '../server/migrations.ts'
+import type { ServerPort } from '../server/port.ts'
 import type { RowChange } from '../trace/format.ts'
 import { instanceNames, serviceOf } from '../trace/named.ts'
 import { written } from '../world/builtins.ts'
@@ -220,6 +222,20 @@ function migrationProblem({
   const file = `${service}.ts`
   const message = `Postgres refused the migration at ${file}:${line}: ${fields.message} (${fields.code})`
   return { code: 'database', message, file, line, service }
+}
+
+/** Like {@link prepareDatabase}, for a server on which the services' roles already exist. */
+export function prepareServerDatabase(
+  { name, services, isShared }: DatabasePlan,
+  server: ServerPort,
+  port: PostgresPort,
+  { migrations, doing }: Migrating,
+): PreparedDatabase | Problem {
+  const onMigration = ({ line }: Migration, file: string) =>
+    doing?.({ what: `the migration at ${file}:${line}`, file, line })
+  const state = migrateServer(server, port, { services, isShared, migrations, onMigration })
+  if ('fields' in state) return migrationProblem(state)
+  return { name, port, server, state, services, isShared }
 }
 
 /** Tables by owner, for the sentence about another service's table. */

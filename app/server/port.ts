@@ -18,8 +18,8 @@ export interface ServerPort {
   readonly isRepeatable: boolean
   /** Connections of an instance; statements beyond them queue at the instance. */
   readonly connections: number
-  /** A connection that has nothing of its own yet but what these statements give it. */
-  open(sql: string): LinePort
+  /** Opens a fresh session under the service's own login and runs `sql` in it. */
+  open(service: string, sql: string): LinePort
   /** Gives up one that waits for nothing; what it had is let go, so {@link settle} comes next. */
   leave(line: LinePort): void
   /**

@@ -72,7 +72,7 @@ export class Stepper<J extends Job> {
   open({ service, instance }: Session): Seat<J> | undefined {
     const { history, isShared } = this.#options
     const acts = `${connectAsSql(service, isShared)}; ${historySql(history)}`
-    const line = this.#attempt(() => this.#server.open(acts))
+    const line = this.#attempt(() => this.#server.open(service, acts))
     if (line === undefined) return undefined
     const seat = new Seat<J>(line, instance, this.#server, this.#history(), this.#common)
     seat.connection.acts = acts

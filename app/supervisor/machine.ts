@@ -7,18 +7,23 @@ export interface Machine {
   /** Folders of programs. */
   readonly folders: readonly string[]
   readonly temporary: string
+  /** The user's cache directory and home directory, if the environment names them. */
+  readonly cache?: string | undefined
+  readonly home?: string | undefined
 }
 
 const flag = '--machine='
 
 /** The word that tells a lab process. */
 export const machineWord = (
-  { ORRERY_POSTGRES = '', PATH = '' }: Readonly<Record<string, string | undefined>>,
+  env: Readonly<Record<string, string | undefined>>,
   separator: string,
   temporary: string,
 ): string => {
+  const { ORRERY_POSTGRES = '', PATH = '', XDG_CACHE_HOME, LOCALAPPDATA, HOME: home } = env
+  const cache = XDG_CACHE_HOME || LOCALAPPDATA
   const folders = PATH.split(separator).filter((folder) => folder !== '')
-  const machine: Machine = { postgres: ORRERY_POSTGRES, folders, temporary }
+  const machine: Machine = { postgres: ORRERY_POSTGRES, folders, temporary, cache, home }
   return flag + JSON.stringify(machine)
 }
 
