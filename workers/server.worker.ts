@@ -3,6 +3,7 @@
  * sleeps until this one has an answer.
  */
 import { type MessagePort, workerData } from 'node:worker_threads'
+import type { Tenants } from './server/accounts.ts'
 import { Cluster } from './server/cluster.ts'
 import { launch, type Place, type Server } from './server/launch.ts'
 import { Signal } from './server/signal.ts'
@@ -25,10 +26,10 @@ let cluster: Cluster | null = null
 
 const asked = {
   /** A server whose database is empty, in place of the one there was. */
-  async start(): Promise<void> {
+  async start(tenants: Tenants): Promise<void> {
     await asked.stop()
     server = await launch(place)
-    cluster = await Cluster.open(server.address)
+    cluster = await Cluster.open(server.address, tenants)
   },
   async stop(): Promise<void> {
     cluster?.close()

@@ -1,13 +1,17 @@
 /**
- * Who a service is to Postgres. Each has a role without special rights, so that no statement can
- * reach what is ours; services that share a database have a schema each besides.
+ * The PostgreSQL roles of services. Each service has a role without special privileges, and its own
+ * schema if it shares a database. On a server, the service logs in with that role. The embedded
+ * database has only one connection, so it switches roles with `SET ROLE`.
  */
 
 /** A name as it is written in SQL. */
 export const quotedName = (name: string): string => `"${name.replaceAll('"', '""')}"`
 
+/** The name of a service's role, which is also its login on a server. */
+export const loginOf = (service: string): string => `${service}_role`
+
 /** A service's role, as it is written in SQL. */
-export const roleOf = (service: string): string => quotedName(`${service}_role`)
+export const roleOf = (service: string): string => quotedName(loginOf(service))
 
 /** The schema that holds a service's tables. */
 export const schemaOf = (service: string, isShared: boolean): string =>
@@ -36,6 +40,6 @@ export function pathOf(service: string, isShared: boolean): string {
 export const actAsSql = (service: string, isShared: boolean): string =>
   `set role ${roleOf(service)}; set search_path to ${pathOf(service, isShared)}`
 
-/** The same of a connection that is the service's alone: its own `reset role` changes nothing. */
+/** Sets up a server session that has logged in with the service's own role. */
 export const connectAsSql = (service: string, isShared: boolean): string =>
-  `set session authorization ${roleOf(service)}; set search_path to ${pathOf(service, isShared)}`
+  `set search_path to ${pathOf(service, isShared)}`

@@ -4,10 +4,15 @@
  * several free at once: the seed says who goes on first.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
+import {
+  createTenantsSql,
+  overriddenDefaultsSql,
+  superuser,
+  type Tenants,
+  trustedSearchPath,
+} from './accounts.ts'
 import { type Address, Line, queryOf } from './line.ts'
 
-/** The owner of everything, who is nobody's service. */
-export const owner = 'orrery'
 /** A wait for a safe snapshot is told by nobody: looked for after so long, ms. */
 const silentMs = 50
 /** A wait for a lock is told, unless a session does not want to hear it: then after so many. */
@@ -47,13 +52,21 @@ export class Cluster {
     this.#monitor = monitor
   }
 
-  static async open(address: Address): Promise<Cluster> {
-    return new Cluster(address, await Line.open(address, owner))
+  /** Opens the only superuser session, which stays private to this class, and creates the roles. */
+  static async open(address: Address, tenants: Tenants): Promise<Cluster> {
+    const monitor = await Line.open(address, superuser, [['search_path', trustedSearchPath]])
+    await monitor.ask(createTenantsSql(tenants, address.password))
+    return new Cluster(address, monitor)
   }
 
-  /** Another connection; answers its number here and the number of the server's process. */
+  /** Logs in as `user`, and returns the connection's number and its backend's process ID. */
   async connect(user: string): Promise<{ line: number; process: number }> {
-    const line = await Line.open(this.#address, user)
+    if (user === superuser) throw new Error('only the monitor may log in as the superuser')
+    const defaults = (await this.#monitor.ask(overriddenDefaultsSql)).map((setting) => {
+      const at = setting.indexOf('=')
+      return [setting.slice(0, at), setting.slice(at + 1)] as const
+    })
+    const line = await Line.open(this.#address, user, defaults)
     return { line: this.#lines.push(line) - 1, process: line.process }
   }
 

@@ -2,38 +2,50 @@
  * A database on a server of its own, for a simulation: brought to where a run begins, stepped, and
  * taken back there.
  */
+import { loginOf } from '../../app/database/roles.ts'
 import type { LinePort, ServerPort } from '../../app/server/port.ts'
+import { maintenanceUser, type Tenants } from './accounts.ts'
 import { timed } from './clock.ts'
-import { anew, drawn, owner, type Settled } from './cluster.ts'
-import { changesOf, executeAll, keepRows } from './filling.ts'
+import { anew, drawn, type Settled } from './cluster.ts'
+import { changesOf, keepRows, tryAll } from './filling.ts'
 import type { Place } from './launch.ts'
 import { queryOf } from './line.ts'
 import { type Connected, LineBuffers } from './line-buffers.ts'
-import type { Operation, Step } from './log.ts'
+import type { Operation } from './log.ts'
 import { ServerEnded, ServerThread } from './thread.ts'
 
 /** How runs use a server. */
 export interface Use {
+  readonly tenants: Tenants
   /** Connections of each instance. */
   readonly connections: number
   /** Their code looks at numbers that go on from run to run: each has a new server. */
   readonly isExact: boolean
 }
 
+/** A connection and the role that it logged in with, which cannot change. */
+interface Login extends Connected {
+  readonly user: string
+}
+
 /** One database; all happens at once, while the thread that asks sleeps. */
 export class ServerDatabase implements ServerPort {
   readonly isRepeatable = process.platform !== 'win32'
   readonly connections: number
-  /** The owner's connection: `exec` answers at once. */
+  /** The maintenance connection, whose `exec` returns the answer at once. */
   readonly port: LineBuffers
   /** Sees everything a run does. */
   watch: ((what: Operation) => void) | null = null
-  readonly steps: Step[] = []
+  readonly tenants: Tenants
+  /** The operations that came before {@link snapshot}. */
+  readonly setup: Operation[] = []
   readonly #thread: ServerThread
   readonly #isExact: boolean
   /** Connections there are, and those of them that the run has not opened or has closed. */
-  #connected: Connected[] = []
-  #free: Connected[] = []
+  #connected: Login[] = []
+  #free: Login[] = []
+  /** The connections for queries from the SQL pane, by service. */
+  readonly #queryPorts = new Map<string, LineBuffers>()
   /** In the order in which the run opened them. */
   #lines: LineBuffers[] = []
   #settled: Settled[] = []
@@ -46,12 +58,13 @@ export class ServerDatabase implements ServerPort {
   #seed = 0
 
   /** Starts it, empty. Throws a {@link ServerEnded} if it does not start. */
-  constructor(program: URL, place: Place, { connections, isExact }: Use) {
+  constructor(program: URL, place: Place, { tenants, connections, isExact }: Use) {
+    this.tenants = tenants
     this.connections = connections
     this.#isExact = isExact
     this.#thread = new ServerThread(program, place)
     try {
-      this.port = new LineBuffers(this.#start(), (bytes, timeUs) => this.#ask(bytes, timeUs))
+      this.port = this.#immediatePort(this.#start())
     } catch (error) {
       this.#thread.close()
       throw error
@@ -68,12 +81,16 @@ export class ServerDatabase implements ServerPort {
   restore(seed: number): void {
     if ((this.#isExact && this.#isUsed) || !this.#refill()) {
       this.port.connected = this.#start()
-      for (const { timeUs, bytes } of this.steps) this.#ask(bytes, timeUs)
+      for (const operation of this.setup) this.repeat(operation)
       this.#keep()
       this.#isUsed = false
       this.#refill()
     }
     this.#isUsed = true
+    this.#begin(seed)
+  }
+
+  #begin(seed: number): void {
     this.#lines = []
     this.#free = [...this.#connected]
     this.#settled = []
@@ -86,30 +103,57 @@ export class ServerDatabase implements ServerPort {
     this.#thread.close()
   }
 
+  /** Starts an empty server and returns its maintenance connection. */
   #start(): Connected {
-    this.#thread.ask('start')
+    this.#thread.ask('start', this.tenants)
     this.#connected = []
-    return this.#thread.ask('connect', owner)
+    this.#queryPorts.clear()
+    this.#begin(0)
+    return this.#thread.ask('connect', maintenanceUser)
   }
 
-  /** Does a step again that another server's owner did. */
-  repeat(bytes: Uint8Array, timeUs: number | null): void {
-    this.#ask(bytes, timeUs)
+  /** Repeats an operation that was recorded on another server. */
+  repeat(operation: Operation): void {
+    if (operation.what === 'open') this.open(operation.service, operation.sql)
+    else if (operation.what === 'rest') this.rest()
+    else {
+      const line = this.#lines[operation.line]!
+      if (operation.what === 'leave') this.leave(line)
+      else if (operation.what === 'cancel') this.cancel(line)
+      else this.send(line, operation.bytes, operation.timeUs)
+    }
+    this.settle()
   }
 
-  /** To the owner's connection; what would have to wait there is refused. */
-  #ask(bytes: Uint8Array, timeUs: number | null): number {
-    if (!this.#isPrepared) this.steps.push({ timeUs, bytes })
-    const { line } = this.port.connected
-    const settled = this.#thread.ask('step', { line, bytes: timed(bytes), timeUs })
-    if (settled.length === 0) settled.push(...this.#thread.ask('cancel', line))
-    this.port.take(settled[0]!.bytes)
-    return this.port.answered
+  /** Returns a connection under the service's login that is not one of the run's connections. */
+  queryPortOf(service: string): LineBuffers {
+    let port = this.#queryPorts.get(service)
+    if (port === undefined) {
+      port = this.#immediatePort(this.#thread.ask('connect', loginOf(service)))
+      this.#queryPorts.set(service, port)
+    }
+    return port
+  }
+
+  /** Creates a port that answers at once. A statement that would wait for a lock is canceled. */
+  #immediatePort(connected: Connected): LineBuffers {
+    const port: LineBuffers = new LineBuffers(connected, (bytes, timeUs) => {
+      const { line } = port.connected
+      const settled = this.#thread.ask('step', { line, bytes: timed(bytes), timeUs })
+      if (settled.length === 0) settled.push(...this.#thread.ask('cancel', line))
+      port.take(settled[0]!.bytes)
+      return port.answered
+    })
+    return port
+  }
+
+  #record(operation: Operation): void {
+    if (!this.#isPrepared) this.setup.push(operation)
+    this.watch?.(operation)
   }
 
   #keep(): void {
-    // The owner acted for a service last.
-    executeAll(this.port, 'discard all')
+    this.#thread.ask('rest')
     this.#fill = keepRows(this.port)
     this.#changes = changesOf(this.port)
     this.#isSpoilt = false
@@ -121,8 +165,8 @@ export class ServerDatabase implements ServerPort {
     try {
       this.#thread.ask('rest')
       if (changesOf(this.port) !== this.#changes) return false
-      if (this.#fill !== null) executeAll(this.port, this.#fill)
-      return true
+      // The refill fails if a service has revoked its own privileges or added a rejecting trigger.
+      return this.#fill === null || tryAll(this.port, this.#fill) === null
     } catch (error) {
       if (error instanceof ServerEnded) return false
       throw error
@@ -131,14 +175,10 @@ export class ServerDatabase implements ServerPort {
 
   // ---- what a run does ---------------------------------------------------------------------
 
-  open(sql: string): LinePort {
-    this.watch?.({ what: 'open', sql })
+  open(service: string, sql: string): LinePort {
+    this.#record({ what: 'open', service, sql })
     const number = this.#lines.length
-    let connected = this.#free.shift()
-    if (connected === undefined) {
-      connected = this.#thread.ask('connect', owner)
-      this.#connected.push(connected)
-    }
+    const connected = this.#takeConnection(loginOf(service))
     const { line } = connected
     const buffers: LineBuffers = new LineBuffers(connected, (bytes, timeUs) => {
       this.send(buffers, bytes, timeUs)
@@ -151,19 +191,27 @@ export class ServerDatabase implements ServerPort {
     return buffers
   }
 
+  #takeConnection(user: string): Login {
+    const at = this.#free.findIndex((login) => login.user === user)
+    if (at >= 0) return this.#free.splice(at, 1)[0]!
+    const login = { ...this.#thread.ask('connect', user), user }
+    this.#connected.push(login)
+    return login
+  }
+
   /** Sends something to a connection, at a virtual time. */
   send(line: LinePort, bytes: Uint8Array, timeUs: number | null): void {
     const number = this.#lines.indexOf(line as LineBuffers)
-    this.watch?.({ what: 'send', line: number, bytes, timeUs })
+    this.#record({ what: 'send', line: number, bytes, timeUs })
     this.#step(this.#lines[number]!.connected.line, timed(bytes), timeUs)
   }
 
   leave(line: LinePort): void {
     const number = this.#lines.indexOf(line as LineBuffers)
-    this.watch?.({ what: 'leave', line: number })
+    this.#record({ what: 'leave', line: number })
     const { connected } = this.#lines[number]!
     this.#step(connected.line, anew, null)
-    this.#free.push(connected)
+    this.#free.push(this.#connected.find((login) => login.line === connected.line)!)
   }
 
   settle(): readonly LinePort[] {
@@ -179,7 +227,7 @@ export class ServerDatabase implements ServerPort {
 
   cancel(line: LinePort): void {
     const number = this.#lines.indexOf(line as LineBuffers)
-    this.watch?.({ what: 'cancel', line: number })
+    this.#record({ what: 'cancel', line: number })
     this.#settled.push(...this.#thread.ask('cancel', this.#lines[number]!.connected.line))
   }
 
@@ -190,16 +238,13 @@ export class ServerDatabase implements ServerPort {
   }
 
   rest(): void {
+    // After a run, this call only releases locks, so it is not part of the run's log.
+    if (!this.#isPrepared) this.setup.push({ what: 'rest' })
     this.#thread.ask('rest')
   }
 
   spoil(): void {
     this.#isSpoilt = true
-  }
-
-  /** A connection by the number the run gave it. */
-  lineOf(number: number): LinePort {
-    return this.#lines[number]!
   }
 
   #step(line: number, bytes: Uint8Array, timeUs: number | null): void {

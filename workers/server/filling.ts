@@ -14,13 +14,19 @@ export function rowsOf(port: PostgresPort, sql: string): (string | null)[][] {
   return rows
 }
 
-/** Several statements of ours, as one transaction. */
-export function executeAll(port: PostgresPort, sql: string): void {
+/** Runs several statements as one transaction, and returns the error message or null. */
+export function tryAll(port: PostgresPort, sql: string): string | null {
   const wire = new Wire(port)
   const answer = new Answer(port, Date)
   wire.query(sql)
   answer.read(wire.send(), undescribed())
-  if (answer.error !== null) throw new Error(`PostgreSQL refused “${sql}”: ${answer.error.message}`)
+  return answer.error?.message ?? null
+}
+
+/** Runs several statements as one transaction, and throws if one fails. */
+export function executeAll(port: PostgresPort, sql: string): void {
+  const failure = tryAll(port, sql)
+  if (failure !== null) throw new Error(`PostgreSQL refused “${sql}”: ${failure}`)
 }
 
 const isTheirs = (schema: string) =>

@@ -7,7 +7,6 @@ import { createHash, randomBytes } from 'node:crypto'
 import {
   chmodSync,
   chownSync,
-  cpSync,
   existsSync,
   mkdtempSync,
   readdirSync,
@@ -21,10 +20,11 @@ import { createServer } from 'node:net'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { installedSql } from '../../app/database/installed.ts'
+import { accountsSql, superuser } from './accounts.ts'
 import { clockSql } from './clock.ts'
-import { owner } from './cluster.ts'
 import { type Address, Line } from './line.ts'
-import type { Programs } from './programs.ts'
+import { type Programs, programEnvironment } from './programs.ts'
+import { restoreTemplate, storeTemplate } from './template-cache.ts'
 
 const isWindows = process.platform === 'win32'
 /** PostgreSQL refuses to be root. Root may give it another user: no account has to be made. */
@@ -71,6 +71,8 @@ export interface Place {
   readonly programs: Programs
   /** Folder for temporary files. */
   readonly temporary: string
+  /** Orrery's folder in the user's cache directory, or null if there is none. */
+  readonly cache: string | null
 }
 
 /** A server that runs. */
@@ -81,12 +83,38 @@ export interface Server {
 }
 
 /** Starts a server whose one database is empty. */
-export async function launch(place: Place): Promise<Server> {
-  tidy(place.temporary)
-  const template = await templateOf(place)
-  const folder = mkdtempSync(path.join(place.temporary, prefix))
-  copy(template, path.join(folder, 'data'))
-  return start(place.programs, folder)
+export async function launch({ programs, temporary, cache }: Place): Promise<Server> {
+  tidy(temporary)
+  const sql = [installedSql, clockSql(programs.major), changesSql, accountsSql].join('\n')
+  const key = [programs.folder, programs.version, sql].join('\0')
+  const name = `postgres-${createHash('sha256').update(key).digest('hex').slice(0, 16)}`
+  const fromCache = await inNewFolder(temporary, async (folder) => {
+    if (cache === null || !restoreTemplate(cache, name, path.join(folder, 'data'))) return null
+    handOver(folder)
+    // A template with damaged file contents does not start, and is recreated below.
+    return start(programs, folder).catch(() => null)
+  })
+  if (fromCache !== null) return fromCache
+  return inNewFolder(temporary, async (folder) => {
+    await createDataDirectory(programs, folder, sql)
+    if (cache !== null) storeTemplate(cache, name, path.join(folder, 'data'))
+    return start(programs, folder)
+  })
+}
+
+/** Gives `act` a new temporary folder, and removes the folder unless a server runs in it. */
+async function inNewFolder<T extends Server | null>(
+  temporary: string,
+  act: (folder: string) => Promise<T>,
+): Promise<T> {
+  const folder = mkdtempSync(path.join(temporary, prefix))
+  let server: T | null = null
+  try {
+    server = await act(folder)
+    return server
+  } finally {
+    if (server === null) rmSync(folder, { recursive: true, force: true, maxRetries: 3 })
+  }
 }
 
 /** A folder without a server is left where a program was killed while it made one. */
@@ -103,48 +131,32 @@ function tidy(temporary: string): void {
   }
 }
 
-function copy(from: string, to: string): void {
-  if (isWindows) {
-    cpSync(from, to, { recursive: true })
-    return
-  }
-  const env = { PATH: '/usr/bin:/bin' }
-  // A fifth of the time that Node takes for so many small files.
-  execFileSync('cp', ['-R', from, to], { env })
-  chmodSync(to, 0o700)
-  if (who.uid !== undefined) {
-    execFileSync('chown', ['-R', `${who.uid}:${who.gid}`, path.dirname(to)], { env })
-  }
+/** Gives a copied data directory the permissions and the owner that PostgreSQL requires. */
+function handOver(folder: string): void {
+  if (isWindows) return
+  chmodSync(path.join(folder, 'data'), 0o700)
+  if (who.uid === undefined) return
+  execFileSync('chown', ['-R', `${who.uid}:${who.gid}`, folder], { env: programEnvironment })
 }
 
-/** The folder that all begin as; it takes seconds to make, and stays for the next time. */
-async function templateOf({ programs, temporary }: Place): Promise<string> {
-  const sql = [installedSql, clockSql(programs.major), changesSql].join('\n')
-  const key = [programs.folder, programs.version, process.getuid?.(), sql].join('\0')
-  const name = createHash('sha256').update(key).digest('hex').slice(0, 16)
-  const template = path.join(temporary, `orrery-postgres-${name}`)
-  if (existsSync(template)) return template
-  const folder = mkdtempSync(path.join(temporary, prefix))
+/** Creates `folder/data` with one database, in which `sql` has run. This takes a few seconds. */
+async function createDataDirectory(programs: Programs, folder: string, sql: string): Promise<void> {
   if (who.uid !== undefined) chownSync(folder, who.uid, who.gid)
   initialise(programs, folder)
   const server = await start(programs, folder, true)
-  const line = await Line.open(server.address, owner)
-  for (const database of ['template1', 'template0']) {
-    await line.ask(`alter database ${database} is_template false`)
-    await line.ask(`drop database ${database}`)
-  }
-  await line.ask(sql)
-  await line.ask('checkpoint')
-  line.close()
-  await server.stop()
   try {
-    renameSync(path.join(folder, 'data'), template)
-  } catch (error) {
-    // Another process was faster.
-    if (!existsSync(template)) throw error
+    const line = await Line.open(server.address, superuser)
+    for (const database of ['template1', 'template0']) {
+      await line.ask(`alter database ${database} is_template false`)
+      await line.ask(`drop database ${database}`)
+    }
+    await line.ask(sql)
+    await line.ask('checkpoint')
+    line.close()
+  } finally {
+    await server.stop()
   }
-  rmSync(folder, { recursive: true, force: true })
-  return template
+  rmSync(path.join(folder, keepFile))
 }
 
 /** Counts changes of tables, functions and the like: these are not taken back by filling tables. */
@@ -164,11 +176,11 @@ function initialise({ folder: programs, major }: Programs, folder: string): void
   if (who.uid !== undefined) chownSync(file, who.uid, who.gid)
   const locale = major < 17 ? '' : '--locale-provider=builtin --builtin-locale=C.UTF-8'
   const auth = isWindows ? '--auth=password' : '--auth=trust'
-  const how = `-U ${owner} ${auth} -E UTF8 --locale=C ${locale} --wal-segsize=1 --no-sync --no-instructions`
+  const how = `-U ${superuser} ${auth} -E UTF8 --locale=C ${locale} --wal-segsize=1 --no-sync --no-instructions`
   const words = ['-D', path.join(folder, 'data'), `--pwfile=${file}`, ...how.split(/\s+/)]
   execFileSync(path.join(programs, 'initdb'), words, {
     ...who,
-    env: {},
+    env: programEnvironment,
     stdio: 'pipe',
     cwd: folder,
   })
@@ -214,7 +226,7 @@ async function start(programs: Programs, folder: string, isKept = false): Promis
   const child = spawn(command, all, {
     ...who,
     cwd: folder,
-    env: { PATH: '/usr/bin:/bin' },
+    env: programEnvironment,
     stdio: ['pipe', 'ignore', 'pipe'],
     // Ctrl-C in a terminal is for the program that owns it.
     detached: !isWindows,
@@ -243,13 +255,16 @@ async function ready(child: ChildProcess, address: Address): Promise<void> {
   for (let ms = 0; ms < startMs; ms += 5) {
     if (child.exitCode !== null) break
     try {
-      const line = await Line.open(address, owner)
+      const line = await Line.open(address, superuser)
       line.close()
       return
     } catch {
       await sleep(5)
     }
   }
+  // A server that is still starting must not outlive its folder.
+  if (isWindows) child.kill()
+  else child.stdin!.destroy()
   throw new Error(`PostgreSQL did not start: ${said.trim() || 'it did not say why'}`)
 }
 

@@ -12,6 +12,9 @@ export interface Address {
   readonly password: string
 }
 
+/** Settings that a session requests at login. They take precedence over its role's settings. */
+export type Settings = readonly (readonly [name: string, value: string])[]
+
 /** First bytes that only this side reads. */
 const keyData = 75
 const authentication = 82
@@ -53,20 +56,23 @@ export class Line {
   #unread = 0
   #changed: () => void = () => {}
 
-  private constructor({ to, password }: Address, user: string) {
+  private constructor({ to, password }: Address, user: string, settings: Settings) {
     this.#password = password
     this.#socket = connect(to)
     this.#socket.setNoDelay?.(true)
     this.#socket.on('data', (bytes) => this.#read(bytes))
     this.#socket.on('close', () => this.#become('gone'))
     this.#socket.on('error', () => {})
-    const words = Buffer.from(`user\0${user}\0database\0postgres\0\0`)
+    const parameters = [['user', user], ['database', 'postgres'], ...settings].flat()
+    const words = Buffer.from(`${parameters.join('\0')}\0\0`)
     this.#socket.write(Buffer.concat([int32(words.length + 8), int32(protocol), words]))
   }
 
   /** Connects; throws with what the server said if it refuses. */
-  static async open(address: Address, user: string): Promise<Line> {
-    const line = new Line(address, user)
+  static async open(address: Address, user: string, settings: Settings = []): Promise<Line> {
+    // A zero character would end the name early and could select another account.
+    if (user.includes('\0')) throw new Error('a role name cannot contain a zero character')
+    const line = new Line(address, user, settings)
     await line.settled()
     if (line.state === 'gone') throw new Error(textOf(line.answer) || 'nobody answers')
     return line

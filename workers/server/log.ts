@@ -1,9 +1,11 @@
 /** Everything a run does with a server, so that another server can do the same. */
+import type { Tenants } from './accounts.ts'
 import type { Place } from './launch.ts'
 
 /** One thing done, by the number that the run gave a connection. */
 export type Operation =
-  | { readonly what: 'open'; readonly sql: string }
+  | { readonly what: 'open'; readonly service: string; readonly sql: string }
+  | { readonly what: 'rest' }
   | { readonly what: 'leave'; readonly line: number }
   | { readonly what: 'cancel'; readonly line: number }
   | {
@@ -24,16 +26,12 @@ export interface ServerLogData {
   readonly bytes: number
 }
 
-/** What the owner sent before the first run, for another server to repeat. */
-export interface Step {
-  readonly timeUs: number | null
-  readonly bytes: Uint8Array
-}
-
 /** Where to begin again, and all that a run did from there: its server can be asked as it was. */
 export interface ServerStory {
   readonly place: Place
-  readonly steps: readonly Step[]
+  readonly tenants: Tenants
+  /** The operations that applied the migrations before the first run. */
+  readonly setup: readonly Operation[]
   readonly seed: number
   readonly log: ServerLogData
 }

@@ -10,6 +10,7 @@ import { ServerDatabase } from './database.ts'
 import type { Place } from './launch.ts'
 import { ServerLog, type ServerStory } from './log.ts'
 import { findPrograms, missing } from './programs.ts'
+import { findCacheFolder } from './template-cache.ts'
 import { ServerEnded } from './thread.ts'
 
 /** What a server is brought to before a run. */
@@ -64,6 +65,11 @@ export class ServerPool {
     let database: ServerDatabase
     try {
       database = new ServerDatabase(new URL(this.#servers!.program), place, {
+        tenants: {
+          services: [...plan.services],
+          isShared: plan.isShared,
+          extensions: [...plan.extensions],
+        },
         connections: plan.sessions!,
         isExact,
       })
@@ -71,13 +77,12 @@ export class ServerPool {
       if (error instanceof ServerEnded) return { code: 'database', message: `${error.message}.` }
       throw error
     }
-    const made = realm.prepareDatabase(plan, database.port, migrating)
-    if ('code' in made) {
+    const prepared = realm.prepareServerDatabase(plan, database, database.port, migrating)
+    if ('code' in prepared) {
       database.close()
-      return made
+      return prepared
     }
     database.snapshot()
-    const prepared: PreparedDatabase = { ...made, server: database }
     this.#kept.push({ key, database, prepared })
     return prepared
   }
@@ -110,7 +115,7 @@ export class ServerPool {
     database.watch = (what) => log.add(event(), what)
     return () => {
       database.watch = null
-      return { place, steps: database.steps, seed, log: log.data() }
+      return { place, tenants: database.tenants, setup: database.setup, seed, log: log.data() }
     }
   }
 
@@ -122,7 +127,7 @@ export class ServerPool {
     if (this.#servers === undefined) return null
     const { postgres, folders, temporary } = this.#servers.machine
     const programs = findPrograms(postgres, folders)
-    return programs && { programs, temporary }
+    return programs && { programs, temporary, cache: findCacheFolder(this.#servers.machine) }
   }
 
   #makeRoom(beside: readonly PreparedDatabase[]): void {

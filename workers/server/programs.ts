@@ -12,6 +12,12 @@ export interface Programs {
   readonly major: number
 }
 
+/**
+ * The environment of the server's programs. Without a locale, the macOS system libraries start a
+ * thread to look one up, and PostgreSQL exits with "postmaster became multithreaded during startup".
+ */
+export const programEnvironment = { PATH: '/usr/bin:/bin', LC_ALL: 'C' } as const
+
 /** Older ones lack what a run needs. */
 const leastMajor = 15
 const ending = process.platform === 'win32' ? '.exe' : ''
@@ -80,7 +86,7 @@ function programsIn(folder: string): Programs | null {
     const real = realpathSync(server)
     const said = execFileSync(real, ['--version'], {
       encoding: 'utf8',
-      env: {},
+      env: programEnvironment,
       stdio: ['ignore', 'pipe', 'ignore'],
     })
     const version = /(\d+)(?:\.\d+|devel|beta\d+|rc\d+)*/.exec(said)?.[0] ?? '0'
