@@ -1,0 +1,44 @@
+/** Helpers for the tests that check what lab code can reach outside its run. */
+import { chmodSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import type { Done, RunSpec } from '../../app/lab/run.ts'
+import type { Supervisor } from '../../app/supervisor/supervisor.ts'
+import { Kind } from '../../app/trace/format.ts'
+import { TraceReader } from '../../app/trace/reader.ts'
+
+/** A temporary folder with one marker file. Lab code must not read the file or add another. */
+export class MarkerFolder {
+  readonly path = mkdtempSync(path.join(tmpdir(), 'orrery-marker-'))
+  readonly file = path.join(this.path, 'marker.txt')
+  readonly text = 'contents of the marker file'
+
+  constructor() {
+    // When the tests run as root, the server runs as another user, who must have access too.
+    chmodSync(this.path, 0o777)
+    writeFileSync(this.file, this.text, { mode: 0o644 })
+  }
+
+  /** Returns the names of the files that were created beside the marker file. */
+  added(): string[] {
+    return readdirSync(this.path).filter((name) => name !== path.basename(this.file))
+  }
+
+  remove(): void {
+    rmSync(this.path, { recursive: true, force: true })
+  }
+}
+
+/** Makes a run and returns its outcome with the lines that it logged. */
+export async function runWithLog(
+  supervisor: Supervisor,
+  spec: RunSpec,
+): Promise<{ done: Done; logged: string[] }> {
+  const trace = new TraceReader()
+  const done = await supervisor.run(spec, (report) => {
+    if (report.type === 'trace') trace.append(report)
+  }).done
+  const rows = Array.from({ length: trace.count }, (_, i) => i + 1)
+  const logs = rows.filter((row) => trace.kind(row) === Kind.log)
+  return { done, logged: logs.map((row) => String(trace.payload(row))) }
+}
