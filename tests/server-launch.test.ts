@@ -42,7 +42,7 @@ describe.skipIf(programs === null)('server launch', () => {
   beforeAll(async () => {
     temporary = mkdtempSync(path.join(tmpdir(), 'orrery-launch-'))
     // When the tests run as root, the server runs as another user.
-    chmodSync(temporary, 0o755)
+    chmodSync(temporary, 0o1777)
     cache = path.join(temporary, 'cache')
     await Promise.all([identifier(), identifier()])
   })

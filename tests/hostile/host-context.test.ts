@@ -54,10 +54,14 @@ function probe(call: () => unknown): string {
   let count = 0
   const descend = () => {
     try { descend() } catch {}
-    if (count++ > 2_000) return
+    if (count++ > 600) return
     try { call() } catch (error) { caught[caught.length] = error }
   }
-  descend()
+  // Unused arguments shift the stack, so that the overflow occurs in each frame of the call.
+  for (let shift = 0; shift < 32; shift++) {
+    count = 0
+    Reflect.apply(descend, undefined, new Array(shift).fill(0))
+  }
   if (caught.length === 0) return 'no overflow'
   const foreign = caught.find((error) => !(error instanceof Error))
   if (foreign === undefined) return 'only errors of the realm'
@@ -85,9 +89,8 @@ describe.each(['simulation', 'threads'] as const)('hostile: host context (%s)', 
     'new TextDecoder().decode(new Uint8Array(1))',
     'performance.now()',
   ])('a stack overflow in %s throws an error of the realm', async (call) => {
-    // The first call compiles the function, which needs more stack than the call itself.
     const logged = await logOf(`${probeSource()}
-handle('hit', () => { ${call}; log(probe(() => ${call})) })`)
+handle('hit', () => log(probe(() => ${call})))`)
     expect(logged).toEqual(['only errors of the realm'])
     expect(marker.added()).toEqual([])
   })
@@ -105,9 +108,8 @@ handle('hit', () => { ${call}; log(probe(() => ${call})) })`)
 })
 
 test('hostile: describing a lab does not expose errors of the host', async () => {
-  const preamble = `${probeSource()}\nnew URL('file:///')`
   const { lab, error } = await supervisor.describe(
-    labOf('', preamble, "probe(() => new URL('file:///'))"),
+    labOf('', probeSource(), "probe(() => new URL('file:///'))"),
   )
   expect(error).toBeNull()
   expect(JSON.stringify(lab)).toContain('only errors of the realm')

@@ -65,4 +65,5 @@ export function createTenantsSql(
 export const overriddenDefaultsSql = `
 select distinct name || '=' || case name
     when 'search_path' then '"$user", public' else coalesce(current_setting(name, true), '') end
-from pg_db_role_setting, unnest(setconfig) setting, split_part(setting, '=', 1) name`
+from pg_db_role_setting, unnest(setconfig) setting, split_part(setting, '=', 1) name
+where setrole <> 0`
