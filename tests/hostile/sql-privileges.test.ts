@@ -285,3 +285,21 @@ describe.each([
     expect(marker.added()).toEqual([])
   })
 })
+
+test('hostile: extensions load although code generation is disabled', async () => {
+  const { done, logged } = await run({
+    isEmbedded: true,
+    migrations: ['citext', 'pgcrypto', 'pg_trgm', 'hstore', '"uuid-ossp"'].map(
+      (name) => `create extension ${name}`,
+    ),
+    steps: [
+      [
+        'query',
+        `select 'A'::citext = 'a' as same, length(digest('a', 'sha256')) as bytes,
+          similarity('ab', 'ab') as score, 'a=>1'::hstore -> 'a' as value`,
+      ],
+    ],
+  })
+  expect(done.result.error).toBeNull()
+  expect(logged).toEqual(['[{"same":true,"bytes":32,"score":1,"value":"1"}]'])
+})
