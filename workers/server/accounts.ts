@@ -41,7 +41,7 @@ export function allowLoginSql(role: string, password: string): string {
   return `alter role ${role} login${clause}`
 }
 
-/** Creates the services' roles and schemas. It runs as the superuser before any SQL from the lab. */
+/** Creates the services' roles and schemas. It runs as the superuser before the lab's SQL. */
 export function createTenantsSql(
   { services, isShared, extensions }: Tenants,
   password: string,

@@ -14,7 +14,7 @@ export interface Programs {
 
 /**
  * The environment of the server's programs. Without a locale, the macOS system libraries start a
- * thread to look one up, and PostgreSQL exits with "postmaster became multithreaded during startup".
+ * thread to find one, and PostgreSQL exits with "postmaster became multithreaded during startup".
  */
 export const programEnvironment = { PATH: '/usr/bin:/bin', LC_ALL: 'C' } as const
 

@@ -7,8 +7,8 @@ const encoder = new TextEncoder()
 const hashes = /^SHA-(1|256|384|512)$/i
 
 /**
- * Lab code can pass its own objects as byte arrays. Node.js would inspect such an object to build an
- * error message, and would pass host objects to its custom inspection method.
+ * Lab code can pass its own objects as byte arrays. Node.js would inspect such an object to build
+ * an error message, and would pass host objects to its custom inspection method.
  */
 const isBytes = (value: unknown): boolean => types.isUint8Array(value)
 
