@@ -2,7 +2,6 @@
  * One connection, used in the name of several sessions: statements are executed at once, in real
  * time; when they happen in virtual time is the actor's affair.
  */
-import { planAhead } from './ahead.ts'
 import { type Answer, Status } from './answer.ts'
 import type { DateClass, Times } from './cells.ts'
 import { installHistorySql, planWithoutOwnTriggers } from './installed.ts'
@@ -10,20 +9,11 @@ import type { Session } from './job.ts'
 import { Line } from './line.ts'
 import type { PostgresPort } from './port.ts'
 import { type Possessions, possessionsOf } from './possessions.ts'
-import {
-  discardRefusal,
-  isRefused,
-  isStale,
-  mustSucceed,
-  refusalBefore,
-  refusalOfScript,
-  wrongCount,
-} from './refusals.ts'
+import { discardRefusal, mustSucceed, refusalBefore, refusalOfScript } from './refusals.ts'
 import { admitSql } from './roles.ts'
 import { Sessions, type SessionsState } from './sessions.ts'
-import { kindOf, statementWords } from './sql.ts'
-import { type Statement, Statements } from './statements.ts'
-import { bringsCode } from './steady.ts'
+import { statementWords } from './sql.ts'
+import { classifyStatement, type Statement } from './statements.ts'
 import type { EncodedParams } from './values.ts'
 
 /** How a connection is set up. */
@@ -35,14 +25,9 @@ export interface ConnectionOptions {
   readonly history: boolean
 }
 
-/** Stands for the owner of the database among the services that have statements. */
-const owner = ''
-
 /** What {@link Connection.reset} goes back to. */
 export interface ConnectionState {
-  readonly statements: Statements
   readonly sessions: SessionsState
-  readonly hasCode: boolean
 }
 
 /** The one connection to a database, and what is open there. */
@@ -52,9 +37,6 @@ export class Connection {
   readonly #line: Line
   readonly #options: ConnectionOptions
   readonly sessions: Sessions
-  #statements = new Statements()
-  /** Tables changed in the open transaction: statements parsed in it may not outlive it. */
-  #tablesChanged = false
 
   constructor(port: PostgresPort, options: ConnectionOptions) {
     this.port = port
@@ -63,7 +45,6 @@ export class Connection {
     this.answer = this.#line.answer
     this.sessions = new Sessions({
       command: (sql) => this.#line.commandOrEnd(sql),
-      renamed: () => this.#statements.clear(),
       ...options,
     })
   }
@@ -89,32 +70,9 @@ export class Connection {
     params: EncodedParams,
     isControl = false,
   ): Statement | null {
-    const wasIdle = this.isIdle
-    let statement = this.#prepared(session, sql, isControl)
-    if (statement === null) return null
-    this.#run(statement, params)
-    const { error } = this.answer
-    if (error !== null && wasIdle && isStale(error)) {
-      // Tables changed behind our back, in a function; nothing was executed yet.
-      this.#statements.clear()
-      statement = this.#prepared(session, sql, isControl)
-      if (statement === null) return null
-      this.#run(statement, params)
-    }
-    this.#settle(statement)
+    const statement = this.#run(session, sql, params, isControl)
+    if (statement !== null) this.#settle(statement)
     return statement
-  }
-
-  /**
-   * Parses and plans a statement without executing it, so that a snapshot holds it ready, and what
-   * Postgres had to look up for it. One that Postgres refuses is for the run to be told of.
-   */
-  prepare(session: Session, sql: string): void {
-    const isControl = isRefused(kindOf(statementWords(sql)[0] ?? []))
-    const statement = this.#prepared(session, sql, isControl)
-    if (statement === null) return
-    this.sessions.note(statement.leaves)
-    planAhead(this.#line, statement)
   }
 
   /** Executes several statements at once, as one transaction: tables and first rows. */
@@ -127,33 +85,23 @@ export class Connection {
     }
     this.#setUp(session)
     if (this.fatal !== null) return
-    this.#line.reads.hasCode ||= statements.some(bringsCode)
     this.#line.wire.query(sql)
     this.#line.send()
     this.#note(possessionsOf(sql, statements))
     // A dump begins by emptying the path, which is not meant for whoever comes after it.
     this.sessions.upset()
     if (this.answer.error !== null || !this.isIdle) return
-    this.#statements.clear()
     this.#install()
   }
 
   /** Asks as the owner of the database, outside any transaction; answers the last one's rows. */
   ask(sql: string, times?: Times): unknown[] {
-    this.#asOwner()
+    this.becomeOwner()
     return this.#line.command(sql, times)
   }
 
-  /** The same for what is asked after every run: {@link reset} brings it back parsed. */
-  askAgain(sql: string, times?: Times): unknown[] {
-    this.#asOwner()
-    const statement = this.#statements.find(owner, sql) ?? this.#parsed(owner, sql)
-    if (statement !== null) this.#run(statement, [], times)
-    // A service may have had the connection forget it.
-    return this.answer.error === null ? this.answer.rows : this.#line.command(sql, times)
-  }
-
-  #asOwner(): void {
+  /** Rolls back any open transaction and sets aside the role and settings of the last session. */
+  becomeOwner(): void {
     if (!this.isIdle) this.#line.command('rollback')
     this.sessions.enter(null)
   }
@@ -161,11 +109,6 @@ export class Connection {
   /** Makes a service's role, once in a database's life. */
   admit(service: string): void {
     this.ask(admitSql(service, this.#options.isShared))
-  }
-
-  /** From now on nothing is answered from memory. */
-  readAnew(): void {
-    this.#line.reads.isOff = true
   }
 
   /**
@@ -176,78 +119,45 @@ export class Connection {
     let rows: readonly unknown[] = []
     if (this.fatal !== null || this.answer.status === Status.failed) return rows
     this.#aside(() => {
-      const statement = this.#prepared(session, sql, false)
-      if (statement !== null) this.#run(statement, [])
+      this.#run(session, sql, [], false)
       rows = this.answer.rows
     })
     return rows
   }
 
-  /** Goes on as a new connection with these statements prepared: after a snapshot's restore. */
-  reset({ statements, sessions, hasCode }: ConnectionState): void {
-    this.#statements = statements.copy()
+  /** Continues as a new connection after the snapshot has been restored. */
+  reset({ sessions }: ConnectionState): void {
     this.sessions.reset(sessions)
-    this.#line.reset(hasCode)
-    this.#tablesChanged = false
+    this.#line.reset()
   }
 
   /** What to come back to by {@link reset}; the connection must be its owner's. */
   state(): ConnectionState {
-    const { hasCode } = this.#line.reads
-    return { statements: this.#statements.copy(), sessions: this.sessions.state(), hasCode }
+    return { sessions: this.sessions.state() }
   }
 
-  /** The statement, parsed if need be; null if it was refused, with the error in {@link answer}. */
-  #prepared(session: Session, sql: string, isControl: boolean): Statement | null {
+  /** Returns null if the statement was not sent; {@link answer} then holds the error. */
+  #run(session: Session, sql: string, params: EncodedParams, isControl: boolean): Statement | null {
     this.#setUp(session)
     if (this.fatal !== null) return null
-    const { service } = session
-    const known = this.#statements.find(service, sql)
-    if (known !== undefined && (isControl || !isRefused(known.kind))) return known
-    return this.#parsed(service, sql, isControl)
-  }
-
-  #parsed(service: string, sql: string, isControl = false): Statement | null {
-    const statement = this.#statements.create(sql)
-    const refused = isControl ? null : refusalBefore(statement, this.isIdle)
+    const statement = classifyStatement(sql)
+    let refused = isControl ? null : refusalBefore(statement, this.isIdle)
+    if (statement.discardsTables && this.sessions.othersHaveTables) refused ??= discardRefusal
     if (refused !== null) {
       this.answer.refuse(refused)
       return null
     }
-    this.#line.wire.parse(statement.name, sql)
-    this.#line.wire.describe(statement.name)
-    this.#line.wire.sync()
-    this.#line.send(statement)
-    if (this.answer.error !== null) return null
-    this.#statements.keep(service, statement)
+    if (isControl) {
+      this.#line.wire.query(sql)
+      this.#line.send()
+    } else this.#line.execute(sql, params)
     return statement
-  }
-
-  #run(statement: Statement, params: EncodedParams, times?: Times): void {
-    const { types, discardsTables } = statement
-    if (discardsTables && this.sessions.othersHaveTables) {
-      this.answer.refuse(discardRefusal)
-      return
-    }
-    if (types.length !== params.length) {
-      this.answer.refuse(wrongCount(types.length, params.length))
-      return
-    }
-    this.#line.execute(statement, params, times)
   }
 
   #settle({ kind, upsets, isPlan, leaves }: Statement): void {
     if (isPlan) this.answer.rows = planWithoutOwnTriggers(this.answer.rows)
     this.#note(leaves)
     if (upsets) this.sessions.upset()
-    if (kind === 'schema' || kind === 'rollbackTo' || upsets) {
-      this.#statements.clear()
-      this.#tablesChanged ||= !this.isIdle
-    }
-    if (this.isIdle && this.#tablesChanged) {
-      this.#tablesChanged = false
-      this.#statements.clear()
-    }
     if (kind === 'schema' && this.answer.error === null) this.#install()
   }
 
@@ -280,7 +190,6 @@ export class Connection {
    * within a transaction, the change would be undone when that fails.
    */
   #setUp(session: Session): void {
-    for (const name of this.#statements.takeStale()) this.#line.wire.close(name)
     if (this.isIdle && this.fatal === null) this.sessions.enter(session)
   }
 }
