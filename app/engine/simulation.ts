@@ -29,6 +29,7 @@ import { type Orders, ordersOf } from './orders.ts'
 import { headerFields, type Plan, type SimulationPorts } from './plan.ts'
 import type { RunRecorder } from './recorder.ts'
 import type { PlainError, Run } from './run.ts'
+import { Warnings } from './warnings.ts'
 
 /** The state of a run, and its loop over the agenda. What its parts use is told in {@link Run}. */
 export class Simulation implements Run {
@@ -49,6 +50,7 @@ export class Simulation implements Run {
   /** Null in a run nobody will look at. */
   readonly messageLog: MessageLog | null
   readonly failures: Failures
+  readonly warnings = new Warnings()
   readonly lateRequests = new LateRequests()
   /** Who holds back what is to be overtaken; null when nothing is. */
   orders: Orders | null

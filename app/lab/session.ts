@@ -238,7 +238,7 @@ export class Session {
       error,
       uncaught: [...sim.failures.problems.values()],
       idleFaults: this.#idleFaults(),
-      remarks: sim.databases?.remarks(endUs) ?? [],
+      remarks: [...sim.warnings.list(), ...(sim.databases?.remarks(endUs) ?? [])],
       ...this.#measured(exercise, judged.view),
     }
   }

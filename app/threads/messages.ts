@@ -34,6 +34,8 @@ export const toHub = {
   start: 14,
   /** id, instance, µs to finish, line, span, request, row, time: it is to stop one. */
   stop: 15,
+  /** key, remark: a warning about the service's code. */
+  warning: 16,
 } as const
 
 /** From the hub to an instance. */

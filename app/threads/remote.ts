@@ -9,7 +9,7 @@ import type { Asker, Instance } from '../engine/instance.ts'
 import { launch, retire, type Wish } from '../engine/platform.ts'
 import type { Sending } from '../engine/sending.ts'
 import type { MessageInfo } from '../engine/subscriber.ts'
-import type { Problem } from '../lab/run.ts'
+import type { Problem, Remark } from '../lab/run.ts'
 import { type Taking, take } from '../sdk/message-words.ts'
 import { Kind } from '../trace/format.ts'
 import type { Levers } from './levers.ts'
@@ -75,6 +75,8 @@ obey[toHub.metric] = ({ hub }, [, kind, name, value]) =>
   hub.metrics[kind as 'count' | 'gauge' | 'observe'](name as string, value as number)
 obey[toHub.problem] = ({ hub }, [, problem, thrown]) =>
   hub.noteProblem(problem as Problem, thrown as boolean)
+obey[toHub.warning] = ({ hub }, [, key, remark]) =>
+  hub.warnings.add(key as string, () => remark as Remark)
 obey[toHub.end] = ({ hub }, [, problem]) => hub.end(problem as Problem)
 
 /** A promise with what settles it. */
@@ -161,6 +163,7 @@ export class Remote {
   #afterwards([kind, first, second]: readonly unknown[]): void {
     const { hub, instance } = this
     if (kind === toHub.problem) hub.noteProblem(first as Problem, second as boolean)
+    else if (kind === toHub.warning) hub.warnings.add(first as string, () => second as Remark)
     else if (kind === toHub.end) hub.end(first as Problem)
     else if (kind === toHub.threw)
       hub.failures.thrown(errorAgain(second as ThrownError), instance, '')

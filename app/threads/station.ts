@@ -67,6 +67,7 @@ export class Station extends WallSimulation implements StationRun {
     super(plan, { header, nativeThen, locate, databases }, parts)
     this.#parts = parts
     this.outbox = new Outbox(parts.post)
+    this.warnings.onAdded = (key, remark) => this.outbox.push([toHub.warning, key, remark])
     this.instance = this.#deploy(parts.life)
     this.crashPoints = new CrashCalls(this, parts.levers, (news) => this.#died(news))
     this.processor = new Processor(this, parts.levers)

@@ -97,7 +97,8 @@ async function runParts(
   trace.settle()
   const ask = await host.checks.of(session, copied, { exercise: spec.exercise })
   const judging = { exercise: spec.exercise, ask }
-  const outcome = { ...session.finish(tables, judging), remarks }
+  const finished = session.finish(tables, judging)
+  const outcome = { ...finished, remarks: [...finished.remarks, ...remarks] }
   const result = resultOf(spec, outcome, '', session.knobs, shown, began)
   return { result, series: outcome.series, shapes, changes }
 }
