@@ -1,6 +1,7 @@
 /** Errors of the learner's code: made plain data, located, counted. */
 import type { Problem } from '../lab/run.ts'
 import { Kind } from '../trace/format.ts'
+import { toText } from '../trace/to-text.ts'
 import type { Instance } from './instance.ts'
 import type { SimulationPorts } from './plan.ts'
 import type { PlainError, Run } from './run.ts'
@@ -10,6 +11,9 @@ export type CountedProblem = Problem & { count: number; thrown: boolean }
 
 /** Different problems that are kept. */
 const maxProblems = 100
+
+const nodeExitNote =
+  ' (Node.js would exit on this unhandled error, but the simulated instance keeps running)'
 
 /** A run as its failures see it. */
 interface FailingRun extends Pick<Run, 'span' | 'request' | 'record' | 'payload' | 'recorder'> {
@@ -29,8 +33,11 @@ export class Failures {
     this.#locate = locate
   }
 
-  /** An error nobody caught: recorded, and the run goes on. */
-  uncaught(error: unknown, instance: Instance | null): Problem {
+  /**
+   * Records an uncaught error; the run continues. `exitsNode` marks an error that would end a
+   * Node.js process. Only the report says so, because the trace's payload is in the fingerprint.
+   */
+  uncaught(error: unknown, instance: Instance | null, exitsNode = false): Problem {
     const sim = this.#sim
     const problem = this.#problemOf(error, instance, '')
     if (instance !== null && sim.crashRows.holds(instance)) return problem
@@ -38,8 +45,9 @@ export class Failures {
     const line = problem.line ?? 0
     sim.record(Kind.uncaught, lane, 0, 0, line, sim.span, sim.request, 0)
     sim.payload({ message: problem.message })
-    this.#note(problem, false)
-    return { ...problem, event: sim.recorder.count }
+    const reported = exitsNode ? { ...problem, message: problem.message + nodeExitNote } : problem
+    this.#note(reported, false)
+    return { ...reported, event: sim.recorder.count }
   }
 
   /** What a handler threw, as data for its caller. */
@@ -75,15 +83,15 @@ export class Failures {
 
 /** Name, message and own fields of whatever was thrown. */
 function plainError(error: unknown): PlainError {
-  if (error === null || typeof error !== 'object') return { name: 'Error', message: String(error) }
+  if (error === null || typeof error !== 'object') return { name: 'Error', message: toText(error) }
   const { name, message } = error as Error
   const fields: Record<string, unknown> = {}
   for (const [key, value] of Object.entries(error)) {
     if (value === null || ['string', 'number', 'boolean'].includes(typeof value))
       fields[key] = value
   }
-  fields.name = String(name ?? 'Error')
-  fields.message = String(message ?? '')
+  fields.name = toText(name ?? 'Error')
+  fields.message = toText(message ?? '')
   return fields as unknown as PlainError
 }
 
@@ -99,5 +107,5 @@ const sqlMistake = /^(08P01|0A|22|25|42|54)/
 function isMistake(error: unknown): boolean {
   if (error === null || typeof error !== 'object') return false
   const { name, code } = error as { name?: string; code?: string }
-  return mistakes.has(String(name)) || (name === 'DatabaseError' && sqlMistake.test(String(code)))
+  return mistakes.has(toText(name)) || (name === 'DatabaseError' && sqlMistake.test(toText(code)))
 }

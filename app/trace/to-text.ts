@@ -1,0 +1,8 @@
+/** Converts any value to a string, including an object for which `String` throws. */
+export function toText(value: unknown): string {
+  try {
+    return String(value)
+  } catch {
+    return '[object Object]'
+  }
+}
