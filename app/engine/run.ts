@@ -66,7 +66,7 @@ export interface Run extends Journal {
   /** Ends the run early; the first reason stays. */
   end(problem: Problem): void
   /** An error nobody caught: recorded, and the run goes on. */
-  uncaught(error: unknown, instance: Instance | null): Problem
+  uncaught(error: unknown, instance: Instance | null, exitsNode?: boolean): Problem
   /** What a handler threw, as data for its caller. */
   thrown(error: unknown, instance: Instance, handler: string): PlainError
 }

@@ -191,8 +191,8 @@ export class Simulation implements Run {
     return bytes
   }
 
-  uncaught(error: unknown, instance: Instance | null): Problem {
-    return this.failures.uncaught(error, instance)
+  uncaught(error: unknown, instance: Instance | null, exitsNode?: boolean): Problem {
+    return this.failures.uncaught(error, instance, exitsNode)
   }
 
   thrown(error: unknown, instance: Instance, handler: string): PlainError {

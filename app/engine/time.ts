@@ -127,13 +127,13 @@ export function onFire(sim: Run, event: Event): boolean {
         },
         (error: unknown) => {
           timer.running = false
-          sim.uncaught(error, instance)
+          sim.uncaught(error, instance, true)
         },
       )
     } else timer.running = false
   } catch (error) {
     timer.running = false
-    sim.uncaught(error, instance)
+    sim.uncaught(error, instance, true)
   }
   return true
 }

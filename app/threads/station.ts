@@ -282,8 +282,8 @@ export class Station extends WallSimulation implements StationRun {
     this.outbox.push([toHub.crash, because, restartAfterUs, line, this.span, this.request])
   }
 
-  override uncaught(error: unknown, instance: Instance | null): Problem {
-    const problem = super.uncaught(error, instance)
+  override uncaught(error: unknown, instance: Instance | null, exitsNode?: boolean): Problem {
+    const problem = super.uncaught(error, instance, exitsNode)
     this.outbox.push([toHub.problem, problem, false])
     return problem
   }

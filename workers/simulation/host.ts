@@ -69,7 +69,7 @@ export class Host {
     this.checks = new SqlChecks(() => this.pool.giveAway())
     process.on('unhandledRejection', (reason, promise) => {
       const { current } = this
-      if (current !== null) current.sim.uncaught(reason, current.sim.current)
+      if (current !== null) current.sim.uncaught(reason, current.sim.current, true)
       // A promise of the realm's is left over from a run that is over; one of ours is a mistake.
       else if (promise instanceof Promise) throw reason
     })

@@ -39,7 +39,7 @@ withDrain((drain) => {
     isQueued = true
   }
   process.on('unhandledRejection', (reason) => {
-    station.uncaught(reason, station.instance)
+    station.uncaught(reason, station.instance, true)
   })
   port.on('message', (bytes: Uint8Array) => {
     station.hear(bytes)
