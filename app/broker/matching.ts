@@ -1,4 +1,5 @@
 /** Does a binding want a message? As RabbitMQ answers it, for each type of exchange. */
+import { toText } from '../trace/to-text.ts'
 
 /** What a header or a condition on it may be. */
 export type HeaderValue = string | number | boolean | null
@@ -10,7 +11,7 @@ const wordsOf = (key: string): string[] => (key === '' ? [] : key.split('.'))
 
 /** Does a pattern fit a key? `*` is exactly one word, `#` any number of them, also none. */
 export function fitsTopic(pattern: string, key: string): boolean {
-  const [wanted, words] = [wordsOf(pattern), wordsOf(key)]
+  const [wanted, words] = [wordsOf(toText(pattern)), wordsOf(toText(key))]
   let at = 0
   let word = 0
   // Where the last `#` stood, and how many words it has swallowed: only that one is tried again.
@@ -38,7 +39,7 @@ export function fitsTopic(pattern: string, key: string): boolean {
  * asks only that the header is there.
  */
 export function fitsHeaders(conditions: Headers, headers: Headers): boolean {
-  const match = String(conditions['x-match'] ?? 'all')
+  const match = toText(conditions['x-match'] ?? 'all')
   const counts = (name: string) =>
     match.endsWith('-with-x') ? name !== 'x-match' : !name.startsWith('x-')
   const asked = Object.entries(conditions).filter(([name]) => counts(name))
@@ -50,5 +51,5 @@ export function fitsHeaders(conditions: Headers, headers: Headers): boolean {
 /** All keys a message goes by: its own, and those its headers `CC` and `BCC` add. */
 export function keysOf(key: string, headers: Headers): readonly string[] {
   const more = ['CC', 'BCC'].flatMap((name) => headers[name] ?? [])
-  return more.length === 0 ? [key] : [key, ...more.map(String)]
+  return more.length === 0 ? [key] : [key, ...more.map(toText)]
 }

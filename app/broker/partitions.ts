@@ -1,4 +1,5 @@
 /** Which partition a record goes to, and who of a group reads which. */
+import { toText } from '../trace/to-text.ts'
 
 const multiplier = 0x5bd1e995
 const seed = 0x9747b28c
@@ -36,7 +37,7 @@ function utf8(text: string): number[] {
 
 /** Partition of a key, from 0: the one that Kafka's clients choose. */
 export const partitionOf = (key: string, partitions: number): number =>
-  (murmur2(key) & 0x7fffffff) % partitions
+  (murmur2(toText(key)) & 0x7fffffff) % partitions
 
 /**
  * Deals partitions out to the members of a group, as evenly as can be. Everybody keeps what they

@@ -25,7 +25,8 @@ export class BrokerCore extends Consuming {
    * Throws a refusal for an exchange that takes nothing from outside.
    */
   publish(message: Stored): number {
-    const { name, key = '', headers = {} } = message
+    const { name, key = '' } = message
+    const headers = message.headers ?? {}
     const log = this.logs.get(name)
     if (log !== undefined) return this.#append(log, message)
     const routed = this.exchanges.has(name) ? this.exchanges.route(name, { key, headers }) : null

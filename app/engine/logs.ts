@@ -40,7 +40,7 @@ export class TopicLog {
   append(message: Stored): Stored {
     const { length } = this.partitions
     const partition =
-      message.key === undefined ? this.#turn++ % length : partitionOf(message.key, length)
+      (message.key ?? null) === null ? this.#turn++ % length : partitionOf(message.key!, length)
     const { records } = this.partitions[partition]!
     const record = { ...message, partition, offset: this.partitions[partition]!.end++ }
     records.push(record)
