@@ -4,6 +4,9 @@ const maxDepth = 100
 /** Thrown inside; {@link copy} then looks for the place. */
 const refused = Symbol('refused')
 
+/** Thrown for a value that cannot be copied, so that callers can say which argument it was. */
+export class NotPlainDataError extends TypeError {}
+
 /**
  * Deep copy of plain data: null, booleans, numbers, strings, bigints, dates, arrays and plain
  * objects. Throws a TypeError that names the place of anything else, and of a cycle.
@@ -74,14 +77,14 @@ function containsItself(value: unknown): boolean {
 function refusal(value: unknown): TypeError {
   const found = culpritIn(value, '', 0)
   if (found === null || found.what === '')
-    return new TypeError(
+    return new NotPlainDataError(
       containsItself(value)
         ? 'A message cannot contain itself (it is circular)'
         : `A message cannot be nested more than ${maxDepth} deep`,
     )
   const { what, at } = found
   const place = at === '' ? '' : ` (at '${at}')`
-  return new TypeError(
+  return new NotPlainDataError(
     `A message cannot carry ${what}${place}: send plain data (numbers, texts, arrays, objects)`,
   )
 }

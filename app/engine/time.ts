@@ -109,9 +109,11 @@ export function onFire(sim: Run, event: Event): boolean {
   const timer = event.subject as Timer
   const instance = event.owner as Instance
   if (timer.stopped) return false
-  if (timer.everyUs > 0) {
-    sim.agenda.add(sim.now + timer.everyUs, Act.fire, instance, timer, null, event.span, 0)
-    if (timer.exclusive && timer.running) return false
+  const nextUs = sim.now + timer.everyUs
+  const repeat = () => sim.agenda.add(nextUs, Act.fire, instance, timer, null, event.span, 0)
+  if (timer.everyUs > 0 && timer.exclusive) {
+    repeat()
+    if (timer.running) return false
   }
   // Each turn of a repeating task begins work of its own.
   sim.span = sim.record(Kind.fire, instance.lane, 0, 0, 0, event.span, event.request, 0)
@@ -135,5 +137,7 @@ export function onFire(sim: Run, event: Event): boolean {
     timer.running = false
     sim.uncaught(error, instance, true)
   }
+  // Node.js re-arms an interval after its callback, so timers that the callback set come first.
+  if (timer.everyUs > 0 && !timer.exclusive) repeat()
   return true
 }
