@@ -28,8 +28,9 @@ export function findCoroutines(tree: Program, meaning: Meaning): Coroutines {
   const found = { handlers, calls, returned }
   if (makesPromises(tree, meaning)) return found
   for (const call of meaning.names.calls) {
-    const handler = call.arguments[1]
+    const [method, handler] = call.arguments
     if (wordOf(call, meaning) !== 'handle' || handler === undefined) continue
+    if (method?.type === 'SpreadElement') continue
     const waits = isArrow(handler) && handler.async ? waitsOf(handler, meaning) : null
     if (waits === null) continue
     handlers.add(handler)
@@ -61,16 +62,40 @@ function wordOf({ callee, optional }: CallExpression, { names, words }: Meaning)
 
 /** Whether the file has promises whose settling nothing else shows. */
 function makesPromises(tree: Program, { names }: Meaning): boolean {
-  if (names.free.some(({ name }) => name === 'Promise')) return true
+  if (names.free.some(({ name }) => name === 'Promise' || name === 'globalThis')) return true
   let found = false
   const visit = (node: AnyNode) => {
     if (isFunction(node)) found ||= node.async && node.generator === true
-    else if ('key' in node && node.key?.type === 'Identifier') found ||= node.key.name === 'then'
+    // The engine cannot count the implicit awaits of `for await`.
+    else if (node.type === 'ForOfStatement') found ||= node.await
+    else found ||= mayDefineThen(node)
     if (!found) eachChild(node, visit)
   }
   visit(tree)
   return found
 }
+
+/** Whether the node may make an object a thenable, which can resume an `await` at any time. */
+function mayDefineThen(node: AnyNode): boolean {
+  const isThen = (name: AnyNode) => name.type === 'Identifier' && name.name === 'then'
+  if (node.type === 'Literal') return node.value === 'then'
+  if (node.type === 'AssignmentExpression') {
+    return node.left.type === 'MemberExpression' && isThen(node.left.property)
+  }
+  return 'key' in node && isThen(node.key)
+}
+
+/** Whether the node contains a call. */
+function containsCall(node: AnyNode): boolean {
+  let found = ['CallExpression', 'NewExpression', 'TaggedTemplateExpression'].includes(node.type)
+  eachChild(node, (child) => {
+    found ||= containsCall(child)
+  })
+  return found
+}
+
+/** The expressions whose meaning differs between an arrow function and a generator function. */
+const lexicalExpressions: ReadonlySet<string> = new Set(['ThisExpression', 'Super', 'MetaProperty'])
 
 interface Waits {
   readonly awaited: CallExpression[]
@@ -80,22 +105,23 @@ interface Waits {
 /** The calls that a handler waits for; null where it waits for something else too. */
 function waitsOf(handler: ArrowFunctionExpression, meaning: Meaning): Waits | null {
   const waits: Waits = { awaited: [], returned: [] }
-  let isPlain = true
+  // A generator throws errors in its parameters at once, ahead of microtasks that a call queued.
+  let isPlain = !handler.params.some(containsCall)
   const isWait = (node: AnyNode | null | undefined): node is CallExpression =>
     node?.type === 'CallExpression' && waiting.has(wordOf(node, meaning) ?? '')
-  const visit = (node: AnyNode, isTried: boolean, isNested: boolean) => {
+  const visit = (node: AnyNode, hasCleanup: boolean, isNested: boolean) => {
     const isOwn = !isNested && !isFunction(node)
-    if (node.type === 'ThisExpression' || node.type === 'MetaProperty') isPlain = false
+    if (lexicalExpressions.has(node.type)) isPlain = false
     else if (node.type === 'Identifier') isPlain &&= node.name !== 'arguments'
     else if (isOwn && node.type === 'AwaitExpression') {
       if (isWait(node.argument)) waits.awaited.push(node.argument)
       else isPlain = false
-    } else if (isOwn && node.type === 'ForOfStatement') isPlain &&= !node.await
-    else if (isOwn && node.type === 'ReturnStatement' && !isTried && isWait(node.argument)) {
+    } else if (isOwn && node.type === 'ReturnStatement' && !hasCleanup && isWait(node.argument)) {
       waits.returned.push(node.argument)
     }
-    const isInTry = isTried || node.type === 'TryStatement'
-    eachChild(node, (child) => visit(child, isInTry, !isOwn))
+    // A `return` leaves a `try` and closes the iterator of a `for … of` before its promise settles.
+    const addsCleanup = node.type === 'TryStatement' || node.type === 'ForOfStatement'
+    eachChild(node, (child) => visit(child, hasCleanup || addsCleanup, !isOwn))
   }
   eachChild(handler, (child) => visit(child, false, false))
   if (isWait(handler.body)) waits.returned.push(handler.body)

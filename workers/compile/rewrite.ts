@@ -173,9 +173,10 @@ class Pass {
     const { edits, lines } = this.#draft
     edits.appendRight(node.start, '$r(')
     if (this.#coroutines?.calls.has(node.argument)) {
-      edits.update(node.start, node.start + 'await'.length, 'yield')
+      // Unlike `await`, `yield` ends at a line break, so its operand needs parentheses.
+      edits.update(node.start, node.start + 'await'.length, 'yield(')
       this.#children(node, inside)
-      edits.appendLeft(node.end, ',$c)')
+      edits.appendLeft(node.end, '),$c)')
       return
     }
     // Right behind the keyword, since the operand's own parentheses are not in the tree.
