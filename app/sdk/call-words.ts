@@ -8,13 +8,17 @@ import { placed } from '../engine/placed.ts'
 import type { Simulation } from '../engine/simulation.ts'
 import { usOf } from '../engine/time.ts'
 import { Kind } from '../trace/format.ts'
+import { explainCopyError } from './arguments.ts'
+import {
+  type CallSettings,
+  checkCall,
+  checkHandle,
+  type HandleSettings,
+  isValidCall,
+} from './call-arguments.ts'
 import { CallError } from './errors.ts'
 import { at0 } from './located.ts'
 import { latest, promise } from './promise.ts'
-
-interface CallSettings {
-  timeoutMs?: number
-}
 
 /** More calls than a run can hold, and unlike Infinity no object of its own in memory. */
 const unlimited = 1_000_000_000
@@ -36,6 +40,14 @@ function ask(
   reject: Waiter,
 ): void {
   if (!instance.alive) return
+  if (!isValidCall(target, method, options)) {
+    ;({ method, options } = checkCall(
+      { sim, instance, name: 'call', line },
+      target,
+      method,
+      options,
+    ))
+  }
   const side = sim.crashPoints.pass(instance, 'call', method, line)
   if (side === 1) return
   const to = sim.deployment.callee(target)
@@ -45,7 +57,11 @@ function ask(
   call.to = to
   call.method = method
   call.name = sim.recorder.nameOf(method)
-  call.payload = copy(payload)
+  try {
+    call.payload = copy(payload)
+  } catch (error) {
+    throw explainCopyError({ sim, instance, name: 'call', line }, 'payload', error)
+  }
   call.sentAt = sim.now
   call.request = sim.request
   call.sentRow = sim.record(
@@ -93,15 +109,12 @@ export function callWords(sim: Simulation, instance: Instance): Record<string, u
   const register = (
     isCoroutine: boolean,
     line: number,
-    method: string,
+    name: string,
     run: Handler['run'],
-    options?: { concurrency?: number },
+    options?: HandleSettings,
   ) => {
-    if (typeof run !== 'function') {
-      throw new TypeError(
-        `handle('${method}'): the second argument must be the handler, a function`,
-      )
-    }
+    const site = { sim, instance, name: 'handle', line }
+    const { method, concurrency } = checkHandle(site, name, run, options)
     const handler: Handler = {
       method,
       name: sim.recorder.nameOf(method),
@@ -109,7 +122,7 @@ export function callWords(sim: Simulation, instance: Instance): Record<string, u
       run,
       isCoroutine,
       asksWho: run.length > 1,
-      concurrency: options?.concurrency ?? unlimited,
+      concurrency: concurrency ?? unlimited,
       active: 0,
       waiting: new Deque(),
       latency: sim.metrics.distribution(`${instance.service.name}.${method}`, 'latency'),

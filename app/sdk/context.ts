@@ -3,17 +3,24 @@ import type { Instance } from '../engine/instance.ts'
 import type { Simulation } from '../engine/simulation.ts'
 import { contextOf, contextText } from '../trace/context.ts'
 import { Kind } from '../trace/format.ts'
+import { checkArgument, type Rule, rules } from './arguments.ts'
 import { at0 } from './located.ts'
+
+const contextRule: Rule = {
+  expected: 'a string from traceContext(), null, or undefined',
+  accepts: (value) => value === undefined || value === null || typeof value === 'string',
+  recover: (value) => value,
+  advise: () => 'The body runs without resuming a trace.',
+}
 
 /** These words. */
 export function contextWords(sim: Simulation, instance: Instance): Record<string, unknown> {
   const traceContext = () =>
     sim.request === 0 ? null : contextText({ request: sim.request, row: sim.span || sim.request })
   const $resumeTrace = (line: number, stored: unknown, body: () => unknown) => {
-    if (typeof body !== 'function') {
-      throw new TypeError('resumeTrace: the second argument must be the work, a function')
-    }
-    const context = contextOf(stored)
+    const site = { sim, instance, name: 'resumeTrace', line }
+    checkArgument(site, 'body', rules.function, body)
+    const context = contextOf(checkArgument(site, 'context', contextRule, stored))
     const { request, span } = sim
     const isOfThisRun =
       context !== null && Math.max(context.request, context.row) <= sim.recorder.count

@@ -7,6 +7,8 @@ import { encodeParams } from '../database/values.ts'
 import type { Instance } from '../engine/instance.ts'
 import { placed } from '../engine/placed.ts'
 import type { Simulation } from '../engine/simulation.ts'
+import { checkArgument, rules } from './arguments.ts'
+import { describeValue, warn } from './call-site.ts'
 import { DatabaseError } from './errors.ts'
 import { never } from './located.ts'
 
@@ -34,7 +36,8 @@ export function databaseWords(sim: Simulation, instance: Instance): Record<strin
     if (databases === null || instance.service.database === null) {
       throw new TypeError(`Service '${service}' has no database: give it one in lab.ts`)
     }
-    if (typeof sql !== 'string') throw new TypeError('A statement must be a text')
+    const site = { sim, instance, name: control === 'migrate' ? 'db.migrate' : 'db.query', line }
+    checkArgument(site, 'sql', rules.string, sql)
     const encoded = encodeParams(given)
     if (!encoded.ok) throw new TypeError(`db.query: ${encoded.message}`)
     const side = sim.crashPoints.pass(instance, wordOf(control), sql, line)
@@ -54,8 +57,17 @@ export function databaseWords(sim: Simulation, instance: Instance): Record<strin
   const $migrate = async (line: number, sql: string) => {
     await ask('migrate', line, sql, undefined, null)
   }
-  const $transaction = async (line: number, body: (tx: Tx) => unknown) => {
-    if (typeof body !== 'function') throw new TypeError('db.transaction needs a function')
+  const $transaction = async (line: number, body: (tx: Tx) => unknown, extra?: unknown) => {
+    const site = { sim, instance, name: 'db.transaction', line }
+    checkArgument(site, 'body', rules.function, body)
+    if (extra !== undefined) {
+      const advice = 'To choose an isolation level, run `set transaction` in the body.'
+      warn(
+        site,
+        'options',
+        () => `there are no options, so ${describeValue(extra)} is ignored. ${advice}`,
+      )
+    }
     if (databases === null || instance.service.database === null) {
       throw new TypeError(`Service '${service}' has no database: give it one in lab.ts`)
     }

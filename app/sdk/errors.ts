@@ -1,12 +1,19 @@
 /** Errors a service can catch. They are made in the services' own realm. */
 import type { CallFailure } from '../engine/call.ts'
 
+function toFields<Fields extends object>(given: Fields | string | undefined): Fields {
+  if (typeof given === 'object' && given !== null) return given
+  return { message: given === undefined ? '' : String(given) } as Fields
+}
+
 /** Why a call did not answer: see `orrery.d.ts`. */
 export class CallError extends Error {
   readonly code: CallFailure['code']
   override readonly cause: CallFailure['cause']
 
-  constructor(failure: CallFailure) {
+  /** Service code may pass a message, as it would to `Error`. */
+  constructor(given?: CallFailure | string) {
+    const failure = toFields<CallFailure>(given)
     super(failure.message)
     this.name = 'CallError'
     this.code = failure.code
@@ -42,7 +49,9 @@ export class DatabaseError extends Error {
   readonly table: string | undefined
   readonly column: string | undefined
 
-  constructor(fields: DatabaseErrorFields) {
+  /** Service code may pass a message, as it would to `Error`. */
+  constructor(given?: DatabaseErrorFields | string) {
+    const fields = toFields<DatabaseErrorFields>(given)
     super(fields.message)
     this.name = 'DatabaseError'
     this.code = fields.code

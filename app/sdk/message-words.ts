@@ -1,6 +1,6 @@
 /** `publish`, `enqueue`, `subscribe` and `consume` of one life, wherever its broker is. */
 import type { ExchangeSpec } from '../broker/exchanges.ts'
-import { copy } from '../engine/copy.ts'
+import { copy, NotPlainDataError } from '../engine/copy.ts'
 import type { BindingSpec, Declaration, QueueSpec } from '../engine/declarations.ts'
 import { Deque } from '../engine/deque.ts'
 import type { Instance } from '../engine/instance.ts'
@@ -8,7 +8,17 @@ import type { Sending } from '../engine/sending.ts'
 import type { Simulation } from '../engine/simulation.ts'
 import type { MessageInfo, Subscriber } from '../engine/subscriber.ts'
 import { usOf } from '../engine/time.ts'
+import { checkArgument, checkOptions, copyArgument, explainCopyError, rules } from './arguments.ts'
+import { type CallSite, describeValue, warn } from './call-site.ts'
 import { at0, never } from './located.ts'
+import {
+  bindingOptions,
+  consumeOptions,
+  exchangeOptions,
+  publishOptions,
+  queueOptions,
+  subscribeOptions,
+} from './options.ts'
 
 type Handler = (payload: unknown, message: MessageInfo) => unknown
 type PublishSettings = Omit<Sending, 'name' | 'queue' | 'payload' | 'line'>
@@ -47,7 +57,34 @@ function sendingOf(
   options?: PublishSettings,
 ): Sending {
   const { key, headers, mandatory, persistent, id, timeoutMs } = options ?? {}
-  return { name, queue, payload, line, key, headers, mandatory, persistent, id, timeoutMs }
+  return {
+    name,
+    queue,
+    payload,
+    line,
+    key: snapshot(key),
+    headers: snapshot(headers),
+    mandatory,
+    persistent,
+    id: snapshot(id),
+    timeoutMs,
+  }
+}
+
+/** Copies plain data, because the broker reads it later. Other values have had a warning. */
+function snapshot<T>(value: T): T {
+  try {
+    return copy(value) as T
+  } catch (error) {
+    if (!(error instanceof NotPlainDataError)) throw error
+    return value
+  }
+}
+
+/** Selects the known options, because unknown ones may hold values that cannot cross threads. */
+function pickConsumeSettings(options: ConsumeSettings = {}): ConsumeSettings {
+  const names = [...subscribeOptions.rules.keys()] as (keyof ConsumeSettings)[]
+  return Object.fromEntries(names.map((name) => [name, options[name]]))
 }
 
 /** The words, over a way to the broker. */
@@ -56,39 +93,68 @@ export function messageWords(
   instance: Instance,
   post: Post,
 ): Record<string, unknown> {
+  const siteOf = (name: string, line: number): CallSite => ({ sim, instance, name, line })
   const sender =
     (word: 'publish' | 'enqueue') =>
-    (line: number, name: string, payload?: unknown, options?: PublishSettings) => {
+    (line: number, to: string, payload?: unknown, settings?: PublishSettings) => {
       if (!instance.alive) return never()
+      const site = siteOf(word, line)
+      const isQueue = word === 'enqueue'
+      const name = checkArgument(site, isQueue ? 'queue' : 'topic', rules.name, to)
+      const options = checkOptions(site, publishOptions, settings)
       const side = sim.crashPoints.pass(instance, word, name, line)
       if (side === 1) return never()
-      const sent = post.send(sendingOf(name, word === 'enqueue', payload, line, options))
+      let sent: Promise<unknown>
+      try {
+        sent = post.send(sendingOf(name, isQueue, payload, line, options))
+      } catch (error) {
+        throw explainCopyError(site, 'payload', error)
+      }
       if (side === 2) sim.crashPoints.die(instance)
       return sent
     }
   const taker =
     (word: 'subscribe' | 'consume') =>
-    (line: number, name: string, first: ConsumeSettings | Handler, second?: Handler) => {
-      const run = typeof first === 'function' ? first : second
-      const options = typeof first === 'function' ? {} : first
-      if (typeof run !== 'function') {
-        throw new TypeError(`${word}('${name}'): the last argument must be the handler, a function`)
+    (line: number, from: string, ...rest: [ConsumeSettings | Handler, Handler?]) => {
+      const site = siteOf(word, line)
+      const queue = word === 'consume'
+      const name = checkArgument(site, queue ? 'queue' : 'topic', rules.name, from)
+      const [first, second] = rest
+      const hasOptions = typeof first !== 'function' && rest.length > 1
+      const run = checkArgument(site, 'handler', rules.function, hasOptions ? second : first)
+      if (!hasOptions && second !== undefined) {
+        const advice = 'It is ignored. Pass the options before the handler.'
+        warn(site, 'order', () => `received ${describeValue(second)} after the handler. ${advice}`)
       }
-      if (instance.alive) post.take({ name, queue: word === 'consume', options, line, run })
+      const known = queue ? consumeOptions : subscribeOptions
+      const options = pickConsumeSettings(hasOptions ? checkOptions(site, known, first) : {})
+      if (instance.alive) post.take({ name, queue, options, line, run: run as Handler })
     }
-  const declarer = (of: (...given: never[]) => Declaration) =>
-    function declare(line: number, ...given: unknown[]) {
-      return instance.alive
-        ? post.declare(copy(of(...(given as never[]))) as Declaration, line)
-        : never()
+  const declarer =
+    <Given extends unknown[]>(word: string, of: (site: CallSite, ...given: Given) => Declaration) =>
+    (line: number, ...given: Given) => {
+      if (!instance.alive) return never()
+      const site = siteOf(word, line)
+      return post.declare(copyArgument(site, 'options', of(site, ...given)) as Declaration, line)
     }
-  const $exchange = declarer((name: string, exchange: ExchangeSpec) => ({ name, exchange }))
-  const $queue = declarer((name: string, queue: QueueSpec = {}) => ({ name, queue }))
-  const $bind = declarer((name: string, bind: string, by: BindingSpec = {}) => ({ name, bind, by }))
-  const $unbind = declarer((name: string, unbind: string, by: BindingSpec = {}) => ({
-    name,
-    unbind,
-    by,
+  const $exchange = declarer('exchange', (site, name: string, options?: ExchangeSpec) => ({
+    name: checkArgument(site, 'name', rules.name, name),
+    // The broker refuses a declaration without a type and lists the types in its error.
+    exchange: checkOptions(site, exchangeOptions, options) ?? ({} as ExchangeSpec),
+  }))
+  const $queue = declarer('queue', (site, name: string, options?: QueueSpec) => ({
+    name: checkArgument(site, 'name', rules.name, name),
+    queue: checkOptions(site, queueOptions, options) ?? {},
+  }))
+  const $bind = declarer('bind', (site, to: string, exchange: string, options?: BindingSpec) => ({
+    name: checkArgument(site, 'to', rules.name, to),
+    bind: checkArgument(site, 'exchange', rules.name, exchange),
+    by: checkOptions(site, bindingOptions, options) ?? {},
+  }))
+  const $unbind = declarer('unbind', (site, to: string, from: string, options?: BindingSpec) => ({
+    name: checkArgument(site, 'to', rules.name, to),
+    unbind: checkArgument(site, 'exchange', rules.name, from),
+    by: checkOptions(site, bindingOptions, options) ?? {},
   }))
   const $publish = sender('publish')
   const $enqueue = sender('enqueue')

@@ -5,8 +5,12 @@ import { placed } from '../engine/placed.ts'
 import { checkWish, launch, retire, type Wish } from '../engine/platform.ts'
 import type { Simulation } from '../engine/simulation.ts'
 import { usOf } from '../engine/time.ts'
+import { checkArgument, checkOptions, type Rule, rules } from './arguments.ts'
 import { CallError } from './errors.ts'
 import { at0, never } from './located.ts'
+import { startOptions, stopOptions } from './options.ts'
+
+const instanceRule: Rule = { ...rules.string, expected: 'the name of an instance' }
 
 /** The way to the platform. Both answer with the instance's name when it is done. */
 export interface PlatformDesk {
@@ -23,17 +27,22 @@ export function platformWords(sim: Simulation, instance: Instance, desk: Platfor
     if (side === 2) sim.crashPoints.die(instance)
     return done
   }
-  const $start = (line: number, name: string, { version, place }: Wish = {}) => {
+  const $start = (line: number, name: string, options?: Wish) => {
     if (!instance.alive) return never()
+    const site = { sim, instance, name: 'platform.start', line }
+    checkArgument(site, 'service', rules.serviceName, name)
+    const { version, place } = checkOptions(site, startOptions, options) ?? {}
     const service = sim.deployment.service(name)
     checkWish(service, { version, place })
     return passing('start', name, line, () => desk.start(service, { version, place }, line))
   }
   const $stop = async (line: number, name: string, options?: { drainMs?: number }) => {
     if (!instance.alive) return never()
+    const site = { sim, instance, name: 'platform.stop', line }
+    checkArgument(site, 'instance', instanceRule, name)
     const replica = sim.deployment.replica(name)
     if (replica === undefined) throw new TypeError(`There is no instance '${name}' to stop`)
-    const drainUs = usOf(options?.drainMs ?? 0)
+    const drainUs = usOf(checkOptions(site, stopOptions, options)?.drainMs ?? 0)
     await passing('stop', name, line, () => desk.stop(replica, drainUs, line))
   }
   return { platform: Object.freeze({ $start, start: at0($start), $stop, stop: at0($stop) }) }

@@ -2,8 +2,18 @@
 import type { Instance } from '../engine/instance.ts'
 import type { Simulation } from '../engine/simulation.ts'
 import { Kind } from '../trace/format.ts'
+import {
+  checkArgument,
+  checkOptions,
+  numberRule,
+  type Rule,
+  rules,
+  tryNumber,
+} from './arguments.ts'
+import type { CallSite } from './call-site.ts'
 import { consoleOf } from './console.ts'
 import { at0 } from './located.ts'
+import { countOptions } from './options.ts'
 import { shownAll } from './shown.ts'
 
 type Words = Record<string, unknown>
@@ -26,30 +36,57 @@ interface Happened {
   readonly atMs?: number
 }
 
+/** The largest sample that a histogram has a bucket for, rounded down. */
+const maxSample = 1e13
+
+/** Charts and totals need numbers, so every other value is converted. */
+const amountRule: Rule = {
+  expected: 'a finite number',
+  accepts: Number.isFinite,
+  recover: (value) => tryNumber(value) ?? Number.NaN,
+}
+const sampleRule = numberRule(
+  `a number from 0 to ${maxSample.toExponential()}`,
+  (value) => value >= 0 && value <= maxSample,
+  () => 'The nearest number in that range is recorded.',
+)
+/** NaN and Infinity have no place in a histogram. */
+const recordableRule: Rule = {
+  expected: sampleRule.expected,
+  accepts: (value) => (tryNumber(value) ?? Number.NaN) < Number.POSITIVE_INFINITY,
+}
+
 /** `metric` of one life, whose numbers go to `take`. */
 export function metricWord(sim: Simulation, instance: Instance, take: TakeNumber): object {
-  const prefix = instance.service.name
-  const dated = (name: string, by: number, { atMs }: Happened) => {
-    if (atMs === undefined) return
-    if (typeof atMs !== 'number' || !Number.isFinite(atMs)) {
-      const wrong = `atMs must be a number of ms since the run began, not ${shownAll([atMs])}`
-      throw new TypeError(`metric.count('${name}'): ${wrong}`)
-    }
-    const told = sim.recorder.nameOf(`${prefix}.${name}`)
-    sim.record(Kind.count, instance.lane, 0, told, 0, sim.span, sim.request, by)
-    sim.payload({ atMs })
-  }
+  const siteOf = (name: string): CallSite => ({ sim, instance, name, line: 0 })
+  const qualify = (site: CallSite, name: string) =>
+    `${instance.service.name}.${checkArgument(site, 'name', rules.name, name)}`
   return Object.freeze({
     count: (name: string, by = 1, happened?: Happened) => {
       if (!instance.alive) return
-      if (happened !== undefined) dated(name, by, happened)
-      take('count', `${prefix}.${name}`, by)
+      const site = siteOf('metric.count')
+      const metric = qualify(site, name)
+      const amount = checkArgument(site, 'by', amountRule, by)
+      const atMs = checkOptions(site, countOptions, happened, 'happened')?.atMs
+      if (atMs !== undefined) {
+        const nameId = sim.recorder.nameOf(metric)
+        sim.record(Kind.count, instance.lane, 0, nameId, 0, sim.span, sim.request, amount)
+        sim.payload({ atMs })
+      }
+      take('count', metric, amount)
     },
     gauge: (name: string, value: number) => {
-      if (instance.alive) take('gauge', `${prefix}.${name}`, value)
+      if (!instance.alive) return
+      const site = siteOf('metric.gauge')
+      take('gauge', qualify(site, name), checkArgument(site, 'value', amountRule, value))
     },
     observe: (name: string, value: number) => {
-      if (instance.alive) take('observe', `${prefix}.${name}`, value)
+      if (!instance.alive) return
+      const site = siteOf('metric.observe')
+      const metric = qualify(site, name)
+      checkArgument(site, 'value', recordableRule, value)
+      const sample = Number(checkArgument(site, 'value', sampleRule, value))
+      take('observe', metric, Math.min(Math.max(sample, 0), maxSample))
     },
   })
 }

@@ -3,6 +3,8 @@ import type { Instance, Waiter } from '../engine/instance.ts'
 import { placed } from '../engine/placed.ts'
 import type { Simulation } from '../engine/simulation.ts'
 import { sleep } from '../engine/time.ts'
+import { checkArgument, rules } from './arguments.ts'
+import { type CallSite, warn } from './call-site.ts'
 import { at0 } from './located.ts'
 import { latest, promise } from './promise.ts'
 
@@ -17,15 +19,39 @@ function wait<Who>(
   word: Word,
   begin: Begin<Who>,
   line: number,
-  ms: number,
+  givenMs: number,
   who: Who,
 ): void {
   if (!instance.alive) return
+  const isPositive = typeof givenMs === 'number' && givenMs > 0
+  const ms = isPositive ? givenMs : checkWait({ sim, instance, name: word, line }, givenMs)
   const side = sim.crashPoints.pass(instance, word, '', line)
   if (side === 1) return
   begin(sim, instance, ms, line, who)
   if (word === 'work' && ms === Number.POSITIVE_INFINITY) tellEndless(sim, instance, line)
   if (side === 2) sim.crashPoints.die(instance)
+}
+
+/** After this many waits of 0 ms at one instant, the code is assumed to be polling. */
+const maxZeroWaits = 100_000
+const zeroWaits = new WeakMap<Simulation, { nowUs: number; count: number }>()
+
+/** Checks a duration that is not a positive number, and returns the duration to use. */
+function checkWait(site: CallSite, ms: number): number {
+  const { sim, name } = site
+  let waits = zeroWaits.get(sim)
+  if (waits === undefined) {
+    waits = { nowUs: sim.now, count: 0 }
+    zeroWaits.set(sim, waits)
+  }
+  waits.count = waits.nowUs === sim.now ? waits.count + 1 : 1
+  waits.nowUs = sim.now
+  if (waits.count === maxZeroWaits) {
+    const problem =
+      'a wait of 0 ms takes no virtual time, so a loop that polls with it stops the clock.'
+    warn(site, 'polling', () => `${problem} Wait for at least 1 ms in each iteration.`)
+  }
+  return checkArgument(site, 'ms', name === 'sleep' ? rules.delay : rules.duration, ms)
 }
 
 /** An instance has one processor: nothing else ever gets it. */

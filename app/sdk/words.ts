@@ -4,11 +4,11 @@
  */
 import type { CallFailure } from '../engine/call.ts'
 import type { Instance } from '../engine/instance.ts'
-import { chanceOf } from '../engine/loads.ts'
 import { placed } from '../engine/placed.ts'
 import type { Simulation } from '../engine/simulation.ts'
 import { sleep, work } from '../engine/time.ts'
 import { guardNames } from '../lab/compiled.ts'
+import { checkArgument, rules } from './arguments.ts'
 import { callWords, yieldedCall } from './call-words.ts'
 import { contextWords } from './context.ts'
 import { databaseWords } from './database-words.ts'
@@ -17,6 +17,7 @@ import { guards, requestGuards } from './guards.ts'
 import { messageWords, type Post, take } from './message-words.ts'
 import { deskOf, platformWords } from './platform-words.ts'
 import { latest, promise } from './promise.ts'
+import { createRandom } from './random.ts'
 import { watchedState } from './state.ts'
 import { consoleWords, logWords, metricWord } from './telling.ts'
 import { timeWords, yieldedWait } from './time-words.ts'
@@ -96,8 +97,7 @@ export function identityWords(
   instance: Instance,
   knobs: Record<string, unknown>,
 ): Words {
-  const { service, random } = instance
-  const chance = chanceOf(random)
+  const { service } = instance
   return {
     self: Object.freeze({
       service: service.name,
@@ -107,17 +107,17 @@ export function identityWords(
       replicas: service.declared,
     }),
     state: watchedState(sim, instance),
-    random: Object.freeze({
-      exponential: chance.exponential,
-      integer: chance.integer,
-      pick: chance.pick,
-    }),
-    knob: (id: string) => {
+    random: createRandom(sim, instance),
+    knob: (given: string) => {
+      const id = checkArgument({ sim, instance, name: 'knob', line: 0 }, 'id', rules.name, given)
       if (id in knobs) return knobs[id]
       const known = Object.keys(knobs).join(', ') || 'none'
       throw new TypeError(`This lab has no knob '${id}' (it has: ${known})`)
     },
     instances: (name: string, place?: string) => {
+      const site = { sim, instance, name: 'instances', line: 0 }
+      checkArgument(site, 'service', rules.serviceName, name)
+      if (place !== undefined) checkArgument(site, 'place', rules.label, place)
       const { replicas } = sim.deployment.service(name)
       const there = place === undefined ? replicas : replicas.filter((it) => it.place === place)
       return there.map((replica) => replica.name)

@@ -4,6 +4,13 @@ import { copy } from '../engine/copy.ts'
 import type { Instance } from '../engine/instance.ts'
 import { placed } from '../engine/placed.ts'
 import { usOf } from '../engine/time.ts'
+import { copyArgument } from '../sdk/arguments.ts'
+import {
+  type CallSettings,
+  checkCall,
+  checkHandle,
+  type HandleSettings,
+} from '../sdk/call-arguments.ts'
 import { tellSecond } from '../sdk/call-words.ts'
 import { contextWords } from '../sdk/context.ts'
 import { databaseWords } from '../sdk/database-words.ts'
@@ -76,16 +83,18 @@ function callWords(station: StationRun, instance: Instance): Words {
   const $call = (
     line: number,
     target: string,
-    method: string,
+    name: string,
     payload?: unknown,
-    options?: { timeoutMs?: number },
+    settings?: CallSettings,
   ) => {
     if (!instance.alive) return never()
+    const site = { sim: station, instance, name: 'call', line }
+    const { method, options } = checkCall(site, target, name, settings)
     const side = station.crashPoints.pass(instance, 'call', method, line)
     if (side === 1) return never()
     const { deployment, span, request, outbox } = station
     if (deployment.replica(target) === undefined) deployment.service(target)
-    const sent = copy(payload)
+    const sent = copyArgument(site, 'payload', payload)
     const timeoutUs = options?.timeoutMs === undefined ? -1 : usOf(options.timeoutMs)
     const promise = asked(station, line, (id) =>
       outbox.push([
@@ -96,16 +105,13 @@ function callWords(station: StationRun, instance: Instance): Words {
     if (side === 2) station.crashPoints.die(instance)
     return promise
   }
-  const $handle = (line: number, method: string, run: Task, options?: { concurrency?: number }) => {
-    if (typeof run !== 'function') {
-      throw new TypeError(
-        `handle('${method}'): the second argument must be the handler, a function`,
-      )
-    }
+  const $handle = (line: number, name: string, run: Task, options?: HandleSettings) => {
+    const site = { sim: station, instance, name: 'handle', line }
+    const { method, concurrency } = checkHandle(site, name, run, options)
     const first = station.methods.get(method)
     if (first !== undefined) tellSecond(station, instance, { method, line: first.line }, line)
     station.methods.set(method, { name: method, line, run })
-    station.outbox.push([toHub.handle, method, options?.concurrency ?? -1, line])
+    station.outbox.push([toHub.handle, method, concurrency ?? -1, line])
   }
   return { $call, call: at0($call), $handle, handle: at0($handle) }
 }
@@ -129,7 +135,7 @@ function postOf(station: StationRun): Post {
     },
     take({ run, ...what }) {
       const { name, line } = what
-      outbox.push([toHub.take, copy(what), takers.push({ name, line, run: run as Task }) - 1])
+      outbox.push([toHub.take, what, takers.push({ name, line, run: run as Task }) - 1])
     },
   }
 }
@@ -152,7 +158,5 @@ function deskOf(station: StationRun): PlatformDesk {
 const numbersTo =
   ({ outbox }: StationRun): TakeNumber =>
   (kind, name, value) => {
-    if (kind === 'observe' && !Number.isFinite(value))
-      throw new TypeError(`metric.observe('${name}'): not a number`)
     outbox.push([toHub.metric, kind, name, value])
   }

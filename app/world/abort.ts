@@ -1,5 +1,6 @@
 /** `AbortController` and `AbortSignal`, as the web has them; their time-outs are the run's. */
 import { DOMException, Event, EventTarget } from './events.ts'
+import { checkUint32, createTypeError } from './node-errors.ts'
 
 /** Runs a task after virtual ms. */
 export type Later = (ms: number, task: () => void) => void
@@ -18,6 +19,10 @@ export class AbortSignal extends EventTarget {
   #onabort: ((event: Event) => unknown) | null | undefined
   #aborted = false
   #reason: unknown
+  /** The signals from `AbortSignal.any` that follow this one. */
+  readonly #dependents: AbortSignal[] = []
+  /** For a signal from `AbortSignal.any`, the signals that it follows. */
+  #sources: AbortSignal[] | null = null
 
   constructor(by?: symbol) {
     if (by !== unmade) throw new TypeError('Illegal constructor')
@@ -26,9 +31,15 @@ export class AbortSignal extends EventTarget {
   static {
     abort = (signal, reason) => {
       if (signal.#aborted) return
-      signal.#aborted = true
-      signal.#reason = reason ?? new DOMException('This operation was aborted', 'AbortError')
-      signal.dispatchEvent(new Event('abort'))
+      const cause =
+        reason === undefined ? new DOMException('This operation was aborted', 'AbortError') : reason
+      const signals = [signal, ...signal.#dependents.splice(0).filter((one) => !one.#aborted)]
+      // All of them are aborted before the first listener runs.
+      for (const one of signals) {
+        one.#aborted = true
+        one.#reason = cause
+      }
+      for (const one of signals) one.dispatchEvent(new Event('abort'))
     }
   }
   /** One listener that can be replaced; its turn comes where it was first set. */
@@ -57,17 +68,26 @@ export class AbortSignal extends EventTarget {
     return signal
   }
   static timeout(ms: number): AbortSignal {
+    checkUint32('delay', ms)
     const signal = new AbortSignal(unmade)
     const message = 'The operation was aborted due to timeout'
     later(ms, () => abort(signal, new DOMException(message, 'TimeoutError')))
     return signal
   }
   static any(signals: Iterable<AbortSignal>): AbortSignal {
-    const any = new AbortSignal(unmade)
-    for (const one of signals) {
-      if (one.aborted) abort(any, one.reason)
-      else one.addEventListener('abort', () => abort(any, one.reason))
+    if (typeof signals?.[Symbol.iterator] !== 'function') {
+      throw createTypeError('signals', 'an iterable of AbortSignal', signals)
     }
+    const given = [...signals]
+    for (const [index, one] of given.entries()) {
+      if (one instanceof AbortSignal) continue
+      throw createTypeError(`signals[${index}]`, 'an instance of AbortSignal', one)
+    }
+    const any = new AbortSignal(unmade)
+    const aborted = given.find((one) => one.#aborted)
+    if (aborted !== undefined) return AbortSignal.abort(aborted.#reason)
+    any.#sources = [...new Set(given.flatMap((one) => one.#sources ?? [one]))]
+    for (const source of any.#sources) source.#dependents.push(any)
     return any
   }
 }

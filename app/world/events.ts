@@ -1,11 +1,59 @@
 /** `EventTarget` and its events, as the web has them, and `DOMException`. */
 
+/** The error names that have a numeric code. The code is the index plus 1. */
+const legacyErrors: readonly (readonly [name: string, constant: string])[] = [
+  ['IndexSizeError', 'INDEX_SIZE_ERR'],
+  ['DOMStringSizeError', 'DOMSTRING_SIZE_ERR'],
+  ['HierarchyRequestError', 'HIERARCHY_REQUEST_ERR'],
+  ['WrongDocumentError', 'WRONG_DOCUMENT_ERR'],
+  ['InvalidCharacterError', 'INVALID_CHARACTER_ERR'],
+  ['NoDataAllowedError', 'NO_DATA_ALLOWED_ERR'],
+  ['NoModificationAllowedError', 'NO_MODIFICATION_ALLOWED_ERR'],
+  ['NotFoundError', 'NOT_FOUND_ERR'],
+  ['NotSupportedError', 'NOT_SUPPORTED_ERR'],
+  ['InUseAttributeError', 'INUSE_ATTRIBUTE_ERR'],
+  ['InvalidStateError', 'INVALID_STATE_ERR'],
+  ['SyntaxError', 'SYNTAX_ERR'],
+  ['InvalidModificationError', 'INVALID_MODIFICATION_ERR'],
+  ['NamespaceError', 'NAMESPACE_ERR'],
+  ['InvalidAccessError', 'INVALID_ACCESS_ERR'],
+  ['ValidationError', 'VALIDATION_ERR'],
+  ['TypeMismatchError', 'TYPE_MISMATCH_ERR'],
+  ['SecurityError', 'SECURITY_ERR'],
+  ['NetworkError', 'NETWORK_ERR'],
+  ['AbortError', 'ABORT_ERR'],
+  ['URLMismatchError', 'URL_MISMATCH_ERR'],
+  ['QuotaExceededError', 'QUOTA_EXCEEDED_ERR'],
+  ['TimeoutError', 'TIMEOUT_ERR'],
+  ['InvalidNodeTypeError', 'INVALID_NODE_TYPE_ERR'],
+  ['DataCloneError', 'DATA_CLONE_ERR'],
+]
+
 /** An error with one of the web's names, like `AbortError`. */
 export class DOMException extends Error {
   constructor(message = '', options: string | { name?: string; cause?: unknown } = 'Error') {
     const { name = 'Error', ...rest } = typeof options === 'string' ? { name: options } : options
     super(message, rest)
     Object.defineProperty(this, 'name', { value: name, configurable: true })
+  }
+  static {
+    for (const [index, [, constant]] of legacyErrors.entries()) {
+      for (const owner of [DOMException, DOMException.prototype]) {
+        Object.defineProperty(owner, constant, { value: index + 1 })
+      }
+    }
+  }
+  get code(): number {
+    return legacyErrors.findIndex(([name]) => name === this.name) + 1
+  }
+  /** Node.js has no setter, but programs of earlier releases could assign their own code. */
+  set code(value: number) {
+    Object.defineProperty(this, 'code', {
+      value,
+      writable: true,
+      enumerable: true,
+      configurable: true,
+    })
   }
 }
 
@@ -78,7 +126,7 @@ export class EventTarget {
   #listening: Listening[] = []
 
   addEventListener(type: string, listener: Listener | null, options?: ListenerOptions | boolean) {
-    const { once = false, signal } = typeof options === 'object' ? options : {}
+    const { once = false, signal } = typeof options === 'object' ? (options ?? {}) : {}
     if (listener === null || signal?.aborted) return
     if (this.#listening.some((one) => one.type === type && one.listener === listener)) return
     this.#listening = [...this.#listening, { type, listener, isOnce: once }]
@@ -94,8 +142,11 @@ export class EventTarget {
     const telling = tellings.get(event)!
     telling.target = this
     const listening = this.#listening.filter(({ type }) => type === event.type)
-    for (const { type, listener, isOnce } of listening) {
+    for (const entry of listening) {
       if (telling.isStopped) break
+      // An earlier listener may have removed this one.
+      if (!this.#listening.includes(entry)) continue
+      const { type, listener, isOnce } = entry
       if (isOnce) this.removeEventListener(type, listener)
       try {
         if (typeof listener === 'function') listener.call(this, event)

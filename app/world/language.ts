@@ -51,7 +51,7 @@ const rows: Readonly<Record<string, string>> = {
     toLocaleTimeString toString toTimeString toUTCString valueOf
   `,
   'DisposableStack.prototype': '@@dispose? adopt? defer? dispose? disposed? move? use?',
-  Error: 'captureStackTrace isError? stackTraceLimit',
+  Error: 'captureStackTrace isError stackTraceLimit',
   'Error.prototype': 'toString',
   'Function.prototype': '@@hasInstance apply bind call toString',
   Iterator: 'concat? from',
@@ -92,7 +92,7 @@ const rows: Readonly<Record<string, string>> = {
     has isExtensible ownKeys preventExtensions set setPrototypeOf
   `,
   RegExp: `
-    $& $' $+ $1 $2 $3 $4 $5 $6 $7 $8 $9 $_ $\` @@species escape? input lastMatch lastParen
+    $& $' $+ $1 $2 $3 $4 $5 $6 $7 $8 $9 $_ $\` @@species escape input lastMatch lastParen
     leftContext rightContext
   `,
   'RegExp.prototype': `

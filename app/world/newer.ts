@@ -38,6 +38,8 @@ export function installNewer(realm: Record<string, unknown>): void {
   // Everywhere the same one: each takes its own number of turns to settle.
   give(Array, { fromAsync }, true)
   give(Symbol, { dispose: Symbol('Symbol.dispose'), asyncDispose: Symbol('Symbol.asyncDispose') })
+  give(RegExp, { escape: escapeRegExp })
+  give(Error, { isError })
   give(Set.prototype, setMethods)
   const iterators = Object.getPrototypeOf(Object.getPrototypeOf([][Symbol.iterator]()))
   give(iterators, iteratorMethods)
@@ -49,6 +51,34 @@ function give(target: object, members: object, isAlways = false): void {
     if (!isAlways && name in target) continue
     Object.defineProperty(target, name, { value, writable: true, configurable: true })
   }
+}
+
+const controlEscapes = new Map([
+  ['\t', 't'],
+  ['\n', 'n'],
+  ['\v', 'v'],
+  ['\f', 'f'],
+  ['\r', 'r'],
+])
+
+function escapeRegExp(text: unknown): string {
+  if (typeof text !== 'string') throw new TypeError('input argument must be a string')
+  const special = /^[\da-zA-Z]|[\^$\\.*+?()[\]{}|/,\-=<>#&!%:;@~'`"\s\p{Surrogate}]/gu
+  return text.replace(special, (char) => {
+    if ('^$\\.*+?()[]{}|/'.includes(char)) return `\\${char}`
+    if (controlEscapes.has(char)) return `\\${controlEscapes.get(char)}`
+    const hex = char.charCodeAt(0).toString(16)
+    return hex.length <= 2 ? `\\x${hex.padStart(2, '0')}` : `\\u${hex.padStart(4, '0')}`
+  })
+}
+
+const objectToString = Object.prototype.toString
+
+/** `toString` reveals the internal error slot, unless the object has a tag that hides it. */
+function isError(value: unknown): boolean {
+  if (typeof value !== 'object' || value === null) return false
+  if (Symbol.toStringTag in value) return value instanceof Error
+  return objectToString.call(value) === '[object Error]'
 }
 
 function withResolvers(this: PromiseConstructor) {

@@ -27,7 +27,8 @@ export function installStacks(): void {
   const prepare = (error: Error, frames: readonly Frame[]): string => {
     const theirs = frames.filter(
       (frame) =>
-        /^[\w-]+\.ts$/.test(frame.getFileName() ?? '') && frame.getFunctionName() !== aroundFile,
+        /^[\w-]+(@[\w-]+)?\.ts$/.test(frame.getFileName() ?? '') &&
+        frame.getFunctionName() !== aroundFile,
     )
     const lines = theirs.map((frame) => `\n    at ${String(frame).replace(/:\d+(\)?)$/, '$1')}`)
     return head.call(error) + lines.join('')

@@ -5,6 +5,7 @@ import { AbortController, AbortSignal, type Later, setLater } from './abort.ts'
 import { bytesOf, byteWords } from './bytes.ts'
 import { structuredClone } from './clone.ts'
 import { CustomEvent, DOMException, Event, EventTarget } from './events.ts'
+import { checkCallback } from './node-errors.ts'
 import type { Platform } from './platform.ts'
 import { URLSearchParams } from './query.ts'
 import { urlClass } from './url.ts'
@@ -26,7 +27,11 @@ export function installWeb(realm: object, { platform, chance, later, sinceMs }: 
     ...{ URL: urlClass(platform), URLSearchParams, ...byteWords(platform) },
     ...{ Event, CustomEvent, EventTarget, AbortController, AbortSignal, DOMException },
     structuredClone,
-    queueMicrotask: (task: () => unknown) => void Promise.resolve().then(task),
+    queueMicrotask: (task: () => unknown) => {
+      checkCallback(task)
+      // The task receives no argument, and a promise that it returns is not awaited.
+      void Promise.resolve().then(() => void task())
+    },
     performance: Object.freeze({ now: sinceMs, timeOrigin: runEpochMs }),
     crypto: cryptoOf(platform, chance),
   }

@@ -3,6 +3,7 @@ import { runEpochMs } from '../database/port.ts'
 import { Random } from '../engine/random.ts'
 import type { Simulation } from '../engine/simulation.ts'
 import { startTimer, usOf } from '../engine/time.ts'
+import { toTimerDelay } from '../sdk/timer-delay.ts'
 import { addBuiltins, installBuiltins, isChanged, turnTo } from './builtins.ts'
 import { lookAtClock } from './clock.ts'
 import { trimLanguage } from './language.ts'
@@ -77,7 +78,11 @@ function later(ms: number, task: () => void): void {
   const sim = running
   if (!sim?.current?.alive) return
   const timer = { task, args: [], everyUs: 0, exclusive: false, running: false, stopped: false }
-  startTimer(sim, sim.current, timer, usOf(ms), sim.current.line)
+  const delayMs = toTimerDelay(
+    { sim, instance: sim.current, name: 'AbortSignal.timeout', line: 0 },
+    ms,
+  )
+  startTimer(sim, sim.current, timer, usOf(delayMs), sim.current.line)
 }
 
 /**
