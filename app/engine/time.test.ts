@@ -146,13 +146,17 @@ test('time: what is stopped or cleared does not run; a repeating task outlives i
   })
   expect(ran.logged).toEqual(['10 tick', '20 tick'])
   expect([...ran.sim.failures.problems.values()]).toMatchObject([
-    { message: 'Error: tock', service: 'store', count: 2 },
+    {
+      message: expect.stringMatching(/^Error: tock \(Node.js would exit/),
+      service: 'store',
+      count: 2,
+    },
   ])
 })
 
 test('time: repeating every 0 ms lets time go on', async () => {
   const ran = await run({
-    endMs: 0.01,
+    endMs: 10,
     services: { store: ({ setInterval, log }) => void setInterval(() => log('tick'), 0) },
   })
   expect(ran.logged.length).toBe(10)

@@ -33,6 +33,6 @@ test('happenings: what was counted for the time at which it happened, and for no
   sim.metrics.advance(20_000)
   expect(sim.metrics.totals(20)['board.votes']!.count).toBe(4)
   expect(logged.join()).toContain(
-    `metric.count('votes'): atMs must be a number of ms since the run began, not 4`,
+    "metric.count(): happened.atMs must be a number of milliseconds since the run began, but received '4'.",
   )
 })
