@@ -10,6 +10,8 @@ import { type CallSite, createArgumentError, describeValue, warn } from './call-
 /** What {@link Rule.recover} returns for a value that the function cannot work with. */
 const unusable = Symbol('unusable')
 
+const objectToString = Object.prototype.toString
+
 /** The requirement for one argument or option. */
 export interface Rule {
   /** Completes the sentence "The argument must be …". */
@@ -50,7 +52,7 @@ export function checkOptions<T extends object>(
   argument = 'options',
 ): T | undefined {
   if (options === undefined || options === null) return undefined
-  if (typeof options !== 'object' || Array.isArray(options) || options instanceof Promise) {
+  if (!isRecord(options)) {
     warn(site, argument, () => {
       const problem = `${argument} must be an object, but received ${describeValue(options)}.`
       return `${problem} It is ignored. ${listOptions(known)}`
@@ -69,6 +71,11 @@ export function checkOptions<T extends object>(
     if (!Object.is(used, value)) checked = { ...checked, [name]: used }
   }
   return checked
+}
+
+/** Whether the value is an ordinary object, and not an array, a Map, a promise, or the like. */
+export function isRecord(value: unknown): boolean {
+  return objectToString.call(value) === '[object Object]'
 }
 
 function explainUnknownOption(name: string, known: OptionRules): string {
@@ -133,7 +140,7 @@ export function choiceRule(
   return {
     expected: listed(choices.map((choice) => `'${choice}'`)).replace(' and ', ' or '),
     accepts: (value) => choices.includes(value as string),
-    recover: (value) => value,
+    recover: (value) => (isRecord(value) ? toText(value) : value),
     advise: (value) => {
       const meant = synonyms.get(value) ?? (isString(value) ? nearest(value, choices) : undefined)
       return meant === undefined ? '' : `Did you mean '${meant}'?`

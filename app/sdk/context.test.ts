@@ -49,6 +49,6 @@ test('context: without one, or with something else, the work is done all the sam
   expect(ran.logged).toEqual(['0 1', '0 1', '0 1', '0 1', '0 1', '0 null'])
   expect(requestsOf(ran, 'rejoin')).toEqual([])
   expect(ran.sim.problem?.message).toBe(
-    'TypeError: resumeTrace: the second argument must be the work, a function',
+    "TypeError: resumeTrace(): body must be a function, but received 'work'.",
   )
 })

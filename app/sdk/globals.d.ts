@@ -5,12 +5,12 @@
 
 /** A timer that was set. Node's and the web's ways to hold one both work. */
 type RunTimer = number & {
-  /** A run ends at its end, whatever waits: changes nothing. */
+  /** Affects only `hasRef`, because a service never exits for lack of work. */
   unref(): RunTimer
   /** As `unref`. */
   ref(): RunTimer
   hasRef(): boolean
-  /** Begins to wait anew. */
+  /** Restarts the delay, unless the timer was cleared. */
   refresh(): RunTimer
   close(): RunTimer
 }
@@ -20,21 +20,27 @@ declare namespace NodeJS {
   type Immediate = RunTimer
 }
 
-/** Calls `task` after `ms` of virtual time. */
+/**
+ * Calls `task` after `ms` of virtual time. As in Node.js, `ms` is truncated to an integer, and a
+ * value below 1 or above 2,147,483,647 becomes 1.
+ */
 declare function setTimeout<Given extends unknown[]>(
   task: (...given: Given) => unknown,
   ms?: number,
   ...given: Given
 ): RunTimer
 declare function clearTimeout(timer: number | null | undefined): void
-/** Calls `task` every `ms` of virtual time. */
+/** Calls `task` every `ms` of virtual time. `ms` is treated as it is by `setTimeout`. */
 declare function setInterval<Given extends unknown[]>(
   task: (...given: Given) => unknown,
   ms?: number,
   ...given: Given
 ): RunTimer
 declare function clearInterval(timer: number | null | undefined): void
-/** Calls `task` when this event is over, at the same virtual time. */
+/**
+ * Calls `task` after the current event, at the same virtual time. After 1,000 consecutive
+ * immediates, each further one takes 10 µs, so that time passes in a loop that polls.
+ */
 declare function setImmediate<Given extends unknown[]>(
   task: (...given: Given) => unknown,
   ...given: Given
@@ -181,7 +187,7 @@ declare class EventTarget {
 declare class AbortSignal extends EventTarget {
   private constructor()
   static abort(reason?: unknown): AbortSignal
-  /** Aborts after `ms` of virtual time. */
+  /** Aborts after `ms` of virtual time. Throws a `RangeError` for a negative or fractional `ms`. */
   static timeout(ms: number): AbortSignal
   static any(signals: Iterable<AbortSignal>): AbortSignal
   readonly aborted: boolean
@@ -195,4 +201,14 @@ declare class AbortController {
 }
 declare class DOMException extends Error {
   constructor(message?: string, options?: string | { name?: string; cause?: unknown })
+  /** The legacy numeric code, such as 20 for `AbortError` and 23 for `TimeoutError`, or 0. */
+  readonly code: number
+}
+
+interface RegExpConstructor {
+  /** Escapes a string so that a regular expression matches it literally. */
+  escape(text: string): string
+}
+interface ErrorConstructor {
+  isError(value: unknown): value is Error
 }

@@ -8,7 +8,14 @@ import type { Sending } from '../engine/sending.ts'
 import type { Simulation } from '../engine/simulation.ts'
 import type { MessageInfo, Subscriber } from '../engine/subscriber.ts'
 import { usOf } from '../engine/time.ts'
-import { checkArgument, checkOptions, copyArgument, explainCopyError, rules } from './arguments.ts'
+import {
+  checkArgument,
+  checkOptions,
+  copyArgument,
+  explainCopyError,
+  type OptionRules,
+  rules,
+} from './arguments.ts'
 import { type CallSite, describeValue, warn } from './call-site.ts'
 import { at0, never } from './located.ts'
 import {
@@ -81,6 +88,14 @@ function snapshot<T>(value: T): T {
   }
 }
 
+/** Checks and copies the options of a declaration, which the broker keeps. */
+function copyOptions<T extends object>(site: CallSite, known: OptionRules, given?: T): T {
+  const options = checkOptions(site, known, given) ?? {}
+  // Each option is tried by itself first, so that an error names it.
+  for (const [name, value] of Object.entries(options)) copyArgument(site, `options.${name}`, value)
+  return copyArgument(site, 'options', options) as T
+}
+
 /** Selects the known options, because unknown ones may hold values that cannot cross threads. */
 function pickConsumeSettings(options: ConsumeSettings = {}): ConsumeSettings {
   const names = [...subscribeOptions.rules.keys()] as (keyof ConsumeSettings)[]
@@ -124,7 +139,8 @@ export function messageWords(
       const run = checkArgument(site, 'handler', rules.function, hasOptions ? second : first)
       if (!hasOptions && second !== undefined) {
         const advice = 'It is ignored. Pass the options before the handler.'
-        warn(site, 'order', () => `received ${describeValue(second)} after the handler. ${advice}`)
+        const problem = `options must be the second argument, but received ${describeValue(second)} after the handler.`
+        warn(site, 'order', () => `${problem} ${advice}`)
       }
       const known = queue ? consumeOptions : subscribeOptions
       const options = pickConsumeSettings(hasOptions ? checkOptions(site, known, first) : {})
@@ -135,26 +151,26 @@ export function messageWords(
     (line: number, ...given: Given) => {
       if (!instance.alive) return never()
       const site = siteOf(word, line)
-      return post.declare(copyArgument(site, 'options', of(site, ...given)) as Declaration, line)
+      return post.declare(of(site, ...given), line)
     }
   const $exchange = declarer('exchange', (site, name: string, options?: ExchangeSpec) => ({
     name: checkArgument(site, 'name', rules.name, name),
     // The broker refuses a declaration without a type and lists the types in its error.
-    exchange: checkOptions(site, exchangeOptions, options) ?? ({} as ExchangeSpec),
+    exchange: copyOptions(site, exchangeOptions, options),
   }))
   const $queue = declarer('queue', (site, name: string, options?: QueueSpec) => ({
     name: checkArgument(site, 'name', rules.name, name),
-    queue: checkOptions(site, queueOptions, options) ?? {},
+    queue: copyOptions(site, queueOptions, options),
   }))
   const $bind = declarer('bind', (site, to: string, exchange: string, options?: BindingSpec) => ({
     name: checkArgument(site, 'to', rules.name, to),
     bind: checkArgument(site, 'exchange', rules.name, exchange),
-    by: checkOptions(site, bindingOptions, options) ?? {},
+    by: copyOptions(site, bindingOptions, options),
   }))
   const $unbind = declarer('unbind', (site, to: string, from: string, options?: BindingSpec) => ({
     name: checkArgument(site, 'to', rules.name, to),
     unbind: checkArgument(site, 'exchange', rules.name, from),
-    by: checkOptions(site, bindingOptions, options) ?? {},
+    by: copyOptions(site, bindingOptions, options),
   }))
   const $publish = sender('publish')
   const $enqueue = sender('enqueue')

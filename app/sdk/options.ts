@@ -2,7 +2,14 @@
 import { exchangeTypes } from '../broker/exchanges.ts'
 import { copy } from '../engine/copy.ts'
 import { toText } from '../trace/to-text.ts'
-import { choiceRule, numberRule, type OptionRules, type Rule, rules } from './arguments.ts'
+import {
+  choiceRule,
+  isRecord,
+  numberRule,
+  type OptionRules,
+  type Rule,
+  rules,
+} from './arguments.ts'
 
 function defineOptions(
   ruleByName: Record<string, Rule>,
@@ -24,9 +31,7 @@ const isHeaderValue = (value: unknown) =>
 
 const headers: Rule = {
   expected: 'an object whose values are strings, numbers, booleans, null, or arrays of strings',
-  accepts: (value) =>
-    Object.prototype.toString.call(value) === '[object Object]' &&
-    Object.values(value as object).every(isHeaderValue),
+  accepts: (value) => isRecord(value) && Object.values(value as object).every(isHeaderValue),
   recover: (value) => value,
 }
 

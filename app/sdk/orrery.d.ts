@@ -5,6 +5,9 @@
  * All times are virtual milliseconds unless a name says otherwise. `Date`, `performance.now`,
  * `setTimeout`, `setInterval`, `Math.random` and `crypto.randomUUID` are the run's own, so
  * ordinary code stays repeatable. What needs no import is in `globals.d.ts` beside this file.
+ *
+ * The functions for services validate their arguments. An argument that cannot be used throws a
+ * `TypeError`. An unknown option, or a wrong value that can still be used, produces a warning.
  */
 
 /** What a message, a row parameter or a piece of state may carry: plain data, copied when sent. */
@@ -320,9 +323,13 @@ export class DatabaseError extends Error {
 
 // ---- time, chance, telling ------------------------------------------------------------------
 
-/** Waits, without using the processor. */
+/** Waits without using the processor. Unlike `setTimeout`, it has no minimum delay of 1 ms. */
 export function sleep(ms: number): Promise<void>
-/** Uses a processor of the instance for this long; it has one, unless the lab says more. */
+/**
+ * Occupies one core of the instance for `ms`. An instance has one core unless the lab sets `cores`,
+ * and further `work` waits for a free core. Timers and other handlers keep running during `work`,
+ * as if it ran on a worker thread. In Node.js, synchronous computation would block them.
+ */
 export function work(ms: number): Promise<void>
 /** Runs `task` every `ms`, the first time after `ms`; a run still going is not overlapped. */
 export function every(ms: number, task: () => unknown): { stop(): void }

@@ -52,13 +52,13 @@ test('words: what must be a function is asked for', async () => {
   }
   const nothing = undefined as never
   expect(await wrong(({ handle }) => handle('buy', nothing))).toBe(
-    "TypeError: handle('buy'): the second argument must be the handler, a function",
+    'TypeError: handle(): handler must be a function, but received undefined.',
   )
   expect(await wrong(({ subscribe }) => subscribe('sold', nothing))).toBe(
-    "TypeError: subscribe('sold'): the last argument must be the handler, a function",
+    'TypeError: subscribe(): handler must be a function, but received undefined.',
   )
   expect(await wrong(({ setTimeout }) => setTimeout(nothing))).toBe(
-    'TypeError: A timer needs a function to run',
+    'TypeError: setTimeout(): callback must be a function, but received undefined.',
   )
 })
 
@@ -135,7 +135,7 @@ test('state: keeps a copy, and refuses what is no plain data', async () => {
   })
   expect(lines).toEqual([
     '{"id":1}',
-    "A message cannot carry a function (at 'send'): send plain data (numbers, texts, arrays, objects)",
+    "state.order must be plain data. A message cannot carry a function (at 'send'): send plain data (numbers, texts, arrays, objects)",
   ])
 })
 

@@ -32,6 +32,10 @@ const statements = [
   "if (n % 3 === 0) return call('back', 'ask', n)",
   "if (n % 5 === 0) throw new Error('five')",
   'if (n % 4 === 0) return aside(n)',
+  "n += await // a comment\n  call('back', 'ask', n)",
+  "n += await /* two\nlines */ call('back', 'ask', n) * 2",
+  "for (const slot of slots(n)) if (slot % 2 === 0) return call('back', 'ask', n)",
+  "try { if (n % 2 === 1) return call('back', 'bad', n) } catch { log('caught') }",
 ]
 const aside = `const aside = async (n) => {
   for (let i = 0; i < n % 4; i++) await null
@@ -39,6 +43,9 @@ const aside = `const aside = async (n) => {
   await sleep(0.2)
   log('later', n)
   return n
+}
+function* slots(n) {
+  try { yield n } finally { log('released', n) }
 }
 `
 const lab = `import { lab, poisson, scenario } from 'orrery'
@@ -64,10 +71,14 @@ function specOf(seed: number, hasPromises: boolean): RunSpec {
   const answers = body().filter((line) => !line!.includes('back'))
   const back = `${head}handle('ask', async (n) => {\n${answers.join('\n')}\nreturn n\n}, ${limited})
 handle('bad', async (n) => { throw new TypeError(String(n)) })\n${end}`
-  const files = { 'services/front.ts': front, 'services/back.ts': back }
   const faults: Fault[] = [
     { kind: 'crash', target: 'back#1', when: { event: 40 + random.below(90) } },
   ]
+  return specWith(front, back, seed, faults)
+}
+
+function specWith(front: string, back: string, seed: number, faults: Fault[]): RunSpec {
+  const files = { 'services/front.ts': front, 'services/back.ts': back }
   const of = { id: 'order', files: { 'lab.ts': lab, 'checks.ts': 'export default []\n', ...files } }
   return { lab: of, variant: 'pattern', scenario: 'busy', seed, knobs: {}, faults }
 }
@@ -86,7 +97,13 @@ async function traceOf(spec: RunSpec) {
   await host.advance(ready.session)
   const { recorder } = ready.session.sim
   const { code } = prepared.parts.services.front!
-  return { rows: recorder.count, print: recorder.fingerprint(), isFast: code.includes('yield') }
+  const { problem } = ready.session.sim
+  return {
+    problem,
+    rows: recorder.count,
+    print: recorder.fingerprint(),
+    isFast: code.includes('$$handle'),
+  }
 }
 
 test('coroutines: the order of events is that of promises (150 programs, crashes)', {
@@ -102,4 +119,53 @@ test('coroutines: the order of events is that of promises (150 programs, crashes
     if (ours.isFast) fast++
   }
   expect(fast).toBeGreaterThan(50)
+})
+
+const ask = "call('back', 'ask', n)"
+const handler = (body: string) => `handle('ask', async (n) => {\n${body}\n})`
+
+/** Unusual but valid services, and whether their handler can become a generator. */
+const unusual: readonly (readonly [code: string, isFast: boolean])[] = [
+  [handler(`return await\n${ask}`), true],
+  [handler(`log(1)\nawait\r\n// why\n(\n${ask}\n)\nlog(2)`), true],
+  [handler(`return -await ${ask} + (await ${ask}) ** 2 * await ${ask}`), true],
+  [handler(`return await ${ask} ? \`\${await ${ask}}\` : typeof await ${ask}`), true],
+  [handler(`const { a = await ${ask}, [await ${ask}]: b } = {}\nreturn [a, b]`), true],
+  [handler(`return call('back', 'ask', await ${ask})`), true],
+  [handler(`return (\n// why\n${ask} as Promise<number>\n)`), true],
+  [handler(`await sleep(0)\nfor (const slot of slots(n)) { if (n) return ${ask} }`), true],
+  [handler(`await sleep(0)\nfor (const key in { a: 1 }) return ${ask}`), true],
+  [handler(`try { await sleep(1); return ${ask} } finally { log('left') }`), true],
+  [handler(`try { await call('back', 'bad') } catch { return ${ask} } finally { log(1) }`), true],
+  [handler(`const o = { yield: await ${ask} }\nreturn o.yield`), true],
+  [handler(`function* own() { yield 1 }\nreturn [...own(), await ${ask}]`), true],
+  [`handle('ask',async n=>await\n${ask})`, true],
+  [`handle('ask', async /* ( */ n /* => */ =>\n${ask})`, true],
+  [`handle('ask', async <T,>(n: T,): Promise<\nT> => ({ n: await ${ask} }) as T)`, true],
+  [`function register() { ${handler(`await sleep(1); return arguments[0]`)} }\nregister(7)`, false],
+  [`({ a: 7, register() { ${handler('await sleep(1); return this.a')} } }).register()`, false],
+  [`({ register() { ${handler('await sleep(1); return super.toString()')} } }).register()`, false],
+  [`handle('ask', async (n, _, a = aside(1), { b } = null) => { await sleep(1) })`, false],
+  [
+    `const items = { [Symbol.asyncIterator]: () => ({ next: async () => ({}) }) }
+const drain = async () => { for await (const _ of items) return log('item') }
+${handler('await sleep(1); void drain()')}`,
+    false,
+  ],
+  [
+    `const gate = {}
+gate.then = (open) => { gate.open = open }
+void (async () => { for (;;) { await gate; log('opened') } })()
+${handler('await sleep(1); gate.open()')}`,
+    false,
+  ],
+]
+
+test.each(unusual)('coroutines: the rewrite preserves %j', async (code, isFast) => {
+  const head = `import { call, handle, log, sleep } from 'orrery'\n${aside};`
+  const back = `${head}handle('ask', (n) => n)\nhandle('bad', () => { throw new Error('bad') })`
+  const ours = await traceOf(specWith(`${head}${code}\n`, back, 1, []))
+  const promised = await traceOf(specWith(`${head}${code}\nvoid Promise\n`, back, 1, []))
+  expect(promised.problem).toBeNull()
+  expect(ours).toEqual({ ...promised, isFast })
 })

@@ -1,5 +1,5 @@
 /** What services say when they are run: code in, lines of the log out. */
-import type { LabFiles, Problem } from '../../app/lab/run.ts'
+import type { LabFiles, Problem, Remark } from '../../app/lab/run.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { Kind } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
@@ -34,6 +34,7 @@ export interface Said {
   readonly second: readonly string[]
   readonly error: Problem | null
   readonly fingerprint: string
+  readonly remarks: readonly Remark[]
 }
 
 /** Runs two services, each called twice at `go` if it has that. */
@@ -48,12 +49,12 @@ export async function said(
   const work = supervisor.run({ ...base, code }, (report) => {
     if (report.type === 'trace') trace.append(report)
   })
-  const { error, fingerprint } = (await work.done).result
+  const { error, fingerprint, remarks } = (await work.done).result
   const lines = { first: [] as string[], second: [] as string[] }
   for (let row = 1; row <= trace.count; row++) {
     if (trace.kind(row) !== Kind.log) continue
     const lane = trace.lane(trace.instance(row)).name as keyof typeof lines
     lines[lane].push(String(trace.payload(row)))
   }
-  return { ...lines, error, fingerprint }
+  return { ...lines, error, fingerprint, remarks }
 }
