@@ -164,7 +164,7 @@ export const rules = {
   name: {
     expected: 'a string',
     accepts: isString,
-    recover: (value) => (['symbol', 'function'].includes(typeof value) ? unusable : toText(value)),
+    recover: (value) => (typeof value === 'symbol' ? unusable : toText(value)),
     advise: (value) => `It is treated as ${describeValue(toText(value))}.`,
   },
   /** A string that is only compared or passed on, so that any value can stand in for it. */
