@@ -2,7 +2,7 @@
 import { tryNumber } from './arguments.ts'
 import { type CallSite, createArgumentError, describeValue, warn } from './call-site.ts'
 
-const maxDelayMs = 2 ** 31 - 1
+const maxDelayMs = 2_147_483_647
 
 /** Returns the delay that Node.js would use, and warns where Node.js warns. */
 export function toTimerDelay(site: CallSite, delay: unknown): number {

@@ -15,7 +15,7 @@ export function checkCallback(value: unknown): void {
 /** Throws unless the value is an unsigned 32-bit integer. */
 export function checkUint32(argument: string, value: unknown): void {
   if (typeof value !== 'number') throw createTypeError(argument, 'of type number', value)
-  if (Number.isInteger(value) && value >= 0 && value < 2 ** 32) return
+  if (Number.isInteger(value) && value >= 0 && value <= 4_294_967_295) return
   const expected = Number.isInteger(value) ? '>= 0 && <= 4294967295' : 'an integer'
   const problem = `The value of "${argument}" is out of range. It must be ${expected}.`
   throw Object.assign(new RangeError(`${problem} Received ${value}`), { code: 'ERR_OUT_OF_RANGE' })

@@ -1,4 +1,4 @@
-/** Every parameter and option of the SDK functions that services call, and values to pass to them. */
+/** The parameters and options of the SDK functions for services, and values to pass to them. */
 
 /** Source code of the test values. */
 export const values = [
