@@ -241,6 +241,7 @@ export class Session {
       uncaught: [...sim.failures.problems.values()],
       idleFaults: this.#idleFaults(),
       remarks: [
+        ...sim.warnings.list(),
         ...sim.messaging.connections.groupRemarks.list(),
         ...(sim.databases?.remarks(endUs) ?? []),
       ],
