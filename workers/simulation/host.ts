@@ -3,24 +3,18 @@ import { createHash } from 'node:crypto'
 import type { PreparedDatabase } from '../../app/database/prepared.ts'
 import type { Hash } from '../../app/engine/recording.ts'
 import type { Outcome } from '../../app/lab/outcome.ts'
-import {
-  type DatabasePlan,
-  databasesOf,
-  type Expected,
-  type ReadyRun,
-} from '../../app/lab/realm.ts'
+import { type DatabasePlan, databasesOf, type ReadyRun } from '../../app/lab/realm.ts'
 import type { Migration } from '../../app/lab/rehearsal.ts'
 import type { Doing, Problem, RunSpec } from '../../app/lab/run.ts'
 import type { Recording, RunParts } from '../../app/lab/run-parts.ts'
 import type { Session } from '../../app/lab/session.ts'
-import type { Haste } from '../postgres/hot-pages.ts'
 import { type Asking, namesAsked, SqlChecks } from '../sql/checks.ts'
 import { DatabasePool } from './databases.ts'
 import { withDrain } from './drain.ts'
-import { isProblem, partsOf } from './lab.ts'
+import { isProblem, partsOf, redefine } from './lab.ts'
 import type { ThreadData } from './messages.ts'
 import { openRealm, type Realm } from './realm.ts'
-import { seesNumbers, statementsOf } from './statements.ts'
+import { seesNumbers } from './statements.ts'
 
 /** The loop hears messages at least this often, ms of real time. */
 const sliceMs = 10
@@ -43,8 +37,6 @@ export function sha256(): Hash {
 export interface Prepared {
   readonly parts: RunParts
   readonly databases: readonly PreparedDatabase[]
-  /** Its databases are put back in haste: see `batches.ts`. */
-  readonly haste?: Haste
 }
 
 type Files = Omit<ThreadData, 'isWarm'>
@@ -76,19 +68,13 @@ export class Host {
   }
 
   /**
-   * The same for many runs: their statements are parsed and planned once, before the snapshot that
-   * all of them begin from. What they answer stays the same.
+   * Compiles, rehearses and brings the databases to where the run begins. Single runs, sweeps and
+   * exercises all start from this one snapshot, so the database cannot tell them apart.
    */
-  prepareMany(spec: RunSpec): Promise<Prepared | Problem> {
-    return this.prepare(spec, undefined, undefined, statementsOf)
-  }
-
-  /** Compiles, rehearses and brings the databases to where the run begins. */
   async prepare(
     spec: RunSpec,
     recording?: Recording,
     loading: (doing?: Doing) => void = () => {},
-    expect: (parts: RunParts) => Expected = () => ({}),
   ): Promise<Prepared | Problem> {
     const parts = partsOf(this.realm, spec)
     if (isProblem(parts)) return parts
@@ -98,7 +84,7 @@ export class Host {
     const migrations = await this.rehearse(parts, recording)
     if (isProblem(migrations)) return migrations
     loading()
-    const migrating = { migrations, expected: expect(parts), doing: loading }
+    const migrating = { migrations, doing: loading }
     const isExact = seesNumbers(parts)
     const databases = await this.pool.prepare(this.realm.api, plans, { ...migrating, isExact })
     return isProblem(databases) ? databases : { parts, databases }
@@ -128,8 +114,11 @@ export class Host {
 
   /** Makes the run anew from its seed and faults, over restored databases. */
   async begin(prepared: Prepared, recording: Recording): Promise<ReadyRun | Problem> {
-    const { parts, databases, haste } = prepared
-    await this.pool.restore(databases, parts.seed, haste)
+    const { databases } = prepared
+    await this.pool.restore(databases, prepared.parts.seed)
+    const definition = redefine(this.realm, prepared.parts.definition)
+    if (isProblem(definition)) return definition
+    const parts = { ...prepared.parts, definition }
     return this.#guarded(parts, () => this.realm.api.makeRun(parts, databases, recording))
   }
 
@@ -153,7 +142,10 @@ export class Host {
     { session, tables }: ReadyRun,
     exercise?: string,
   ): Promise<Outcome> {
-    const ask = await this.#askOf(prepared, session, { exercise, haste: prepared.haste })
+    // Opening each service's tables removes its session settings, such as DateStyle, from the
+    // connection. That must happen before rows are copied for SQL checks, as it does in `finish`.
+    if (namesAsked(session, exercise).size > 0) Object.values(tables())
+    const ask = await this.#askOf(prepared, session, { exercise })
     return session.finish(tables(), { exercise, ask })
   }
 
