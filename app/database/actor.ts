@@ -5,7 +5,7 @@
  */
 import type { Remark } from '../lab/run.ts'
 import type { TableShape } from '../trace/format.ts'
-import { refusal } from './answer.ts'
+import { type DatabaseErrorFields, refusal } from './answer.ts'
 import { type Catalogue, readCatalogue } from './catalogue.ts'
 import { Connection, type ConnectionOptions, type ConnectionState } from './connection.ts'
 import { Execution, type ExecutionOptions } from './execution.ts'
@@ -16,6 +16,7 @@ import { Queue } from './queue.ts'
 import { Remarks } from './remarks.ts'
 import { sessionCodes } from './session-sql.ts'
 import { Sleepers } from './sleepers.ts'
+import { classifyStatement } from './statements.ts'
 import {
   type FinalTables,
   type Place,
@@ -25,6 +26,8 @@ import {
   shapeOf,
   type TableState,
 } from './tables.ts'
+import { closesConnection, type Deadline } from './timeouts.ts'
+import { findWarnings, warnings } from './warnings.ts'
 
 const isListen = /^\s*listen\b/i
 
@@ -32,6 +35,8 @@ const isListen = /^\s*listen\b/i
 export interface ActorOptions extends ConnectionOptions, ExecutionOptions {
   /** Services that use this database. */
   readonly services: readonly string[]
+  /** Whether the code of a service names `currval` or `lastval`. */
+  readonly readsSequences?: boolean | undefined
 }
 
 /** What {@link DatabaseActor.reset} goes back to: taken at the moment of the port's snapshot. */
@@ -63,6 +68,12 @@ export class DatabaseActor<J extends Job> {
   #before: Catalogue | null = null
   readonly #remarks = new Remarks()
   readonly #sleepers = new Sleepers<J>()
+  /** When each job arrived. This is recorded only in runs that use timeouts. */
+  readonly #arrivedUs = new WeakMap<J, number>()
+  /** When a job began to wait for an advisory lock, and when that wait times out. */
+  readonly #lockWaits = new Map<J, { readonly sinceUs: number; readonly deadline: Deadline }>()
+  /** When the open transaction times out unless it sends another statement. */
+  #idleDeadline: Deadline | null = null
 
   constructor(port: PostgresPort, host: ActorHost<J>, options: ActorOptions) {
     this.#port = port
@@ -71,7 +82,11 @@ export class DatabaseActor<J extends Job> {
     this.connection = new Connection(port, options)
     this.#placeOf = placesOf(options.services, options.isShared)
     this.#history = options.history ? new History(this.#placeOf) : null
-    this.#execution = new Execution(this.connection, port, this.#history, options)
+    this.#execution = new Execution(this.connection, port, this.#history, options, {
+      nowUs: () => host.nowUs(),
+      slownessOf: (job) => host.timers?.slownessOf(job as J) ?? 1,
+      warn: (job, message) => this.#remarks.warn(job, message),
+    })
   }
 
   /** Migrations in the database, by `migrationKey`. */
@@ -87,11 +102,16 @@ export class DatabaseActor<J extends Job> {
   /** Makes the services' roles: once in a database's life, before anything else. */
   admit(): void {
     for (const service of this.#options.services) this.connection.admit(service)
+    // Tracking must start before the first `nextval`, and it slows down every change of session.
+    if (this.#options.readsSequences) {
+      this.connection.sessions.note({ settings: [], things: ['sequences'] })
+    }
   }
 
   /** A job has reached the database. */
   arrive(job: J): void {
     const { control, session, transaction } = job
+    if (this.#execution.timeouts.isInUse) this.#arrivedUs.set(job, this.#host.nowUs())
     if (control === 'gone') this.#gone(job)
     else if (!session.isOpen) drop(job)
     else if (control === 'begin') this.#begins(job, transaction!)
@@ -117,7 +137,63 @@ export class DatabaseActor<J extends Job> {
     if (job !== this.#running) throw new Error('a job finished that was not running')
     this.#running = null
     if (job.control !== 'gone') this.#host.answer(job)
+    if (this.#execution.timeouts.isInUse) this.#applyTimeouts(job)
     this.#next()
+  }
+
+  /** Closes the connection of a job that has finished, or starts its transaction's idle timer. */
+  #applyTimeouts(job: J): void {
+    const { holder, timeouts } = this.#execution
+    if (job.control === 'gone' || !job.session.isOpen) return
+    if (closesConnection(job.error) && job.transaction?.terminatedBy == null) {
+      this.#terminate(job, job.error!)
+    } else if (holder !== null && this.#inside.length === 0) {
+      const nowUs = this.#host.nowUs()
+      const deadline = timeouts.get(holder.session)?.forIdleTransaction(nowUs) ?? null
+      this.#idleDeadline = deadline
+      if (deadline !== null) this.#host.timers?.expireAfter(Math.max(0, deadline.atUs - nowUs), job)
+    }
+  }
+
+  /** Handles a timer that was started for a job. The job may have continued since then. */
+  expire(job: J): void {
+    const nowUs = this.#host.nowUs()
+    const wait = this.#lockWaits.get(job)
+    const idle = this.#idleDeadline
+    if (wait !== undefined && this.isAsleep(job)) {
+      this.#sleepers.remove(job)
+      if (closesConnection(wait.deadline.error)) {
+        // The session can be reset only between transactions, so the job fails when its turn comes.
+        this.#waiting.push(job)
+      } else {
+        this.#failLockWait(job, wait.deadline)
+        this.#host.answer(job)
+      }
+    } else if (idle !== null && idle.atUs <= nowUs && job.transaction === this.#execution.holder) {
+      this.#terminate(job, idle.error)
+    }
+    this.#next()
+  }
+
+  /** Closes the connection of a job: its transaction rolls back, and its session state is lost. */
+  #terminate(job: J, error: DatabaseErrorFields): void {
+    const { holder } = this.#execution
+    if (holder !== null) {
+      holder.terminatedBy = error
+      this.#run(this.#host.timers!.createRollback(job))
+    }
+    this.#execution.resetSession(job.session)
+    this.#wake()
+  }
+
+  /** The database has crashed, so no job that is still waiting will run. */
+  dropWaiting(): void {
+    for (const job of this.waiting()) drop(job)
+    this.#waiting.replace([])
+    // The rollback of an instance that has crashed must still run.
+    this.#inside.replace(this.#inside.list().filter(({ control }) => control === 'gone'))
+    this.#sleepers.wake()
+    this.#lockWaits.clear()
   }
 
   /** Jobs that wait their turn, first come first. */
@@ -172,6 +248,8 @@ export class DatabaseActor<J extends Job> {
     this.#waiting.replace([])
     this.#inside.replace([])
     this.#sleepers.wake()
+    this.#lockWaits.clear()
+    this.#idleDeadline = null
     this.#remarks.clear()
     this.connection.reset(to.connection)
     this.#before = to.catalogue
@@ -230,20 +308,40 @@ export class DatabaseActor<J extends Job> {
   #run(job: J): void {
     const { holder } = this.#execution
     this.#running = job
-    this.#port.clock(this.#host.nowUs())
-    const changes = this.#execution.execute(job)
-    if (holder === null && this.#execution.holder !== null)
-      this.#remarks.begun(this.#execution.holder, this.#host.nowUs())
-    if (job.error === null && isListen.test(job.sql)) this.#remarks.listens(job)
+    this.#idleDeadline = null
+    const nowUs = this.#host.nowUs()
+    const { sessions } = this.connection
+    const trackedSequences = sessions.tracksSequences
+    const wait = this.#lockWaits.size > 0 ? this.#lockWaits.get(job) : undefined
+    if (wait !== undefined && wait.deadline.atUs <= nowUs) {
+      this.#failLockWait(job, wait.deadline)
+      this.#host.finishAfter(0, job)
+      return
+    }
+    this.#port.clock(nowUs)
+    if (this.#execution.timeouts.isInUse && wait === undefined) this.#warnOfQueueing(job, nowUs)
+    const changes = this.#execution.execute(job, wait?.sinceUs ?? nowUs)
+    if (holder === null && this.#execution.holder !== null) {
+      this.#remarks.begun(this.#execution.holder, nowUs)
+    }
+    if (job.error === null) {
+      if (isListen.test(job.sql)) this.#remarks.listens(job)
+      for (const message of findWarnings(job, 'embedded')) this.#remarks.warn(job, message)
+    }
+    if (!trackedSequences && sessions.tracksSequences) {
+      this.#remarks.warn(job, warnings.sharedSequences)
+    }
     if (job.error?.code === sessionCodes.taken) {
-      job.error = this.#sleepers.add(job, this.connection.sessions.holderOf(job.error.message))
+      job.error = this.#sleepers.add(job, sessions.holderOf(job.error.message))
       if (job.error === null) {
+        if (wait === undefined) this.#limitLockWait(job, nowUs)
         this.#running = null
         return
       }
     }
-    const { session } = this.connection.answer
-    if (session.some(({ code }) => code === sessionCodes.unlock)) this.#wake()
+    if (wait !== undefined) this.#lockWaits.delete(job)
+    if (job.control === 'gone') job.error ??= holder?.terminatedBy ?? null
+    if (this.#execution.hasUnlocked) this.#wake()
     if (holder !== null && this.#execution.holder === null && this.#inside.length > 0) {
       // What was sent inside it and comes too late is answered before others have their turn.
       this.#waiting.replace([...this.#inside.list(), ...this.#waiting.list()])
@@ -252,6 +350,32 @@ export class DatabaseActor<J extends Job> {
     this.#host.executed(job)
     if (changes.length > 0) this.#host.changed(changes, job)
     this.#host.finishAfter(job.costUs, job)
+  }
+
+  #limitLockWait(job: J, nowUs: number): void {
+    const deadline = this.#execution.timeouts.get(job.session)?.forLockWait(nowUs, nowUs)
+    if (!deadline) return
+    this.#lockWaits.set(job, { sinceUs: nowUs, deadline })
+    this.#host.timers?.expireAfter(deadline.atUs - nowUs, job)
+  }
+
+  #failLockWait(job: J, { error }: Deadline): void {
+    this.#lockWaits.delete(job)
+    job.result = null
+    job.error = error
+    job.costUs = 0
+    this.#host.executed(job)
+  }
+
+  /** Warns if a timeout would have expired had the wait for the connection been a lock wait. */
+  #warnOfQueueing(job: J, nowUs: number): void {
+    if (job.control !== 'none' || classifyStatement(job.sql).kind === 'session') return
+    const queuedUs = job.transaction?.queuedUs ?? nowUs - (this.#arrivedUs.get(job) ?? nowUs)
+    const timeouts = this.#execution.timeouts.get(job.session)
+    for (const name of ['lock_timeout', 'statement_timeout'] as const) {
+      const limitUs = timeouts?.valueUs(name) ?? 0
+      if (limitUs > 0 && queuedUs > limitUs) this.#remarks.warn(job, warnings.queueNotLimited)
+    }
   }
 
   /** An advisory lock may be free: who waits for one tries again, first come first. */

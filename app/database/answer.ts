@@ -85,9 +85,15 @@ export class Answer {
 
   /**
    * Reads `answer[0..length)`. Rows are read as `description` says until the answer brings a
-   * description of its own, which is kept there. Of several statements the last one's rows stay.
+   * description of its own, which is kept there. Of several statements the last one's rows stay,
+   * or the first one's if `keepsFirst` is true.
    */
-  read(length: number, description: Description, times: Times = this.#dates): void {
+  read(
+    length: number,
+    description: Description,
+    times: Times = this.#dates,
+    keepsFirst = false,
+  ): void {
     const port = this.#port
     const bytes = port.answer
     this.#clear(null)
@@ -97,10 +103,10 @@ export class Answer {
       const body = at + 5
       switch (bytes[at]) {
         case message.dataRow:
-          this.rows.push(this.#row(body, description, times))
+          if (!keepsFirst || this.tag === '') this.rows.push(this.#row(body, description, times))
           break
         case message.commandComplete:
-          this.tag = port.text(body, end - 1)
+          if (!keepsFirst || this.tag === '') this.tag = port.text(body, end - 1)
           break
         case message.ready:
           this.status = bytes[body]!

@@ -2,17 +2,37 @@
 import { type DatabaseErrorFields, refusal } from './answer.ts'
 import type { Connection } from './connection.ts'
 import type { History } from './history.ts'
-import type { Costs, HistoryRow, Job, Transaction } from './job.ts'
+import type { Costs, HistoryRow, Job, Session, Transaction } from './job.ts'
 import { explained } from './owners.ts'
 import { PageCount } from './pages.ts'
 import type { PostgresPort } from './port.ts'
-import type { Statement } from './statements.ts'
+import { sessionCodes } from './session-sql.ts'
+import { SessionTimeouts } from './session-timeouts.ts'
+import { classifyStatement, type Statement } from './statements.ts'
+import {
+  abortSql,
+  canRunInBlock,
+  type Deadline,
+  failAtDeadline,
+  missesDeadline,
+  needsAutocommit,
+} from './timeouts.ts'
+import { flushWalSql, mentionsVacuum } from './vacuum.ts'
+import { warnings } from './warnings.ts'
 
 /** What the execution of statements depends on. */
 export interface ExecutionOptions {
   readonly costs: Costs
   /** Service by table name, of all databases of the run: for the sentence in an error. */
   readonly owners: ReadonlyMap<string, string>
+}
+
+/** What the execution of one job needs to know about the run. */
+export interface JobContext {
+  nowUs(): number
+  slownessOf(job: Job): number
+  /** Reports a warning at the line of the job. */
+  warn(job: Job, message: string): void
 }
 
 /** Why a job is refused that Postgres itself would take otherwise. */
@@ -31,7 +51,10 @@ export const mistakes = {
 } as const
 const writing = /^(INSERT|UPDATE|DELETE|MERGE|COPY|TRUNCATE)/
 
-/** Whether a statement changed something, as far as its kind and what was answered tell. */
+/**
+ * Whether a statement is a write command. Any other statement counts as a write if PostgreSQL
+ * assigned a transaction ID to it.
+ */
 export const hasWritten = (statement: Statement | null, tag: string): boolean =>
   statement !== null && (statement.kind === 'schema' || writing.test(tag))
 
@@ -44,12 +67,20 @@ export class Execution {
   readonly applied = new Set<string>()
   /** The open transaction. */
   holder: Transaction | null = null
+  /** Whether the last job released an advisory lock. */
+  hasUnlocked = false
+  readonly timeouts: SessionTimeouts
+  readonly #context: JobContext
   readonly #connection: Connection
   readonly #port: PostgresPort
   readonly #history: History | null
   readonly #options: ExecutionOptions
   /** The last statement changed settings only. */
   #wasSetting = false
+  /** Whether the last statement wrote. */
+  #hasWritten = false
+  /** The deadline of the current job, until the job has been checked against it. */
+  #deadline: Deadline | null = null
   /** Where a page costs something. */
   readonly #pages: PageCount | null
 
@@ -58,7 +89,10 @@ export class Execution {
     port: PostgresPort,
     history: History | null,
     options: ExecutionOptions,
+    context: JobContext,
   ) {
+    this.#context = context
+    this.timeouts = new SessionTimeouts(connection)
     this.#connection = connection
     this.#port = port
     this.#history = history
@@ -72,26 +106,78 @@ export class Execution {
     this.applied.clear()
     for (const key of applied) this.applied.add(key)
     this.#pages?.reset()
+    this.timeouts.reset(this.applied)
   }
 
-  /** Executes a job; answers the row changes it made visible. */
-  execute(job: Job): readonly HistoryRow[] {
-    this.#pages?.begin(job.session)
+  /**
+   * Executes a job and returns the row changes that it made visible. `startedUs` is earlier than
+   * the current time if the job has waited for an advisory lock.
+   */
+  execute(job: Job, startedUs: number): readonly HistoryRow[] {
+    const { session, control, transaction } = job
+    this.hasUnlocked = false
+    job.result = null
+    job.error = null
+    job.costUs = this.#options.costs.statementUs
+    if (transaction !== null && control !== 'begin' && transaction !== this.holder) {
+      this.#fail(job, transaction.terminatedBy ?? mistakes.over)
+      return []
+    }
+    if (this.#pages !== null) job.pages = 0
+    this.#pages?.begin(session)
+    const nowUs = this.#context.nowUs()
+    const timeouts = this.timeouts.before(job, nowUs)
+    const isLimited = control === 'none' || control === 'migrate'
+    this.#deadline = (isLimited && timeouts?.forStatement(startedUs)) || null
     const changes = this.#execute(job)
-    // Settings of a transaction come before its first query, so ours must not.
-    const isNone = job.control === 'begin' || job.control === 'gone' || this.#wasSetting
-    if (this.#pages !== null && !isNone) {
-      job.pages = this.#pages.since(job.session)
-      job.costUs += Math.round(job.pages * this.#options.costs.pageUs!)
+    this.#chargePages(job)
+    if (timeouts === undefined) return changes
+    if (this.#missesDeadline(job)) this.#context.warn(job, warnings.notCanceled)
+    const wasIdleLimited = timeouts.valueUs('idle_session_timeout') > 0
+    this.timeouts.read(session, nowUs)
+    if (!wasIdleLimited && timeouts.valueUs('idle_session_timeout') > 0) {
+      this.#context.warn(job, warnings.idleSession)
     }
     return changes
   }
 
+  /** Discards the state of a session whose connection a timeout has closed. */
+  resetSession(session: Session): void {
+    const { sessions, fatal } = this.#connection
+    if (fatal === null) sessions.enter(null)
+    sessions.end(session)
+    this.timeouts.forget(session)
+  }
+
+  #chargePages(job: Job): void {
+    // Settings of a transaction come before its first query, so ours must not.
+    const isNone = job.control === 'begin' || job.control === 'gone' || this.#wasSetting
+    if (this.#pages === null || isNone) return
+    const pages = this.#pages.since(job.session)
+    job.pages = (job.pages ?? 0) + pages
+    job.costUs += Math.round(pages * this.#options.costs.pageUs!)
+  }
+
+  #missesDeadline(job: Job): boolean {
+    // A job that must wait for an advisory lock runs again later.
+    if (this.#deadline === null || job.error?.code === sessionCodes.taken) return false
+    const context = this.#context
+    return missesDeadline(job, this.#deadline, context.nowUs(), context.slownessOf(job))
+  }
+
+  /** Makes the job fail if it took too long, and returns whether it did. */
+  #enforceDeadline(job: Job): boolean {
+    const deadline = this.#deadline
+    if (deadline === null) return false
+    this.#chargePages(job)
+    const isLate = this.#missesDeadline(job)
+    this.#deadline = null
+    if (isLate) failAtDeadline(job, deadline, this.#context.nowUs(), this.#context.slownessOf(job))
+    return isLate
+  }
+
   #execute(job: Job): readonly HistoryRow[] {
     const { control, transaction } = job
-    job.result = null
-    job.error = null
-    job.costUs = this.#options.costs.statementUs
     this.#wasSetting = false
     switch (control) {
       case 'begin':
@@ -121,12 +207,13 @@ export class Execution {
   }
 
   #end(job: Job, transaction: Transaction): readonly HistoryRow[] {
-    if (transaction !== this.holder) return this.#refuse(job)
     const { session } = job
     const wants = job.control === 'commit' ? 'commit' : 'rollback'
     this.#connection.execute(session, wants, [], true)
     this.#take(job)
-    const { tag } = this.#connection.answer
+    const { tag, told } = this.#connection.answer
+    // Deferred triggers change rows during the commit.
+    this.#history?.add(told)
     if (!this.#connection.isIdle) this.#connection.execute(session, 'rollback', [], true)
     this.#release(transaction)
     const isCommitted = wants === 'commit' && job.error === null && tag === 'COMMIT'
@@ -137,12 +224,12 @@ export class Execution {
   }
 
   #within(job: Job, transaction: Transaction): readonly HistoryRow[] {
-    if (transaction !== this.holder) return this.#refuse(job)
     const statement = this.#statement(job)
+    if (this.#enforceDeadline(job)) this.#connection.execute(job.session, abortSql, [], true)
     if (job.error === null && statement !== null) {
       this.#history?.follow(statement, this.#connection.answer.told)
     }
-    transaction.wrote ||= this.#wrote(statement)
+    transaction.wrote ||= this.#hasWritten
     if (this.#connection.isIdle) {
       // A procedure ended it, or the backend itself.
       this.#release(transaction)
@@ -154,14 +241,40 @@ export class Execution {
 
   #alone(job: Job): readonly HistoryRow[] {
     const { session } = job
-    const statement = this.#statement(job)
+    if (this.#deadline !== null && canRunInBlock(classifyStatement(job.sql))) {
+      const changes = this.#aloneInBlock(job)
+      if (changes !== null) return changes
+    }
+    if (mentionsVacuum(job.sql)) this.#connection.askAside(session, flushWalSql)
+    this.#statement(job)
     const { answer } = this.#connection
     this.#history?.add(answer.told)
     if (!this.#connection.isIdle) {
       this.#connection.execute(session, 'rollback', [], true)
       this.#fail(job, mistakes.begunAlone)
     }
-    if (job.error === null && this.#wrote(statement)) job.costUs += this.#options.costs.commitUs
+    if (job.error === null && this.#hasWritten) job.costUs += this.#options.costs.commitUs
+    return this.#history?.end(job.error === null) ?? []
+  }
+
+  /** Runs a statement so that it can be rolled back. Returns null if PostgreSQL forbids that. */
+  #aloneInBlock(job: Job): readonly HistoryRow[] | null {
+    const { session } = job
+    const connection = this.#connection
+    const { answer } = connection
+    connection.execute(session, 'begin', [], true)
+    this.#statement(job)
+    if (needsAutocommit(job.error)) {
+      connection.execute(session, 'rollback', [], true)
+      job.costUs = this.#options.costs.statementUs
+      return null
+    }
+    this.#history?.add(answer.told)
+    this.#enforceDeadline(job)
+    connection.execute(session, job.error === null ? 'commit' : 'rollback', [], true)
+    this.#history?.add(answer.told)
+    if (answer.error !== null) this.#fail(job, answer.error)
+    if (job.error === null && this.#hasWritten) job.costUs += this.#options.costs.commitUs
     return this.#history?.end(job.error === null) ?? []
   }
 
@@ -172,6 +285,7 @@ export class Execution {
       job.result = { rows: [], rowCount: 0 }
       return []
     }
+    if (mentionsVacuum(job.sql)) this.#connection.askAside(session, flushWalSql)
     this.#connection.executeScript(session, job.sql)
     this.#take(job)
     this.#history?.add(this.#connection.answer.told)
@@ -185,8 +299,14 @@ export class Execution {
   }
 
   #statement(job: Job): Statement | null {
-    const statement = this.#connection.execute(job.session, job.sql, job.params ?? [])
+    const connection = this.#connection
+    // Switching sessions can write to the catalog, which must not count as the statement's write.
+    if (connection.isIdle && connection.fatal === null) connection.sessions.enter(job.session)
+    const transactionId = this.#port.nextTransactionId
+    const statement = connection.execute(job.session, job.sql, job.params ?? [])
     this.#take(job)
+    this.#hasWritten =
+      hasWritten(statement, connection.answer.tag) || this.#port.nextTransactionId !== transactionId
     this.#wasSetting = statement?.kind === 'session'
     return statement
   }
@@ -196,24 +316,16 @@ export class Execution {
     const { answer } = this.#connection
     job.error = answer.error && explained(answer.error, job.session.service, this.#options.owners)
     job.costUs += answer.sleptUs + this.#port.waitedUs
+    this.hasUnlocked ||= answer.session.some(({ code }) => code === sessionCodes.unlock)
     if (answer.error !== null) return
     const { rows, rowCount } = answer
     job.result = { rows, rowCount }
     job.costUs += rowCount * this.#options.costs.rowUs
   }
 
-  #wrote(statement: Statement | null): boolean {
-    return hasWritten(statement, this.#connection.answer.tag)
-  }
-
   #release(transaction: Transaction): void {
     transaction.state = 'over'
     this.holder = null
-  }
-
-  #refuse(job: Job): readonly HistoryRow[] {
-    this.#fail(job, mistakes.over)
-    return []
   }
 
   #fail(job: Job, mistake: DatabaseErrorFields): void {

@@ -32,6 +32,10 @@ export class Transaction {
   state: 'waiting' | 'open' | 'over' = 'waiting'
   /** It changed something, so its commit costs. */
   wrote = false
+  /** How long it waited for other transactions before it could begin, in µs. */
+  queuedUs = 0
+  /** The timeout that closed its connection. Its later statements fail with this error. */
+  terminatedBy: DatabaseErrorFields | null = null
 
   constructor(session: Session, line: number) {
     this.session = session
@@ -63,6 +67,8 @@ export interface Job {
   pages?: number
   /** Its answer is on the way, whatever becomes of it. */
   readonly isAnswered?: boolean
+  /** The request that sent it, or 0 for code outside a request. */
+  readonly request?: number
 }
 
 /** Lets go of a job whose instance will not hear of it. */
@@ -82,6 +88,18 @@ export interface ActorHost<J extends Job> {
   finishAfter(costUs: number, job: J): void
   /** Carries the job's result or error to its instance, unless that is dead. Not for `gone`. */
   answer(job: J): void
+  /** Absent where no virtual time passes, as while migrations are applied before a run. */
+  readonly timers?: TimeoutHost<J>
+}
+
+/** What a database needs from the engine to enforce timeouts. */
+export interface TimeoutHost<J extends Job> {
+  /** Calls the actor's `expire` with the job after this much virtual time. */
+  expireAfter(us: number, job: J): void
+  /** The factor by which `finishAfter` currently multiplies the cost of the job. */
+  slownessOf(job: J): number
+  /** Creates a `gone` job that rolls back the transaction to which `job` belongs. */
+  createRollback(job: J): J
 }
 
 /** What the database's work costs, in virtual µs. */

@@ -21,7 +21,10 @@ export function explained(
     return { ...error, message }
   }
   const advice =
-    extensionAdvice(error.message) ?? cursorAdvice(error.message) ?? unseenAdvice(error)
+    extensionAdvice(error.message) ??
+    cursorAdvice(error.message) ??
+    vacuumAdvice(error.message) ??
+    unseenAdvice(error)
   if (advice !== null) return { ...error, message: `${error.message}: ${advice}` }
   const found = wanted(error, owners)
   if (found === null || found.owner === service) return error
@@ -35,6 +38,11 @@ export function explained(
 const cursorAdvice = (message: string): string | null =>
   /^cursor ".*" does not exist$/.test(message)
     ? 'one declared WITH HOLD ends here when another instance uses the database'
+    : null
+
+const vacuumAdvice = (message: string): string | null =>
+  message === 'VACUUM cannot run inside a transaction block'
+    ? 'send it by itself with db.query, outside db.transaction and db.migrate'
     : null
 
 /** To Postgres, a space at which no line breaks is a letter. Values are not looked at. */

@@ -1,22 +1,43 @@
 /** Pages of 8 kB that a statement touches, as Postgres counts them for every table and index. */
+import { Status } from './answer.ts'
 import type { Connection } from './connection.ts'
 import type { Session } from './job.ts'
 
+/** PostgreSQL counts the current transaction separately from the earlier ones. */
+const total = (counter: string): string =>
+  `(pg_stat_get_${counter}(oid) + pg_stat_get_xact_${counter}(oid))`
+
 /**
- * All that were asked for in the database's life, whether they lay in memory or not. Postgres' own
- * tables, which have lower numbers, are left out: how often it looks into them depends on what it
- * was asked before. What the open transaction touched is counted apart from the rest.
+ * The counters of every table, index, and sequence over the life of the database. System catalogs,
+ * which have lower OIDs, are excluded, because their use depends on earlier statements.
  */
-const touchedSql = `
-select coalesce(sum(pg_stat_get_blocks_fetched(oid) + pg_stat_get_xact_blocks_fetched(oid)), 0)
-  ::float8 as pages
+const countersSql = `
+select oid::int8::float8 as id, ${total('blocks_fetched')}::float8 as accesses,
+  ${total('tuples_inserted')}::float8 as inserted,
+  (${total('tuples_updated')} + ${total('tuples_deleted')})::float8 as changed,
+  case when relkind = 'r' then (pg_relation_size(oid) / 8192)::float8 end as size
 from pg_catalog.pg_class where oid >= 16384`
+
+const sizesSql = (ids: readonly number[]): string => `
+select id::int8::float8, (pg_relation_size(id) / 8192)::float8 as size
+from unnest('{${ids.join(',')}}'::oid[]) id`
+
+interface Counters {
+  readonly id: number
+  /** Buffer accesses, whether or not the page was in memory. */
+  readonly accesses: number
+  readonly inserted: number
+  /** Rows updated or deleted. */
+  readonly changed: number
+  /** The pages of a table. It is null for other relations. */
+  readonly size: number | null
+}
 
 /** Tells what each statement of a connection touched. */
 export class PageCount {
   readonly #connection: Connection
   /** null until a run's first statement. */
-  #sofar: number | null = null
+  #counters: ReadonlyMap<number, Counters> | null = null
 
   constructor(connection: Connection) {
     this.#connection = connection
@@ -24,24 +45,60 @@ export class PageCount {
 
   /** A run begins. */
   reset(): void {
-    this.#sofar = null
+    this.#counters = null
   }
 
   /** To be called before any statement. */
   begin(session: Session): void {
-    this.#sofar ??= this.#touched(session)
+    this.#counters ??= this.#read(session)
   }
 
   /** Pages touched since the last time: none in a transaction that has failed. */
   since(session: Session): number {
-    const before = this.#sofar ?? 0
-    this.#sofar = this.#touched(session) ?? before
-    // Less than before: tables were dropped.
-    return Math.max(0, this.#sofar - before)
+    const before = this.#counters
+    const after = this.#read(session)
+    if (after === null) return 0
+    this.#counters = after
+    const increases = [...after.values()]
+      .map((now) => subtract(now, before?.get(now.id)))
+      .filter(({ accesses }) => accesses > 0)
+    const isBulkWrite = increases.some(({ inserted, changed }) => inserted + changed > 1)
+    if (isBulkWrite) return this.#estimateDistinctPages(session, increases)
+    return increases.reduce((sum, { accesses }) => sum + accesses, 0)
   }
 
-  #touched(session: Session): number | null {
-    const [row] = this.#connection.askAside(session, touchedSql) as { pages: number }[]
-    return row?.pages ?? null
+  /**
+   * A write of many rows accesses the same few pages again for every row. PostgreSQL does not count
+   * distinct pages, so this returns an upper bound: no relation contributes more than its size, and
+   * inserted rows contribute the pages by which the table grew instead of one access each.
+   */
+  #estimateDistinctPages(session: Session, increases: readonly Counters[]): number {
+    const sql = sizesSql(increases.map(({ id }) => id))
+    const rows = this.#connection.askAside(session, sql) as { id: number; size: number }[]
+    const sizes = new Map(rows.map(({ id, size }) => [id, size]))
+    let pages = 0
+    for (const { id, accesses, inserted, size: growth } of increases) {
+      const filled = Math.min(inserted, (growth ?? inserted) + 1)
+      pages += Math.min(sizes.get(id) ?? accesses, Math.max(0, accesses - inserted) + filled)
+    }
+    return pages
+  }
+
+  #read(session: Session): Map<number, Counters> | null {
+    if (this.#connection.answer.status === Status.failed) return null
+    const rows = this.#connection.askAside(session, countersSql) as Counters[]
+    return new Map(rows.map((row) => [row.id, row]))
+  }
+}
+
+/** TRUNCATE resets some counters, so a difference is never allowed to be negative. */
+function subtract(now: Counters, before: Counters | undefined): Counters {
+  if (before === undefined) return now
+  return {
+    id: now.id,
+    accesses: Math.max(0, now.accesses - before.accesses),
+    inserted: Math.max(0, now.inserted - before.inserted),
+    changed: Math.max(0, now.changed - before.changed),
+    size: now.size === null ? null : Math.max(0, now.size - (before.size ?? 0)),
   }
 }

@@ -29,6 +29,8 @@ export interface PostgresPort {
   readonly waitedUs: number
   /** Another number after each committed change of the catalogue, where that can be told. */
   readonly catalogueMark?: number
+  /** The next transaction ID, if the port can read it. PostgreSQL assigns one at a first write. */
+  readonly nextTransactionId?: number
 }
 
 /**

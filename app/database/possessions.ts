@@ -13,10 +13,20 @@ export interface Possessions {
   readonly things: readonly Thing[]
 }
 
-const named = String.raw`set\s+(?:session\s+)?"?([a-z_][\w.$]*)`
+const named = String.raw`set\s+(?:session\s+)?("?[a-z_][\w.$"]*)`
 const set = new RegExp(String.raw`\b${named}`, 'gi')
+/** What precedes a command in a script, in the body of a function, or in a string for EXECUTE. */
+const beforeCommand = String.raw`(?:;|\$|'|\bbegin|\bthen|\belse|\bloop)\s*`
 /** In a body `set` also stands in the middle of an UPDATE. */
-const setInBody = new RegExp(String.raw`(?:;|\$|\bbegin|\bthen|\belse|\bloop)\s*${named}`, 'gi')
+const setInBody = new RegExp(`${beforeCommand}${named}`, 'gi')
+const thingsInBody: readonly (readonly [Thing, RegExp])[] = [
+  ['prepared', new RegExp(String.raw`${beforeCommand}prepare\s`, 'i')],
+  ['channels', new RegExp(String.raw`${beforeCommand}listen\s`, 'i')],
+  ['cursors', /\bwith\s+hold\b/i],
+]
+
+/** Whether SQL, or the code of a service, reads the last value that a session took from a sequence. */
+export const readsSequences = (text: string): boolean => /\b(?:currval|lastval)\b/i.test(text)
 
 /** What is not called by its name behind `set`. */
 const settingsBehind: Readonly<Record<string, readonly string[]>> = {
@@ -36,7 +46,7 @@ const settingsBehind: Readonly<Record<string, readonly string[]>> = {
 
 const settingsIn = (text: string, pattern: RegExp): string[] =>
   [...text.matchAll(pattern)].flatMap(([, name]) => {
-    const setting = name!.toLowerCase()
+    const setting = name!.toLowerCase().replaceAll('"', '')
     return Object.hasOwn(settingsBehind, setting) ? settingsBehind[setting]! : [setting]
   })
 
@@ -52,9 +62,10 @@ export function possessionsOf(text: string, statements = statementWords(text)): 
     else if (words[0] === 'listen') things.add('channels')
     else if (kind === 'schema') {
       settings.push(...settingsIn(text, setInBody))
+      for (const [thing, pattern] of thingsInBody) if (pattern.test(text)) things.add(thing)
       if (/(?:\b|pg_)temp(?:orary)?\b/i.test(text)) things.add('tables')
     }
   }
-  if (/\b(?:currval|lastval)\b/i.test(text)) things.add('sequences')
+  if (readsSequences(text)) things.add('sequences')
   return settings.length + things.size === 0 ? null : { settings, things: [...things] }
 }

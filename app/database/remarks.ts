@@ -20,6 +20,7 @@ export class Remarks {
   readonly #arrivedUs = new Map<Transaction, number>()
   readonly #waits = new Map<string, Waits>()
   readonly #listening = new Map<string, Remark>()
+  readonly #warnings = new Map<string, Remark>()
   #openedUs = 0
 
   /** A transaction's begin has reached the database. */
@@ -32,6 +33,7 @@ export class Remarks {
     const waitedUs = nowUs - (this.#arrivedUs.get(transaction) ?? nowUs)
     this.#arrivedUs.delete(transaction)
     this.#openedUs = nowUs
+    transaction.queuedUs = waitedUs
     if (waitedUs < longWaitUs) return
     const { line, session } = transaction
     const { service } = session
@@ -49,9 +51,15 @@ export class Remarks {
     this.#listening.set(`${service} ${line}`, { message, file: `${service}.ts`, line, service })
   }
 
+  /** Records a warning once for each line. */
+  warn({ session: { service, file }, line }: Job, message: string): void {
+    this.#warnings.set(`${file} ${line} ${message}`, { message, file, line, service })
+  }
+
   /** All there is to say, `open` being the transaction that has not ended. */
   list(open: Transaction | null, nowUs: number): Remark[] {
     const remarks = [...this.#listening.values(), ...[...this.#waits.values()].map(waitRemark)]
+    remarks.push(...this.#warnings.values())
     const openUs = nowUs - this.#openedUs
     if (open === null || openUs < longOpenUs) return remarks
     const waiting = [...this.#arrivedUs.keys()].filter(({ state }) => state === 'waiting').length
@@ -63,6 +71,7 @@ export class Remarks {
     this.#arrivedUs.clear()
     this.#waits.clear()
     this.#listening.clear()
+    this.#warnings.clear()
   }
 }
 

@@ -79,6 +79,11 @@ export class Sessions {
     return this.#settings.size + this.#things.size === 0
   }
 
+  /** Whether each session has its own `currval` and `lastval`. */
+  get tracksSequences(): boolean {
+    return this.#things.has('sequences')
+  }
+
   /** The session may have these from now on. */
   note(possessions: Possessions | null): void {
     if (possessions === null) return

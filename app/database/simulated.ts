@@ -8,14 +8,20 @@ import type { Instance } from '../engine/instance.ts'
 import type { Run } from '../engine/run.ts'
 import type { Remark } from '../lab/run.ts'
 import { ServerActor } from '../server/actor.ts'
-import type { ServerHost } from '../server/stepper.ts'
 import { Kind, type RowChange } from '../trace/format.ts'
 import { DatabaseActor } from './actor.ts'
 import type { DatabaseErrorFields, QueryResult } from './answer.ts'
 import type { Ask, Statement } from './asked.ts'
 import { Clients, type Placed } from './clients.ts'
 import { brokenOff, Health, undone, unreachable } from './health.ts'
-import { type Costs, drop, type HistoryRow, Transaction } from './job.ts'
+import {
+  type ActorHost,
+  type Costs,
+  drop,
+  type HistoryRow,
+  type TimeoutHost,
+  Transaction,
+} from './job.ts'
 import { LastTables } from './last-tables.ts'
 import type { PreparedDatabase } from './prepared.ts'
 
@@ -39,13 +45,14 @@ const lockTimeoutUs = 10_000_000
 const ownLockTimeoutUs = 1_000_000
 /** SQLSTATE of a statement that waits for the transaction it is itself part of. */
 const activeTransaction = '25001'
-/** Marks the end of a wait that the session itself has set. */
-const ownPatience = 'session'
+/** Marks the expiry of a timeout that the session has set. */
+const sessionTimer = 'session'
 /** Rows of an answer kept in the trace. */
 const shownRows = 1_000
 
 /** All databases of a run: statements arrive, execute and answer as events of the simulation. */
-export class SimulatedDatabases implements Databases, ServerHost<Statement> {
+export class SimulatedDatabases implements Databases, ActorHost<Statement>, TimeoutHost<Statement> {
+  readonly timers: TimeoutHost<Statement> = this
   readonly changes: RowChange[] = []
   readonly #sim: Run
   readonly #databases = new Map<string, Placed>()
@@ -92,10 +99,15 @@ export class SimulatedDatabases implements Databases, ServerHost<Statement> {
   onStatement(event: Event): boolean {
     const job = event.subject as Statement
     if (job.health.holds(event)) return false
+    if (event.value === sessionTimer) {
+      job.database.expire(job)
+      return false
+    }
     // The time-out of a wait that has ended, or of one that goes on.
     if (event.value !== null) {
-      const isOver = event.value !== ownPatience && job.database.blockedBy(job) === null
-      if (!isOver) job.database.giveUp(job, event.value === 'own' ? activeTransaction : undefined)
+      if (job.database instanceof DatabaseActor && job.database.blockedBy(job) !== null) {
+        job.database.giveUp(job, event.value === 'own' ? activeTransaction : undefined)
+      }
       return false
     }
     const isCutOff = job.transaction !== null && job.transaction.session !== job.session
@@ -173,6 +185,8 @@ export class SimulatedDatabases implements Databases, ServerHost<Statement> {
 
   breakOff(name: string, row: number): void {
     const { actor } = this.#databases.get(this.#named(name)!.name)!
+    // This includes the statements of instances that have crashed, which no client is waiting for.
+    actor.dropWaiting()
     for (const instance of this.#clients.of(actor)) {
       for (const job of this.#clients.waiting(instance)) {
         if (!job.isAnswered) this.#refuse(job, brokenOff)
@@ -250,7 +264,16 @@ export class SimulatedDatabases implements Databases, ServerHost<Statement> {
 
   expireAfter(us: number, job: Statement): void {
     const { agenda, now } = this.#sim
-    agenda.add(now + us, Act.statement, null, job, ownPatience, job.row, job.request)
+    agenda.add(now + us, Act.statement, null, job, sessionTimer, job.row, job.request)
+  }
+
+  slownessOf({ instance, health }: Statement): number {
+    return instance.slowness * health.slowness
+  }
+
+  createRollback(job: Statement): Statement {
+    const nameId = this.#sim.recorder.nameOf('rollback')
+    return { ...job, control: 'gone', sql: '', params: null, transaction: null, nameId }
   }
 
   answer(job: Statement): void {

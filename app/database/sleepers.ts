@@ -50,6 +50,11 @@ export class Sleepers<J extends Job> {
     return woken
   }
 
+  /** Removes a job whose wait has timed out. */
+  remove(job: J): void {
+    this.#asleep.delete(job)
+  }
+
   /** A session is over, and waits for nothing. */
   forget(session: Session): void {
     for (const job of this.list()) if (job.session === session) this.#asleep.delete(job)

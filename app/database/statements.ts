@@ -6,6 +6,8 @@ import { kindOf, type SqlKind, statementWords } from './sql.ts'
 export class Statement {
   readonly sql: string
   readonly kind: SqlKind
+  /** The first keyword, in lower case. */
+  readonly command: string
   /** Takes the session's role or settings with it: it is set up anew before the next statement. */
   readonly upsets: boolean
   /** What it may leave in its session; null for nothing, as nearly all. */
@@ -21,6 +23,7 @@ export class Statement {
     this.sql = sql
     const [words = []] = statementWords(sql)
     this.kind = kindOf(words)
+    this.command = words[0] ?? ''
     this.leaves = possessionsOf(sql, [words])
     this.discardsTables = words[0] === 'discard' && /^(all|temp|temporary)$/.test(words[1] ?? '')
     this.isPlan = words[0] === 'explain'

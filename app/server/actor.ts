@@ -4,29 +4,26 @@
  * or waits for a lock. Who waits is answered at the instant another lets go.
  */
 import type { ActorOptions, ActorState } from '../database/actor.ts'
+import type { DatabaseErrorFields } from '../database/answer.ts'
 import { Connection as OwnerConnection } from '../database/connection.ts'
 import { mistakes } from '../database/execution.ts'
-import { drop, type Job, type Session } from '../database/job.ts'
+import { brokenOff } from '../database/health.ts'
+import { type ActorHost, drop, type Job, type Session } from '../database/job.ts'
 import type { PostgresPort } from '../database/port.ts'
 import { Queue } from '../database/queue.ts'
 import { type FinalTables, readFinalTables } from '../database/tables.ts'
+import { closesConnection } from '../database/timeouts.ts'
 import type { Remark } from '../lab/run.ts'
+import { findExhaustion, type Pool } from './pool.ts'
 import type { ServerPort } from './port.ts'
 import { Remarks } from './remarks.ts'
 import type { Seat } from './seat.ts'
-import { type ServerHost, Stepper } from './stepper.ts'
-
-/** The connections of one instance, and what waits for one of them to be free. */
-interface Pool<J extends Job> {
-  readonly session: Session
-  readonly seats: Seat<J>[]
-  readonly queue: Queue<J>
-}
+import { Stepper } from './stepper.ts'
 
 /** One database whose connections execute side by side. */
 export class ServerActor<J extends Job> {
   readonly #server: ServerPort
-  readonly #host: ServerHost<J>
+  readonly #host: ActorHost<J>
   readonly #options: ActorOptions
   readonly #owner: PostgresPort
   readonly #pools = new Map<Session, Pool<J>>()
@@ -39,7 +36,7 @@ export class ServerActor<J extends Job> {
   constructor(
     server: ServerPort,
     owner: PostgresPort,
-    host: ServerHost<J>,
+    host: ActorHost<J>,
     state: ActorState,
     options: ActorOptions,
   ) {
@@ -68,7 +65,7 @@ export class ServerActor<J extends Job> {
     } else {
       const { seats } = this.#poolOf(session)
       const seat = seats.find(({ connection }) => connection.transaction === transaction)
-      if (seat === undefined) this.#stepper.refuse(job, mistakes.over)
+      if (seat === undefined) this.#stepper.refuse(job, transaction.terminatedBy ?? mistakes.over)
       else {
         seat.inbox.push(job)
         this.#next(seat)
@@ -81,7 +78,17 @@ export class ServerActor<J extends Job> {
     const seat = this.#stepper.seatOf(job)
     if (seat !== undefined) seat.job = null
     if (job.control !== 'gone') this.#host.answer(job)
-    if (seat !== undefined) this.#next(seat)
+    if (seat === undefined) return
+    if (seat.gone === null && closesConnection(job.error)) {
+      this.#terminate(seat, job, job.error!)
+      return
+    }
+    this.#next(seat)
+    if (seat.job !== null || seat.connection.transaction === null) return
+    const nowUs = this.#host.nowUs()
+    seat.deadline = seat.connection.timeouts.forIdleTransaction(nowUs)
+    if (seat.deadline === null) return
+    this.#host.timers?.expireAfter(Math.max(0, seat.deadline.atUs - nowUs), job)
   }
 
   /** Nobody's transaction holds all of this database. */
@@ -89,10 +96,51 @@ export class ServerActor<J extends Job> {
     return null
   }
 
-  /** A job has waited as long as its session wanted to; it may have gone on meanwhile. */
-  giveUp(job: J, _code?: string): void {
-    const seat = this.#stepper.seatOf(job)
-    if (seat !== undefined) this.#stepper.giveUp(seat)
+  /** Handles a timer that was started for a job. The job may have continued since then. */
+  expire(job: J): void {
+    const seat = this.#stepper.seats.find(
+      (one) =>
+        one.job === job ||
+        (job.transaction !== null && one.connection.transaction === job.transaction),
+    )
+    if (!seat?.deadline || seat.deadline.atUs > this.#host.nowUs()) return
+    if (seat.job === null) this.#terminate(seat, job, seat.deadline.error)
+    else this.#stepper.cancel(seat, seat.deadline.error)
+  }
+
+  /** Closes a connection because of a timeout. The pool opens a new one when it needs one. */
+  #terminate(seat: Seat<J>, job: J, error: DatabaseErrorFields): void {
+    const { transaction } = seat.connection
+    if (transaction !== null) transaction.terminatedBy = error
+    const pool = this.#poolOf(job.session)
+    pool.seats.splice(pool.seats.indexOf(seat), 1)
+    for (const waiting of seat.inbox.list()) this.#stepper.refuse(waiting, error)
+    seat.inbox.replace([])
+    seat.gone = this.#host.timers!.createRollback(job)
+    this.#next(seat)
+    this.#serve(pool)
+  }
+
+  /** The database has crashed, so no statement that is queued or waiting for a lock will run. */
+  dropWaiting(): void {
+    for (const { queue } of this.#pools.values()) {
+      for (const job of queue.list()) drop(job)
+      queue.replace([])
+    }
+    const waiting = this.#stepper.seats.filter(({ waitsSinceUs }) => waitsSinceUs !== null)
+    // Canceling a statement releases its locks, so statements that wait behind it are canceled first.
+    const isBlocking = ({ line }: Seat<J>) =>
+      waiting.some((other) => this.#server.blockersOf(other.line).includes(line))
+    while (waiting.length > 0 && this.fatal === null) {
+      const [seat] = waiting.splice(
+        Math.max(
+          0,
+          waiting.findIndex((one) => !isBlocking(one)),
+        ),
+        1,
+      )
+      if (seat!.waitsSinceUs !== null) this.#stepper.cancel(seat!, brokenOff)
+    }
   }
 
   /** True for a job that waits for an advisory lock, as a standby may for ever. */
@@ -107,7 +155,8 @@ export class ServerActor<J extends Job> {
     if (seat !== undefined) return seat.waitsSinceUs === null ? null : this.#blockers(seat)
     const isQueued = this.#pools.get(job.session)?.queue.list().includes(job)
     const { connections } = this.#server
-    return isQueued ? `waits for one of ${connections} connections, which are all in use` : null
+    if (!isQueued) return null
+    return `waits for the connection pool of ${job.session.instance}, which has no free connection (pool size ${connections})`
   }
 
   #blockers({ line }: Seat<J>): string {
@@ -123,7 +172,15 @@ export class ServerActor<J extends Job> {
 
   /** What to tell of the run, which is over at this time. */
   remarks(endUs: number): Remark[] {
-    return this.#remarks.list(this.#stepper.seats, endUs, (job) => this.waitingFor(job))
+    const size = this.#server.connections
+    const exhausted = [...this.#pools.values()].flatMap(
+      (pool) => findExhaustion(pool, size, endUs) ?? [],
+    )
+    // The remark about a pool replaces the remarks about each of its transactions.
+    const explained = new Set(exhausted.flatMap(({ seats }) => seats))
+    const others = this.#stepper.seats.filter((seat) => !explained.has(seat))
+    const remarks = this.#remarks.list(others, endUs, (job) => this.waitingFor(job))
+    return [...exhausted.map(({ remark }) => remark), ...remarks]
   }
 
   /** Every table's committed rows, when the run is over; it cannot go on afterwards. */

@@ -10,10 +10,12 @@ import {
 } from '../database/refusals.ts'
 import { statementWords } from '../database/sql.ts'
 import { classifyStatement, type Statement } from '../database/statements.ts'
+import { abortSql, shownTimeoutUs, type TimeoutName, Timeouts } from '../database/timeouts.ts'
+import { flushWalSql, mentionsVacuum } from '../database/vacuum.ts'
 import { type EncodedParams, Twofold } from '../database/values.ts'
 import { Wire } from '../database/wire.ts'
-import { Patience } from './patience.ts'
 import type { LinePort } from './port.ts'
+import { needsProbe, probeSql } from './probe.ts'
 
 /** Goes on whenever what it has sent is answered; until then others have their turn. */
 export type Exchange<T> = Generator<void, T, void>
@@ -27,7 +29,7 @@ export class Connection {
   readonly answer: Answer
   /** The transaction it is in; null between them. */
   transaction: Transaction | null = null
-  readonly patience = new Patience()
+  readonly timeouts = new Timeouts()
   /** Has the connection act for its service. */
   acts = ''
   readonly #wire: Wire
@@ -46,16 +48,14 @@ export class Connection {
   }
 
   /** One statement; answers what it is, or null if it was refused before it was sent. */
-  *execute(text: string, params: EncodedParams): Exchange<Statement | null> {
-    const heard = this.patience.hear(text)
-    const sql = typeof heard === 'string' ? heard : text
+  *execute(sql: string, params: EncodedParams): Exchange<Statement | null> {
     const statement = classifyStatement(sql)
-    const refused =
-      typeof heard === 'object' && heard ? heard : refusalBefore(statement, this.isIdle)
+    const refused = refusalBefore(statement, this.isIdle)
     if (refused !== null) {
       this.answer.refuse(refused)
       return null
     }
+    if (this.isIdle && mentionsVacuum(sql)) yield* this.#besides(flushWalSql)
     // Only what is written in two ways has to know for what.
     const isOpen = params.some((param) => param instanceof Twofold)
     const types = isOpen ? yield* this.#typesOf(sql) : []
@@ -65,8 +65,13 @@ export class Connection {
     wire.bind('', params, types)
     wire.describePortal()
     wire.execute()
+    if (needsProbe(statement)) {
+      wire.parse('', probeSql)
+      wire.bind('', [], [])
+      wire.execute()
+    }
     wire.sync()
-    yield* this.#exchange()
+    yield* this.#exchange(undescribed(), true)
     this.answer.error = explainParameterCount(this.answer.error, params.length)
     if (isSpoiling.test(sql)) this.#spoil()
     if (statement.isPlan) this.answer.rows = planWithoutOwnTriggers(this.answer.rows)
@@ -80,6 +85,21 @@ export class Connection {
   *control(sql: 'begin' | 'commit' | 'rollback'): Exchange<void> {
     this.#wire.query(sql)
     yield* this.#exchange()
+  }
+
+  /** Puts the open transaction into the failed state, as a canceled statement does. */
+  *abort(): Exchange<void> {
+    this.#wire.query(abortSql)
+    yield* this.#exchange()
+  }
+
+  /** Reads the current values of these timeouts. Unlike a query, `SHOW` takes no snapshot. */
+  *readTimeouts(names: Iterable<TimeoutName>, nowUs: number): Exchange<void> {
+    const values = this.answer.status === Status.failed ? null : new Map<TimeoutName, number>()
+    for (const name of values === null ? [] : [...names]) {
+      values!.set(name, shownTimeoutUs(yield* this.#besides(`show orrery.${name}`)))
+    }
+    this.timeouts.update(values, !this.isIdle, nowUs)
   }
 
   /** Several statements at once, as one transaction: tables and first rows. */
@@ -105,17 +125,19 @@ export class Connection {
   }
 
   /** Statements of ours, which do not disturb what the last one answered. */
-  *#besides(sql: string): Exchange<void> {
-    const { rows, tag, told, sleptUs } = this.answer
+  *#besides(sql: string): Exchange<readonly unknown[]> {
+    const { rows, tag, told, session, sleptUs } = this.answer
     this.#wire.query(sql)
     yield* this.#exchange()
     mustSucceed(this.answer.error)
-    Object.assign(this.answer, { rows, tag, told, sleptUs })
+    const ownRows = this.answer.rows
+    Object.assign(this.answer, { rows, tag, told, session, sleptUs })
+    return ownRows
   }
 
-  *#exchange(description = undescribed()): Exchange<void> {
+  *#exchange(description = undescribed(), keepsFirst = false): Exchange<void> {
     this.#wire.send()
     yield
-    this.answer.read(this.line.answered, description)
+    this.answer.read(this.line.answered, description, Date, keepsFirst)
   }
 }

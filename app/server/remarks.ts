@@ -1,6 +1,7 @@
 /** What to tell of a run on a real server: what never came to an end, and what may not repeat. */
 import type { Job } from '../database/job.ts'
 import { Remarks as Heard, neverEnded } from '../database/remarks.ts'
+import { findWarnings } from '../database/warnings.ts'
 import type { Remark } from '../lab/run.ts'
 import type { Seat } from './seat.ts'
 
@@ -20,7 +21,13 @@ export class Remarks<J extends Job> {
 
   /** A job has been executed. */
   executed(job: J): void {
-    if (job.error === null && isListen.test(job.sql)) this.#heard.listens(job)
+    if (job.error !== null) return
+    if (isListen.test(job.sql)) this.#heard.listens(job)
+    for (const message of findWarnings(job, 'server')) this.warn(job, message)
+  }
+
+  warn(job: Job, message: string): void {
+    this.#heard.warn(job, message)
   }
 
   /** A job begins to wait for a lock. */
@@ -47,7 +54,9 @@ export class Remarks<J extends Job> {
         remarks.push(neverEnded(transaction, nowUs - openedUs, 0))
       }
     }
-    return remarks
+    // Several connections can be stuck at one line in the same way.
+    const keyOf = ({ file, line, message }: Remark) => `${file} ${line} ${message}`
+    return [...new Map(remarks.map((one) => [keyOf(one), one])).values()]
   }
 }
 

@@ -3,6 +3,7 @@ import type { DatabaseErrorFields } from '../database/answer.ts'
 import type { History } from '../database/history.ts'
 import type { HistoryRow, Job } from '../database/job.ts'
 import { Queue } from '../database/queue.ts'
+import type { Deadline } from '../database/timeouts.ts'
 import { Connection, type Exchange } from './connection.ts'
 import { type Common, Execution } from './execution.ts'
 import type { LinePort, ServerPort } from './port.ts'
@@ -22,8 +23,12 @@ export class Seat<J extends Job> {
   work: Exchange<readonly HistoryRow[]> | null = null
   /** Waits for another's lock since, virtual µs; null if it does not. */
   waitsSinceUs: number | null = null
-  /** When the wait is given up, and with what. */
-  patience: { readonly untilUs: number; readonly error: DatabaseErrorFields } | null = null
+  /** When its lock wait or its idle transaction times out. */
+  deadline: Deadline | null = null
+  /** When its current job started, in virtual µs. */
+  startedUs = 0
+  /** The request that opened its transaction, or 0 for code outside a request. */
+  opener = 0
   /** The wait was given up with this. */
   givenUp: DatabaseErrorFields | null = null
   /** What whoever let it go on still took for that, µs. */
@@ -44,7 +49,8 @@ export class Seat<J extends Job> {
     this.instance = instance
     this.connection = new Connection(line, () => server.spoil())
     const told = (error: DatabaseErrorFields) => this.givenUp ?? common.told(error)
-    this.#execution = new Execution(this.connection, history, { ...common, told })
+    const nowUs = () => common.nowUs() + this.heldUs
+    this.#execution = new Execution(this.connection, history, { ...common, told, nowUs })
   }
 
   /** Free for whatever its instance asks next. */
@@ -57,15 +63,18 @@ export class Seat<J extends Job> {
     this.job = job
     this.givenUp = null
     this.heldUs = 0
+    this.deadline = null
+    this.startedUs = nowUs
     this.line.clock(nowUs)
     this.work = this.#execution.execute(job)
-    if (job.control === 'begin') this.openedUs = nowUs
+    if (job.control !== 'begin') return
+    this.openedUs = nowUs
+    this.opener = job.request ?? 0
   }
 
   /** It waits for a lock from now on. */
   wait(nowUs: number): void {
     this.waitsSinceUs = nowUs
-    const end = this.connection.patience.end()
-    this.patience = end && { untilUs: nowUs + end.us, error: end.error }
+    this.deadline = this.connection.timeouts.forLockWait(this.startedUs, nowUs)
   }
 }

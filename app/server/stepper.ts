@@ -10,20 +10,11 @@ import type { ActorHost, HistoryRow, Job, Session } from '../database/job.ts'
 import { ended } from '../database/refusals.ts'
 import { connectAsSql } from '../database/roles.ts'
 import { type Place, placesOf, type TableState } from '../database/tables.ts'
-import type { Common } from './execution.ts'
+import { UsedTimeouts } from '../database/timeouts.ts'
+import { type Common, deadlock } from './execution.ts'
 import type { LinePort, ServerPort } from './port.ts'
 import type { Remarks } from './remarks.ts'
 import { Seat } from './seat.ts'
-
-/** What the engine does for a server besides. */
-export interface ServerHost<J extends Job> extends ActorHost<J> {
-  /** Calls the actor's `giveUp` with a job that waits, after so much virtual time. */
-  expireAfter(us: number, job: J): void
-}
-
-/** After so much Postgres looks for a deadlock; its own clock does not count here, µs. */
-const deadlockUs = 1_000_000
-const deadlock = '40P01'
 
 /** The connections of one database, at work. */
 export class Stepper<J extends Job> {
@@ -31,7 +22,7 @@ export class Stepper<J extends Job> {
   fatal: string | null = null
   readonly placeOf: (schema: string, table: string) => Place
   readonly #server: ServerPort
-  readonly #host: ServerHost<J>
+  readonly #host: ActorHost<J>
   readonly #options: ActorOptions
   readonly #remarks: Remarks<J>
   readonly #committed: CommittedRows = new Map()
@@ -40,7 +31,7 @@ export class Stepper<J extends Job> {
 
   constructor(
     server: ServerPort,
-    host: ServerHost<J>,
+    host: ActorHost<J>,
     options: ActorOptions,
     remarks: Remarks<J>,
     { applied, tables }: { applied: ReadonlySet<string>; tables: readonly TableState[] },
@@ -50,7 +41,17 @@ export class Stepper<J extends Job> {
     this.#options = options
     this.#remarks = remarks
     this.placeOf = placesOf(options.services, options.isShared)
-    this.#common = { ...options, applied: new Set(applied), told: (error) => this.#told(error) }
+    const usedTimeouts = new UsedTimeouts()
+    for (const migration of applied) usedTimeouts.addFromText(migration)
+    this.#common = {
+      ...options,
+      applied: new Set(applied),
+      usedTimeouts,
+      told: (error) => this.#told(error),
+      nowUs: () => host.nowUs(),
+      slownessOf: (job) => host.timers?.slownessOf(job as J) ?? 1,
+      warn: (job, message) => remarks.warn(job, message),
+    }
     this.#history()?.start(tables)
   }
 
@@ -93,11 +94,9 @@ export class Stepper<J extends Job> {
     this.#advance(seat)
   }
 
-  /** Ends a wait that has lasted as long as its session wanted; it may be over already. */
-  giveUp(seat: Seat<J>): void {
-    const { patience } = seat
-    if (patience === null || patience.untilUs > this.#host.nowUs()) return
-    seat.givenUp = patience.error
+  /** Cancels the statement with which a connection is waiting for a lock. */
+  cancel(seat: Seat<J>, error: DatabaseErrorFields): void {
+    seat.givenUp = error
     this.#attempt(() => this.#server.cancel(seat.line))
     const settled = this.#settled()
     if (settled === undefined) this.#broken(seat)
@@ -140,14 +139,15 @@ export class Stepper<J extends Job> {
     const nowUs = this.#host.nowUs()
     seat.wait(nowUs)
     this.#remarks.waits(seat.job!)
-    if (seat.patience !== null) this.#host.expireAfter(seat.patience.untilUs - nowUs, seat.job!)
+    if (seat.deadline === null) return
+    this.#host.timers?.expireAfter(Math.max(0, seat.deadline.atUs - nowUs), seat.job!)
   }
 
   /** Others go on, at the earliest when that is over by which they were set free. */
   #free(seats: readonly Seat<J>[], heldUs: number): void {
     for (const seat of seats) {
       seat.waitsSinceUs = null
-      seat.patience = null
+      seat.deadline = null
       seat.heldUs += heldUs
       this.#advance(seat)
     }
@@ -162,7 +162,6 @@ export class Stepper<J extends Job> {
   #executed(seat: Seat<J>, changes: readonly HistoryRow[]): void {
     const job = seat.job!
     seat.work = null
-    if (job.error?.code === deadlock) job.costUs += deadlockUs
     job.costUs += seat.heldUs
     this.#remarks.executed(job)
     this.#host.executed(job)

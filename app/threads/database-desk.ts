@@ -3,7 +3,14 @@
  * take what they take; what the simulation models as a cost is not added.
  */
 import { type ActorOptions, DatabaseActor } from '../database/actor.ts'
-import { type ActorHost, type HistoryRow, type Job, Session, Transaction } from '../database/job.ts'
+import {
+  type ActorHost,
+  type HistoryRow,
+  type Job,
+  Session,
+  type TimeoutHost,
+  Transaction,
+} from '../database/job.ts'
 import type { PreparedDatabase } from '../database/prepared.ts'
 import type { Remark } from '../lab/run.ts'
 import { Kind, type RowChange, type TableShape } from '../trace/format.ts'
@@ -52,6 +59,7 @@ export interface DeskResult {
 interface DeskJob
   extends Job,
     Omit<SentJob, 'params' | 'transaction' | 'control' | 'sql' | 'line'> {
+  readonly request: number
   readonly client: Client
   executed: number
   tookMs: number
@@ -71,7 +79,8 @@ const activeTransaction = '25001'
 const free = { statementUs: 0, rowUs: 0, commitUs: 0 }
 
 /** Takes statements from several instances and has one Postgres execute them in turn. */
-export class DatabaseDesk implements ActorHost<DeskJob> {
+export class DatabaseDesk implements ActorHost<DeskJob>, TimeoutHost<DeskJob> {
+  readonly timers: TimeoutHost<DeskJob> = this
   readonly changes: RowChange[] = []
   readonly #parts: DeskParts
   readonly #actor: DatabaseActor<DeskJob>
@@ -206,6 +215,26 @@ export class DatabaseDesk implements ActorHost<DeskJob> {
       finish()
       this.#flush()
     })
+  }
+
+  expireAfter(us: number, job: DeskJob): void {
+    const dueUs = this.nowUs() + us
+    this.#parts.later(us / 1000, () => {
+      // A timer of the operating system can fire slightly early.
+      const remainingUs = dueUs - this.nowUs()
+      if (remainingUs > 0) this.expireAfter(remainingUs, job)
+      else this.#actor.expire(job)
+      this.#flush()
+    })
+  }
+
+  slownessOf({ client }: DeskJob): number {
+    return Math.max(1, this.#parts.levers.slowness(client.lane))
+  }
+
+  createRollback(job: DeskJob): DeskJob {
+    const nameId = this.#parts.recorder.nameOf('rollback')
+    return { ...job, control: 'gone', sql: '', params: null, transaction: null, nameId }
   }
 
   answer(job: DeskJob): void {

@@ -123,3 +123,23 @@ test('pages: who waits behind a long reading pays with time', () => {
   time.run()
   expect(behind.executedMs).toBeGreaterThan(50)
 })
+
+test('pages: a bulk write pays for distinct pages and not for every row', () => {
+  const time = begun()
+  const size = (...names: string[]) => {
+    const sum = names.map((name) => `pg_relation_size('${name}')`).join(' + ')
+    return (time.ask(order, `select ((${sum}) / 8192)::int as n`) as [{ n: number }])[0].n
+  }
+  const filled = pagesOf(time, 'insert into small select generate_series(1, 2000)')
+  expect(filled).toBe(size('small', 'small_pkey'))
+
+  const before = size('orders')
+  const appended = pagesOf(
+    time,
+    "insert into orders select n, 1, '' from generate_series(6001, 7000) n",
+  )
+  expect(appended).toBeGreaterThan(size('orders') - before)
+  expect(appended).toBeLessThan(size('orders_pkey') + 5 * (size('orders') - before + 1))
+
+  expect(pagesOf(time, 'update orders set amount = 0')).toBe(size('orders', 'orders_pkey'))
+})

@@ -242,3 +242,28 @@ test('sessions: a dump that empties the path leaves it as it was', () => {
   expect(job.error).toBeNull()
   expect(time.ask(one, 'select * from it')).toEqual([])
 })
+
+test('sessions: state that dynamic SQL creates belongs to its session', () => {
+  time.ask(one, `do $$ begin execute 'set work_mem = 64'; execute 'prepare p as select 1'; end $$`)
+  time.ask(one, `set "app"."tenant" = 'one'`)
+  const read =
+    "select current_setting('work_mem') as memory, current_setting('app.tenant') as tenant"
+  expect(time.ask(two, read)).toEqual([{ memory: '4MB', tenant: '' }])
+  expect(time.ask(two, 'execute p')).toMatch(/^26000/)
+  expect(time.ask(one, read)).toEqual([{ memory: '64kB', tenant: 'one' }])
+  expect(time.ask(one, 'execute p')).toHaveLength(1)
+})
+
+test.each([
+  ['select pg_backend_pid()', 'share one backend'],
+  ["create function pg_temp.f() returns int language sql as 'select 1'", 'Temporary functions'],
+  ["update pg_settings set setting = '64' where name = 'work_mem'", 'UPDATE pg_settings'],
+  ["select nextval('s'), lastval()", 'currval and lastval'],
+])('sessions: `%s` gets a warning, because the state is shared', (sql, text) => {
+  time.ask(one, 'create sequence s')
+  time.send(10, one, sql, [], { line: 3 })
+  time.run()
+  expect(time.actor.remarks(time.nowUs())).toMatchObject([
+    { line: 3, message: expect.stringContaining(text) },
+  ])
+})

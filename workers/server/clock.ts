@@ -1,5 +1,6 @@
 /** The clock and the chance that statements see: the run's own, as in the built-in Postgres. */
 import { message } from '../../app/database/wire.ts'
+import { timeoutsSql, withVirtualTimeouts } from './timeouts.ts'
 
 /** The five words that ask for the time without being functions; each is made one of its name. */
 const words = ['current_timestamp', 'current_date', 'current_time', 'localtimestamp', 'localtime']
@@ -46,9 +47,10 @@ create or replace function pg_catalog.age(timestamp) returns interval language s
   $$ select pg_catalog.age(now()::date::timestamp, $1) $$;
 ${replaced('gen_random_uuid', 'uuid', 'volatile', uuid)}
 ${major < 18 ? '' : replaced('uuidv4', 'uuid', 'volatile', uuid)}
-${major < 18 ? '' : replaced('uuidv7', 'uuid', 'volatile', timedUuid)}`
+${major < 18 ? '' : replaced('uuidv7', 'uuid', 'volatile', timedUuid)}
+${timeoutsSql}`
 
-const someWord = new RegExp(words.join('|'), 'i')
+const someWord = new RegExp([...words, '_timeout'].join('|'), 'i')
 /** Strings, quoted names and comments are left alone; a name behind a dot or `as` is no word. */
 const token = new RegExp(
   String.raw`'(?:[^']|'')*'|"[^"]*"|--[^\n]*|/\*[\s\S]*?\*/|(\.\s*|\bas\s+)?\b(${words.join('|')})\b(\s*\()?`,
@@ -62,7 +64,7 @@ export const withOwnClock = (sql: string): string =>
     return bracket === undefined ? `"${word.toLowerCase()}"()` : `"${word.toLowerCase()}"${bracket}`
   })
 
-/** The same messages, where a statement in them asks for the time. */
+/** The same messages, where a statement in them asks for the time or names a timeout. */
 export function timed(bytes: Uint8Array): Uint8Array {
   const all = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
   if (!someWord.test(all.toString('latin1'))) return bytes
@@ -81,7 +83,7 @@ export function timed(bytes: Uint8Array): Uint8Array {
 function rewritten(one: Buffer, kind: number): Buffer {
   const from = kind === message.query ? 5 : one.indexOf(0, 5) + 1
   const to = one.indexOf(0, from)
-  const text = Buffer.from(withOwnClock(one.toString('utf8', from, to)))
+  const text = Buffer.from(withVirtualTimeouts(withOwnClock(one.toString('utf8', from, to))))
   const whole = Buffer.concat([one.subarray(0, from), text, one.subarray(to)])
   whole.writeInt32BE(whole.length - 1, 1)
   return whole
