@@ -22,3 +22,9 @@ export function catalogueMessages({ HEAPU8, _TransamVariables }: PostgresModule)
   // Behind the number of the oldest one.
   return memory.getInt32(base + shared.shmInvalBuffer + 4, true)
 }
+
+/** The low 32 bits of `TransamVariables->nextXid`, which follows two 32-bit fields. */
+export function nextTransactionId({ HEAPU8, _TransamVariables }: PostgresModule): number {
+  const memory = new DataView(HEAPU8.buffer)
+  return memory.getUint32(memory.getUint32(_TransamVariables, true) + 8, true)
+}

@@ -3,7 +3,7 @@
  */
 import type { PostgresPort } from '../../app/database/port.ts'
 import { Buffers } from './buffers.ts'
-import { catalogueMessages } from './layout.ts'
+import { catalogueMessages, nextTransactionId } from './layout.ts'
 import type { PostgresModule } from './module.ts'
 import type { Surroundings } from './virtual.ts'
 
@@ -63,6 +63,10 @@ export class PglitePort extends Buffers implements PostgresPort {
 
   get catalogueMark(): number {
     return catalogueMessages(this.#module!)
+  }
+
+  get nextTransactionId(): number {
+    return this.#module === null ? 0 : nextTransactionId(this.#module)
   }
 
   clock(timeUs: number): void {

@@ -6,6 +6,7 @@ import {
   type HistoryRow,
   type Job,
   Session,
+  type TimeoutHost,
   Transaction,
 } from '../../app/database/job.ts'
 import { encodeParams } from '../../app/database/values.ts'
@@ -26,6 +27,13 @@ export class Timeline implements ActorHost<TestJob> {
   /** What was executed: time, instance, statement, outcome, cost. */
   readonly executions: string[] = []
   readonly changes: HistoryRow[] = []
+  /** The factor by which all costs are multiplied, as under a `slow` fault. */
+  slowness = 1
+  readonly timers: TimeoutHost<TestJob> = {
+    expireAfter: (us, job) => this.#at(this.#nowUs + us, () => this.actor.expire(job)),
+    slownessOf: () => this.slowness,
+    createRollback: (job) => ({ ...job, control: 'gone', sql: '', transaction: null }),
+  }
   #nowUs = 0
   #agenda: { atUs: number; act: () => void }[] = []
 
@@ -65,6 +73,7 @@ export class Timeline implements ActorHost<TestJob> {
     this.changes.length = 0
     this.#agenda = []
     this.#nowUs = 0
+    this.slowness = 1
   }
 
   /** Has a job arrive at a time in ms. */
@@ -156,7 +165,7 @@ export class Timeline implements ActorHost<TestJob> {
   }
 
   finishAfter(costUs: number, job: TestJob): void {
-    this.#at(this.#nowUs + costUs, () => this.actor.finished(job))
+    this.#at(this.#nowUs + Math.round(costUs * this.slowness), () => this.actor.finished(job))
   }
 
   answer(job: TestJob): void {
