@@ -4,6 +4,7 @@ import type { DatabaseErrorFields } from '../database/answer.ts'
 import { bundlesIn } from '../database/extensions.ts'
 import { Session as Connection, type Costs, type Job } from '../database/job.ts'
 import type { PostgresPort } from '../database/port.ts'
+import { readsSequences } from '../database/possessions.ts'
 import type { PreparedDatabase } from '../database/prepared.ts'
 import { allowExtensionsSql } from '../database/roles.ts'
 import { SimulatedDatabases } from '../database/simulated.ts'
@@ -90,6 +91,8 @@ export interface DatabasePlan {
   readonly extensions: readonly string[]
   /** Connections of an instance to a real server; absent: the built-in Postgres, with one. */
   readonly sessions?: number | undefined
+  /** Whether their code names `currval` or `lastval`. */
+  readonly readsSequences?: boolean | undefined
 }
 
 /** The databases a lab declares, with what the code of its services needs there. */
@@ -113,12 +116,14 @@ export function databasesOf(
     const files = services.map(serviceOf)
     const isTheirs = (program: string) => files.includes(program.replace(/@.*/, ''))
     const programs = Object.entries(code).filter(([program]) => isTheirs(program))
-    const extensions = bundlesIn(programs.map(([, own]) => own.code).join('\n'))
+    const text = programs.map(([, own]) => own.code).join('\n')
+    const extensions = bundlesIn(text)
     const sessions = spec.database?.sessions
     // Where knobs place a service, its tables have the same names everywhere.
     const isPlaced = files.some((one) => typeof spec.services[one]!.database === 'function')
     const isShared = isPlaced || services.length > 1
-    return { name, services, isShared, extensions, sessions }
+    const plan = { name, services, isShared, extensions, sessions }
+    return readsSequences(text) ? { ...plan, readsSequences: true } : plan
   })
 }
 
@@ -128,6 +133,12 @@ const costsOf = ({ database = {} }: LabSpec): Costs => ({
   commitUs: Math.round((database.commitMs ?? 0.8) * 1000),
   pageUs: database.pageMs && database.pageMs * 1000,
 })
+
+/**
+ * The time that migrations see. It is not a whole millisecond, because `now()` has microseconds in
+ * production and therefore does not survive a round trip through a `Date`.
+ */
+const migrationTimeUs = 1
 
 /** What databases are brought to before a run. */
 export interface Migrating {
@@ -148,7 +159,7 @@ export function prepareDatabase(
   let refused: { fields: DatabaseErrorFields; migration: Migration } | null = null
   let finished: Job | null = null
   const host = {
-    nowUs: () => 0,
+    nowUs: () => migrationTimeUs,
     executed: () => {},
     changed: () => {},
     finishAfter: (_us: number, job: Job) => {
