@@ -283,8 +283,8 @@ export function consume<In = any>(
 // ---- the database ------------------------------------------------------------------------
 
 /**
- * What a statement answers. Times are a `Date`, `numeric` is text with all its digits, and whole
- * numbers that a double does not hold are a `bigint`, those in JSON too.
+ * The result of a statement. Timestamps are a `Date`. Values of type `numeric`, `date`, `interval`,
+ * and `bytea` are text. Integers that a double cannot hold are a `bigint`, even inside JSON.
  */
 export interface QueryResult<Row = any> {
   rows: Row[]
