@@ -25,7 +25,7 @@ const thingsInBody: readonly (readonly [Thing, RegExp])[] = [
   ['cursors', /\bwith\s+hold\b/i],
 ]
 
-/** Whether SQL, or the code of a service, reads the last value that a session took from a sequence. */
+/** Whether SQL or service code reads the last value that a session took from a sequence. */
 export const readsSequences = (text: string): boolean => /\b(?:currval|lastval)\b/i.test(text)
 
 /** What is not called by its name behind `set`. */

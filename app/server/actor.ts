@@ -128,7 +128,7 @@ export class ServerActor<J extends Job> {
       queue.replace([])
     }
     const waiting = this.#stepper.seats.filter(({ waitsSinceUs }) => waitsSinceUs !== null)
-    // Canceling a statement releases its locks, so statements that wait behind it are canceled first.
+    // Canceling a statement releases its locks, so the statements behind it are canceled first.
     const isBlocking = ({ line }: Seat<J>) =>
       waiting.some((other) => this.#server.blockersOf(other.line).includes(line))
     while (waiting.length > 0 && this.fatal === null) {

@@ -1,6 +1,6 @@
 /**
  * Keeps the server's timers from running, because they follow the wall clock. Each timeout is
- * stored in a custom setting such as `orrery.lock_timeout`, which the simulation reads and enforces.
+ * stored in a custom setting such as `orrery.lock_timeout`, which the simulation enforces.
  */
 import { formatTimeout, parseTimeoutMs, timeoutNames } from '../../app/database/timeouts.ts'
 import { probeCodes } from '../../app/server/probe.ts'
@@ -94,7 +94,7 @@ export function withVirtualTimeouts(sql: string): string {
   return result + sql.slice(copied)
 }
 
-/** Returns the end of the text to replace and its replacement, for a name that ends at `nameEnd`. */
+/** Returns where the replaced text ends and what replaces it. The name ends at `nameEnd`. */
 function rewriteSetting(sql: string, name: string, nameEnd: number): [to: number, text: string] {
   assignment.lastIndex = nameEnd
   const [all, quoted, bare] = assignment.exec(sql) ?? []
