@@ -12,9 +12,12 @@ import type { Tables, TablesOnDemand } from '../database/tables.ts'
 import { CallError, DatabaseError } from '../sdk/errors.ts'
 import { labWords } from '../sdk/lab.ts'
 import type { LabSpec } from '../sdk/orrery.d.ts'
+import { migrateServer } from '../server/migrations.ts'
+import type { ServerPort } from '../server/port.ts'
 import type { RowChange } from '../trace/format.ts'
 import { instanceNames, serviceOf } from '../trace/named.ts'
 import { written } from '../world/builtins.ts'
+import { guardHostFunction, guardHostFunctions, guardPlatform } from '../world/host-functions.ts'
 import type { Platform } from '../world/platform.ts'
 import { resetStackLimit } from '../world/stack.ts'
 import { enterLab, enterRun, installWorld, leaveCode } from '../world/world.ts'
@@ -29,11 +32,11 @@ import type { Doing, Problem } from './run.ts'
 import type { Recording, RunParts } from './run-parts.ts'
 import { Session } from './session.ts'
 
-export { judgeComparison, leaveCode, rehearse }
+export { guardHostFunction, judgeComparison, leaveCode, rehearse }
 
 /** Makes this realm the world that labs and services live in; called once. */
 export const installRealm = (platform: Platform) =>
-  installWorld(platform, [CallError, DatabaseError, labWords])
+  installWorld(guardPlatform(platform), [CallError, DatabaseError, labWords])
 
 /** Evaluates a lab's own files; a mistake in them is a problem, not an exception. */
 export function defineLab(
@@ -220,6 +223,20 @@ function migrationProblem({
   return { code: 'database', message, file, line, service }
 }
 
+/** Like {@link prepareDatabase}, for a server on which the services' roles already exist. */
+export function prepareServerDatabase(
+  { name, services, isShared }: DatabasePlan,
+  server: ServerPort,
+  port: PostgresPort,
+  { migrations, doing }: Migrating,
+): PreparedDatabase | Problem {
+  const onMigration = ({ line }: Migration, file: string) =>
+    doing?.({ what: `the migration at ${file}:${line}`, file, line })
+  const state = migrateServer(server, port, { services, isShared, migrations, onMigration })
+  if ('fields' in state) return migrationProblem(state)
+  return { name, port, server, state, services, isShared }
+}
+
 /** Tables by owner, for the sentence about another service's table. */
 function ownersOf(databases: readonly PreparedDatabase[]): Map<string, string> {
   const owners = new Map<string, string>()
@@ -249,9 +266,10 @@ export function makeRun(
   let own: SimulatedDatabases | null = null
   const { spec } = parts.definition
   resetStackLimit()
+  const { hash } = recording.options
   const session = new Session({
-    recording: recording.options,
-    ports: recording.ports,
+    recording: { ...recording.options, hash: hash && guardHostFunctions(hash) },
+    ports: guardHostFunctions(recording.ports),
     header: recording.header,
     databases:
       databases.length === 0
