@@ -3,7 +3,7 @@ import { DatabaseActor } from '../database/actor.ts'
 import type { DatabaseErrorFields } from '../database/answer.ts'
 import { bundlesIn } from '../database/extensions.ts'
 import { Session as Connection, type Costs, type Job } from '../database/job.ts'
-import type { PostgresPort } from '../database/port.ts'
+import { migrationTimeUs, type PostgresPort } from '../database/port.ts'
 import { readsSequences } from '../database/possessions.ts'
 import type { PreparedDatabase } from '../database/prepared.ts'
 import { allowExtensionsSql } from '../database/roles.ts'
@@ -136,12 +136,6 @@ const costsOf = ({ database = {} }: LabSpec): Costs => ({
   commitUs: Math.round((database.commitMs ?? 0.8) * 1000),
   pageUs: database.pageMs && database.pageMs * 1000,
 })
-
-/**
- * The time that migrations see. It is not a whole millisecond, because `now()` has microseconds in
- * production and therefore does not survive a round trip through a `Date`.
- */
-const migrationTimeUs = 1
 
 /** What databases are brought to before a run. */
 export interface Migrating {

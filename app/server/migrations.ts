@@ -3,7 +3,7 @@ import { type ActorState, DatabaseActor } from '../database/actor.ts'
 import type { DatabaseErrorFields } from '../database/answer.ts'
 import { migrationKey } from '../database/execution.ts'
 import { type Control, type Job, Session } from '../database/job.ts'
-import type { PostgresPort } from '../database/port.ts'
+import { migrationTimeUs, type PostgresPort } from '../database/port.ts'
 import { connectAsSql } from '../database/roles.ts'
 import type { Migration } from '../lab/rehearsal.ts'
 import { ServerActor } from './actor.ts'
@@ -33,11 +33,10 @@ export function migrateServer(
 ): ActorState | RefusedMigration {
   const finished: Job[] = []
   const host = {
-    nowUs: () => 0,
+    nowUs: () => migrationTimeUs,
     executed: () => {},
     changed: () => {},
     finishAfter: (_us: number, job: Job) => void finished.push(job),
-    expireAfter: () => {},
     answer: () => {},
   }
   const costs = { statementUs: 0, rowUs: 0, commitUs: 0 }
