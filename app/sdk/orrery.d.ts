@@ -475,7 +475,8 @@ export interface LabSpec {
    *
    * `pageMs`: each page of 8 kB, of a table or an index, that a statement touches, as Postgres
    * counts them. So a question about a whole table costs more than one row by its key. Checks find
-   * the number in the payload of events of the kind `execute`: `{ pages }`.
+   * the number in the payload of events of the kind `execute`: `{ pages }`. A statement that
+   * writes several rows pays for an estimate of the distinct pages instead of for every access.
    *
    * `sessions`: run on a PostgreSQL server of this computer, with so many connections of each
    * instance, whose transactions overlap, wait for one another's locks and may lose updates.
