@@ -3,7 +3,8 @@ import { DatabaseActor } from '../database/actor.ts'
 import type { DatabaseErrorFields } from '../database/answer.ts'
 import { bundlesIn } from '../database/extensions.ts'
 import { Session as Connection, type Costs, type Job } from '../database/job.ts'
-import type { PostgresPort } from '../database/port.ts'
+import { migrationTimeUs, type PostgresPort } from '../database/port.ts'
+import { readsSequences } from '../database/possessions.ts'
 import type { PreparedDatabase } from '../database/prepared.ts'
 import { allowExtensionsSql } from '../database/roles.ts'
 import { SimulatedDatabases } from '../database/simulated.ts'
@@ -93,6 +94,8 @@ export interface DatabasePlan {
   readonly extensions: readonly string[]
   /** Connections of an instance to a real server; absent: the built-in Postgres, with one. */
   readonly sessions?: number | undefined
+  /** Whether their code names `currval` or `lastval`. */
+  readonly readsSequences?: boolean | undefined
 }
 
 /** The databases a lab declares, with what the code of its services needs there. */
@@ -116,12 +119,14 @@ export function databasesOf(
     const files = services.map(serviceOf)
     const isTheirs = (program: string) => files.includes(program.replace(/@.*/, ''))
     const programs = Object.entries(code).filter(([program]) => isTheirs(program))
-    const extensions = bundlesIn(programs.map(([, own]) => own.code).join('\n'))
+    const text = programs.map(([, own]) => own.code).join('\n')
+    const extensions = bundlesIn(text)
     const sessions = spec.database?.sessions
     // Where knobs place a service, its tables have the same names everywhere.
     const isPlaced = files.some((one) => typeof spec.services[one]!.database === 'function')
     const isShared = isPlaced || services.length > 1
-    return { name, services, isShared, extensions, sessions }
+    const plan = { name, services, isShared, extensions, sessions }
+    return readsSequences(text) ? { ...plan, readsSequences: true } : plan
   })
 }
 
@@ -151,7 +156,7 @@ export function prepareDatabase(
   let refused: { fields: DatabaseErrorFields; migration: Migration } | null = null
   let finished: Job | null = null
   const host = {
-    nowUs: () => 0,
+    nowUs: () => migrationTimeUs,
     executed: () => {},
     changed: () => {},
     finishAfter: (_us: number, job: Job) => {
