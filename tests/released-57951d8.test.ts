@@ -7,11 +7,12 @@ import os from 'node:os'
 import path from 'node:path'
 import { beforeAll, expect, onTestFinished, test } from 'vitest'
 import type { Method, Params, Result } from '../app/contract/api.ts'
+import { reasonOf } from '../app/replay/reasons.ts'
 import { unpackedRows } from '../app/replay/rows.ts'
 import type { TraceReader } from '../app/trace/reader.ts'
 import { startApp } from '../main/app.ts'
 import { nodeFork } from '../workers/fork.ts'
-import { build } from './built.ts'
+import { build, orrery } from './built.ts'
 import { root } from './sources.ts'
 
 type Files = Readonly<Record<string, string>>
@@ -121,4 +122,29 @@ test.each(['with-code', 'without-code'])('57951d8: the replay %s opens whole', a
   expect(Object.keys(replay.code)).toEqual(name === 'with-code' ? ['order.ts'] : [])
   const trace = (await unpackedRows(replay.rows)) as TraceReader
   expect(trace.count).toBe(replay.events)
+})
+
+async function replaySample(name: string) {
+  const { code, out } = await orrery('replay', `tests/released/57951d8/${name}.orrery`, '--json')
+  return { code, reason: JSON.parse(out).reason }
+}
+
+test.each(['with-code', 'without-code'])('57951d8: the replay %s is identical', async (name) => {
+  expect(await replaySample(name)).toEqual({ code: 0, reason: null })
+})
+
+test.each([
+  ['zero-timeout', 'timers follow Node.js'],
+  ['write-in-cte', 'different costs for some writes'],
+  ['paused-consumer', 'consumer groups follow Kafka'],
+])('57951d8: the replay %s explains the corrected result', async (name, explanation) => {
+  const reason = expect.stringContaining(explanation)
+  expect(await replaySample(name)).toEqual({ code: 1, reason })
+})
+
+test('57951d8: a differing replay without events lists the later corrections', () => {
+  const verdict = { kind: 'diverged', event: 1, until: 1_024, fields: [] } as const
+  expect(reasonOf({ simulation: 2 }, null, verdict)).toMatch(
+    /^This run was recorded with simulation version 2\. Version 3 corrected timers/,
+  )
 })

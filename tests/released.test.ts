@@ -100,7 +100,7 @@ test('released: a run with a cut shows its own events, and why it is another tod
   const event = lost[0]!
   const parted = { kind: 'diverged', event, until: event, fields: ['kind'] } as const
   expect(reasonOf(replay, rows, parted)).toMatchInlineSnapshot(
-    `"When this run was kept, a cut lost what was sent across it. Today such messages arrive late, or their connection breaks and both ends know it."`,
+    `"When this run was recorded, a network partition dropped the messages that were sent across it. Now such messages arrive late, or the connection breaks and both ends are notified."`,
   )
   // A file of today that parts here does so for another reason.
   expect(reasonOf({ simulation: simulationVersion }, rows, parted)).toBeNull()

@@ -1,48 +1,89 @@
-/** Why a run that was kept long ago is another one today, where the simulation was corrected. */
+/** Explains why a replay from an older simulation version produces a different run. */
 import { Kind } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
-import type { Replay } from './replay.ts'
+import { type Replay, simulationVersion } from './replay.ts'
 import type { Verdict } from './verdict.ts'
 
 interface Correction {
-  /** The first simulation that has it. */
+  /** The first simulation version that includes the correction. */
   readonly since: number
-  /** Without such an event it changes nothing. */
+  /** The correction matters only if the recording has such an event up to the first difference. */
   readonly kinds: readonly number[]
-  readonly was: string
-  readonly is: string
+  /** If set, the first recorded event that differs must also have one of these kinds. */
+  readonly divergesAt?: readonly number[]
+  readonly before: string
+  readonly now: string
 }
+
+const statementKinds = [Kind.execute, Kind.rows, Kind.refuse]
 
 const corrections: readonly Correction[] = [
   {
     since: 2,
     kinds: [Kind.partition],
-    was: 'a cut lost what was sent across it',
-    is: 'such messages arrive late, or their connection breaks and both ends know it',
+    before: 'a network partition dropped the messages that were sent across it',
+    now: 'such messages arrive late, or the connection breaks and both ends are notified',
   },
   {
     since: 2,
     kinds: [Kind.requeue, Kind.deadLetter],
-    was: 'the broker put what it took back in front of its queue',
-    is: 'it has its old place there',
+    before: 'the broker put a requeued message at the front of its queue',
+    now: 'the message returns to its original position',
+  },
+  {
+    since: 3,
+    kinds: [Kind.assign],
+    divergesAt: [Kind.assign, Kind.offset, Kind.deliver, Kind.requeue],
+    before:
+      'a consumer rejoined its group while it could not poll, and an expired offset always resumed at the oldest record',
+    now: 'consumer groups follow Kafka in both cases',
+  },
+  {
+    since: 3,
+    kinds: [Kind.timer, Kind.fire],
+    divergesAt: [Kind.timer, Kind.fire],
+    before: 'timers could fire after less than 1 ms or after a fraction of a millisecond',
+    now: 'timers follow Node.js, which waits a whole number of milliseconds and at least 1 ms',
+  },
+  {
+    since: 3,
+    kinds: statementKinds,
+    divergesAt: statementKinds,
+    before:
+      'the database reused parsed statements, ignored some timeouts, shared session state between instances, and charged different costs for some writes',
+    now: 'it follows PostgreSQL more closely, which can change the result or the duration of a statement',
   },
 ]
 
+/** What each version corrected, for a difference that no single correction accounts for. */
+const versionSummaries: ReadonlyMap<number, string> = new Map([
+  [2, 'network partitions and requeued messages'],
+  [3, 'timers, SDK errors, SQL results and costs, and consumer groups'],
+])
+
 /**
- * What the simulation has learnt since a replay was kept, if that can be why the runs part; null if
- * not. `expected` is the replay's own rows.
+ * Describes the corrections that can explain the difference. Returns null if the runs are identical
+ * or the replay is not from an older version. `recorded` is null if the file contains no events.
  */
 export function reasonOf(
   { simulation }: Pick<Replay, 'simulation'>,
-  expected: TraceReader | null,
+  recorded: TraceReader | null,
   verdict: Verdict,
 ): string | null {
-  if (verdict.kind === 'identical' || expected === null) return null
-  const found = corrections.find(({ since, kinds }) => {
-    if (simulation >= since) return false
-    for (let row = Math.min(verdict.until, expected.count); row > 0; row--)
-      if (kinds.includes(expected.kind(row))) return true
-    return false
-  })
-  return found === undefined ? null : `When this run was kept, ${found.was}. Today ${found.is}.`
+  if (verdict.kind === 'identical' || simulation >= simulationVersion) return null
+  const correction =
+    recorded &&
+    corrections.find((next) => next.since > simulation && applies(next, recorded, verdict.until))
+  if (correction) return `When this run was recorded, ${correction.before}. Now ${correction.now}.`
+  const changes = [...versionSummaries]
+    .filter(([version]) => version > simulation)
+    .map(([version, summary]) => `Version ${version} corrected ${summary}.`)
+  return [`This run was recorded with simulation version ${simulation}.`, ...changes].join(' ')
+}
+
+function applies({ kinds, divergesAt }: Correction, recorded: TraceReader, until: number): boolean {
+  const last = Math.min(until, recorded.count)
+  if (last === 0 || (divergesAt && !divergesAt.includes(recorded.kind(last)))) return false
+  for (let row = last; row > 0; row--) if (kinds.includes(recorded.kind(row))) return true
+  return false
 }

@@ -29,7 +29,7 @@ test('replay: what is as usual takes no room', () => {
   expect(writeReplay(kept())).toMatchInlineSnapshot(`
     "{
       "orrery": 1,
-      "simulation": 2,
+      "simulation": 3,
       "lab": "outbox",
       "variant": "naive",
       "scenario": "crash",

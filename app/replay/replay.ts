@@ -14,7 +14,7 @@ export const replayFormat = 1
  * Which simulation makes the runs: counted up when a corrected one makes another run of the same
  * schedule, which `reasons.ts` then explains. Files of the first do not name it.
  */
-export const simulationVersion = 2
+export const simulationVersion = 3
 /** The longest file that is read or written, in characters. */
 export const replayCharacters = 3_000_000
 /** A run of more events than this is kept without its rows. */

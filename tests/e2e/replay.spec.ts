@@ -14,7 +14,7 @@ const verdict = (page: Page) => page.locator('.replay-line [role="status"]')
 async function fromBefore(page: Page) {
   await drop(page, readFileSync(path.join('tests', 'released', 'with-a-cut.orrery'), 'utf8'))
   const line = page.locator('.replay-line')
-  await expect(line).toContainText('When this run was kept, a cut lost', patient)
+  await expect(line).toContainText('When this run was recorded, a network partition', patient)
   await page.getByRole('button', { name: 'Both sides' }).click()
   const kept = page.getByRole('dialog').getByRole('region', { name: /^As kept/ })
   await expect(kept.locator('li.parts')).toContainText('drop')
