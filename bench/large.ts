@@ -3,8 +3,8 @@
  * services, on 2,000 machines.
  */
 import path from 'node:path'
-import type { Report } from '../app/lab/protocol.ts'
-import type { LabFiles } from '../app/lab/run.ts'
+import type { Report } from '../app/protocol/messages.ts'
+import type { LabFiles } from '../app/protocol/run.ts'
 import { nodeFork } from '../workers/fork.ts'
 import { createCostFigure, measureEmptyProcess, measureReferenceJob } from './baselines.ts'
 import { type Figure, root } from './measure.ts'

@@ -1,9 +1,9 @@
 /** How the bench measures: processor time, variants interleaved, medians of rounds. */
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import type { Hash } from '../app/engine/recording.ts'
-import { defaultLimits, type Limits } from '../app/lab/limits.ts'
-import type { LabFiles } from '../app/lab/run.ts'
+import type { Hash } from '../app/engine/recording/recorder-types.ts'
+import { defaultLimits, type Limits } from '../app/protocol/limits.ts'
+import type { LabFiles } from '../app/protocol/run.ts'
 import { Host } from '../workers/simulation/host.ts'
 import { isProblem } from '../workers/simulation/lab.ts'
 

@@ -1,7 +1,7 @@
 /** Rows about memory: what a lab process holds with one database, and with each further one. */
 import path from 'node:path'
-import type { Report } from '../app/lab/protocol.ts'
-import type { LabFiles } from '../app/lab/run.ts'
+import type { Report } from '../app/protocol/messages.ts'
+import type { LabFiles } from '../app/protocol/run.ts'
 import { nodeFork } from '../workers/fork.ts'
 import { createCostFigure, measureEmptyProcess } from './baselines.ts'
 import { type Figure, median, root } from './measure.ts'

@@ -1,6 +1,6 @@
 /** Orrery without a window: catalogue, files, lab processes and handlers, put together once. */
 import path from 'node:path'
-import { createWindows, type Host } from '../app/contract/host.ts'
+import { createWindows, type Host } from '../app/contract/dispatcher.ts'
 import type { LabProcess } from '../app/supervisor/ports.ts'
 import { createSupervisor } from '../app/supervisor/supervisor.ts'
 import { Catalogue } from './catalogue.ts'

@@ -2,7 +2,7 @@
 import { isUtf8 } from 'node:buffer'
 import { constants, copyFileSync, existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
-import { fail } from '../app/contract/failure.ts'
+import { fail } from '../app/contract/errors.ts'
 import { isMissing, reasonOf } from './refusal.ts'
 
 /** Formats a time for use in a file name on every platform. */

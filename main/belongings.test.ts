@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { isDataFile } from '../app/contract/belongings.ts'
+import { isDataFile } from '../app/contract/import-export.ts'
 import { belongingsHandlers } from './belongings.ts'
 import { Writer } from './durable.ts'
 

@@ -1,9 +1,9 @@
 /** The handlers that export and import the user's data. */
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import type { belongingsMethods, SkippedFile } from '../app/contract/belongings.ts'
-import { fail } from '../app/contract/failure.ts'
-import type { Caller, Handlers } from '../app/contract/host.ts'
+import type { belongingsMethods, SkippedFile } from '../app/contract/import-export.ts'
+import { fail } from '../app/contract/errors.ts'
+import type { Caller, Handlers } from '../app/contract/dispatcher.ts'
 import { createExport, listDataFiles } from './data-export.ts'
 import { DataImport, type ImportContext } from './data-import.ts'
 import type { Writer } from './durable.ts'

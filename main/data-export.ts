@@ -1,9 +1,9 @@
 /** Collects the user's files for an export. */
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
-import type { SkippedFile, SkipReason } from '../app/contract/belongings.ts'
+import type { SkippedFile, SkipReason } from '../app/contract/import-export.ts'
 import { dataFolders, findPathProblem, jsonObjectFiles } from '../app/contract/data-paths.ts'
-import { fail } from '../app/contract/failure.ts'
+import { fail } from '../app/contract/errors.ts'
 import { formatTimestamp } from './backup.ts'
 import { temporaryEnd } from './durable.ts'
 import { encodeExport, exportTooLarge, maxExportBytes, maxFileBytes } from './export-format.ts'

@@ -1,9 +1,9 @@
 /** One import: its preview, and then its writes in batches. */
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import type { FileChange, ImportSummary, SkippedFile } from '../app/contract/belongings.ts'
+import type { FileChange, ImportSummary, SkippedFile } from '../app/contract/import-export.ts'
 import { findPathProblem, jsonLinesFiles } from '../app/contract/data-paths.ts'
-import { textOfFile } from '../app/formats/file-text.ts'
+import { textOfFile } from '../app/formats/decode-text.ts'
 import { findBackupPath, findUnusedPath } from './backup.ts'
 import { decodeIntactLines } from './damaged-text.ts'
 import { hasUnsavedChanges, type Writer } from './durable.ts'

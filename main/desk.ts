@@ -4,15 +4,15 @@ import {
   differingFiles,
   servicesOf,
   variantsOf,
-} from '../app/catalogue/lab-files.ts'
+} from '../app/lab/lab-files.ts'
 import type { LabContents, LabProgress, LabSummary, Result } from '../app/contract/api.ts'
-import { fail } from '../app/contract/failure.ts'
-import type { Emit, Handlers } from '../app/contract/host.ts'
-import { definitionParts } from '../app/contract/own-labs.ts'
+import { fail } from '../app/contract/errors.ts'
+import type { Emit, Handlers } from '../app/contract/dispatcher.ts'
+import { definitionParts } from '../app/contract/custom-labs.ts'
 import type { StudyCard } from '../app/contract/study.ts'
-import type { LabDescription } from '../app/lab/description.ts'
-import type { Attempt } from '../app/lab/exercise.ts'
-import type { RunSpec } from '../app/lab/run.ts'
+import type { LabDescription } from '../app/protocol/lab-description.ts'
+import type { Attempt } from '../app/protocol/exercise.ts'
+import type { RunSpec } from '../app/protocol/run.ts'
 import type { Catalogue, Description } from './catalogue.ts'
 import type { Consent } from './consent/consent.ts'
 import { consentError } from './consent/guard.ts'

@@ -10,7 +10,7 @@ import {
 } from 'node:fs'
 import { mkdir, open, rename, rm } from 'node:fs/promises'
 import path from 'node:path'
-import { fail } from '../app/contract/failure.ts'
+import { fail } from '../app/contract/errors.ts'
 import { reasonOf } from './refusal.ts'
 
 /** How long after the last change a file is written, ms. */

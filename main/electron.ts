@@ -14,7 +14,7 @@ import {
   shell,
 } from 'electron'
 import { methodNames } from '../app/contract/api.ts'
-import type { Host, Session as Line } from '../app/contract/host.ts'
+import type { Host, Session as Line } from '../app/contract/dispatcher.ts'
 import { version } from '../package.json' with { type: 'json' }
 import { type App, startApp } from './app.ts'
 import { type Asset, assetFor, listAssets, securityHeaders } from './assets.ts'

@@ -4,8 +4,8 @@
  */
 import { copyFileSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
-import { fail } from '../app/contract/failure.ts'
-import type { Json } from '../app/contract/values.ts'
+import { fail } from '../app/contract/errors.ts'
+import type { Json } from '../app/protocol/schemas.ts'
 import { decodeLooseJson, isJsonObject } from './damaged-text.ts'
 import type { Writer } from './durable.ts'
 import { isMissing, reasonOf } from './refusal.ts'

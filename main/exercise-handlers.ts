@@ -1,9 +1,9 @@
 /** What a window asks about exercises. */
-import { servicesOf } from '../app/catalogue/lab-files.ts'
+import { servicesOf } from '../app/lab/lab-files.ts'
 import type { exerciseMethods } from '../app/contract/exercises.ts'
-import { fail } from '../app/contract/failure.ts'
-import type { Handlers } from '../app/contract/host.ts'
-import { changesOf } from '../app/exercise/changes.ts'
+import { fail } from '../app/contract/errors.ts'
+import type { Handlers } from '../app/contract/dispatcher.ts'
+import { changesOf } from '../app/exercise/solution-diff.ts'
 import type { Supervisor } from '../app/supervisor/supervisor.ts'
 import type { Desk } from './desk.ts'
 import type { UserFiles } from './files.ts'

@@ -1,7 +1,7 @@
 /** Writes and reads the export file, `orrery-data-….json`. `docs/files.md` describes the format. */
 import { jsonLinesFiles } from '../app/contract/data-paths.ts'
-import { fail } from '../app/contract/failure.ts'
-import { encodingOf, textOfFile } from '../app/formats/file-text.ts'
+import { fail } from '../app/contract/errors.ts'
+import { encodingOf, textOfFile } from '../app/formats/decode-text.ts'
 import { decodeIntactLines } from './damaged-text.ts'
 import { JsonSyntaxError, type JsonValue, parseStrictJson } from './strict-json.ts'
 

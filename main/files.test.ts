@@ -10,7 +10,7 @@ import {
 import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import type { Emit } from '../app/contract/host.ts'
+import type { Emit } from '../app/contract/dispatcher.ts'
 import { UserFiles } from './files.ts'
 
 let folder: string

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { createClient } from '../app/contract/client.ts'
-import { connectInMemory } from '../app/contract/memory.ts'
+import { connectInMemory } from '../app/contract/memory-transport.ts'
 import { startTestOrrery } from '../tests/fixtures/orrery.ts'
 
 test('find: what was written since a search began is found by the next', async () => {

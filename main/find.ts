@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto'
 import { setImmediate, setTimeout } from 'node:timers/promises'
 import type { Params, Result } from '../app/contract/api.ts'
-import { type Findable, Finder } from '../app/find/finder.ts'
+import { type Findable, Finder } from '../app/search/search-index.ts'
 import {
   cardText,
   labText,
@@ -10,7 +10,7 @@ import {
   type Place,
   termsOf,
   textsOf,
-} from '../app/find/lab-texts.ts'
+} from '../app/search/lab-documents.ts'
 import type { Catalogue } from './catalogue.ts'
 import type { UserFiles } from './files.ts'
 import type { Lab } from './lab-folders.ts'

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import type { Emit } from '../app/contract/host.ts'
+import type { Emit } from '../app/contract/dispatcher.ts'
 import { Given, isReplayWord } from './given.ts'
 
 let folder: string

@@ -1,9 +1,9 @@
 /** Replay files that the system hands over: by a double click, or as a word of the command. */
 import { readFile, stat } from 'node:fs/promises'
 import path from 'node:path'
-import type { Emit } from '../app/contract/host.ts'
+import type { Emit } from '../app/contract/dispatcher.ts'
 import type { GivenReplay } from '../app/contract/replays.ts'
-import { textOfFile } from '../app/formats/file-text.ts'
+import { textOfFile } from '../app/formats/decode-text.ts'
 import { replayCharacters } from '../app/replay/replay.ts'
 import { reasonOf } from './refusal.ts'
 

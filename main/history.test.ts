@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { readReplay } from '../app/replay/read.ts'
+import { readReplay } from '../app/replay/parse-replay.ts'
 import type { Replay } from '../app/replay/replay.ts'
 import { History } from './history.ts'
 

@@ -1,6 +1,6 @@
 /** `history.jsonl`: the runs that the reader made, each as what makes it again. */
 import path from 'node:path'
-import { fail } from '../app/contract/failure.ts'
+import { fail } from '../app/contract/errors.ts'
 import { isPastEntry, type PastEntry, type PastRun } from '../app/contract/history.ts'
 import { type Replay, writeReplay } from '../app/replay/replay.ts'
 import { Writer } from './durable.ts'

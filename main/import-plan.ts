@@ -1,8 +1,8 @@
 /** Decides what an import does with one file, without touching the disk. */
-import { parseNote } from '../app/catalogue/note.ts'
-import type { FileChange } from '../app/contract/belongings.ts'
+import { parseNote } from '../app/lab/parse-note.ts'
+import type { FileChange } from '../app/contract/import-export.ts'
 import { jsonLinesFiles, jsonObjectFiles } from '../app/contract/data-paths.ts'
-import type { Json } from '../app/contract/values.ts'
+import type { Json } from '../app/protocol/schemas.ts'
 import { isJsonObject } from './damaged-text.ts'
 import { findNewLines, mergeLines, mergeObjects, parseLine, readJsonObject } from './joined.ts'
 

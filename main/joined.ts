@@ -1,7 +1,7 @@
 /** Merges an imported file with the existing file of the same name. */
 import { isDeepStrictEqual } from 'node:util'
 import { isCard } from '../app/contract/study.ts'
-import { type Json, progress } from '../app/contract/values.ts'
+import { type Json, progress } from '../app/protocol/schemas.ts'
 import { cardKey } from '../app/study/schedule.ts'
 import {
   decodeLines,

@@ -2,9 +2,9 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import os from 'node:os'
 import path from 'node:path'
-import type { Report } from '../app/lab/protocol.ts'
-import { labProcessFlags } from '../app/supervisor/flags.ts'
-import { machineWord } from '../app/supervisor/machine.ts'
+import type { Report } from '../app/protocol/messages.ts'
+import { labProcessFlags } from '../app/supervisor/v8-flags.ts'
+import { machineWord } from '../app/supervisor/machine-info.ts'
 import type { Clock, LabProcess } from '../app/supervisor/ports.ts'
 
 /** Characters of stderr kept to tell why a process died. */

@@ -1,7 +1,7 @@
 /** Files of one entry a line, as JSON, the oldest first: `reviews.jsonl`, `cards.jsonl`. */
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import { fail } from '../app/contract/failure.ts'
+import { fail } from '../app/contract/errors.ts'
 import { backUpFile } from './backup.ts'
 import { decodeLines } from './damaged-text.ts'
 import { Writer } from './durable.ts'

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, test } from 'vitest'
 import { createClient } from '../app/contract/client.ts'
-import { connectInMemory } from '../app/contract/memory.ts'
+import { connectInMemory } from '../app/contract/memory-transport.ts'
 import { startTestOrrery } from '../tests/fixtures/orrery.ts'
 
 test('own labs: all of a copy can be changed, and nothing of what ships', async () => {

@@ -1,7 +1,7 @@
 /** What a window does with labs of the reader's own. */
-import { fail } from '../app/contract/failure.ts'
-import type { Handlers } from '../app/contract/host.ts'
-import type { ownLabMethods } from '../app/contract/own-labs.ts'
+import { fail } from '../app/contract/errors.ts'
+import type { Handlers } from '../app/contract/dispatcher.ts'
+import type { ownLabMethods } from '../app/contract/custom-labs.ts'
 import type { Consent } from './consent/consent.ts'
 import type { Desk } from './desk.ts'
 import type { UserFiles } from './files.ts'

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { parseNote } from '../app/catalogue/note.ts'
+import { parseNote } from '../app/lab/parse-note.ts'
 import { OwnLabs } from './own-labs.ts'
 
 let data: string

@@ -1,7 +1,7 @@
 /** What the window remembers, in `preferences.json`. */
 import path from 'node:path'
 import { type Preferences, preferences } from '../app/contract/preferences.ts'
-import type { Json } from '../app/contract/values.ts'
+import type { Json } from '../app/protocol/schemas.ts'
 import type { Writer } from './durable.ts'
 import { Entries, type Say } from './entries.ts'
 

@@ -1,8 +1,8 @@
 /** How far the reader has come: a stage for each lab, exercises solved, questions answered. */
 import path from 'node:path'
 import { type LessonAnswer, lessonAnswer } from '../app/contract/study.ts'
-import type { Json } from '../app/contract/values.ts'
-import { type LabProgress, progress as stage } from '../app/contract/values.ts'
+import type { Json } from '../app/protocol/schemas.ts'
+import { type LabProgress, progress as stage } from '../app/protocol/schemas.ts'
 import type { Writer } from './durable.ts'
 import { type Changes, Entries, type Say } from './entries.ts'
 

@@ -1,9 +1,9 @@
 /** What a window asks about replay files. */
-import { fail } from '../app/contract/failure.ts'
+import { fail } from '../app/contract/errors.ts'
 import type { historyMethods } from '../app/contract/history.ts'
-import type { Handlers } from '../app/contract/host.ts'
+import type { Handlers } from '../app/contract/dispatcher.ts'
 import type { replayMethods } from '../app/contract/replays.ts'
-import { readReplay } from '../app/replay/read.ts'
+import { readReplay } from '../app/replay/parse-replay.ts'
 import {
   labHasChanged,
   type Replay,

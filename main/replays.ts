@@ -1,10 +1,10 @@
 /** Kept runs: replay files below the data folder, which the reader may copy, send and remove. */
 import { readdir, readFile, stat } from 'node:fs/promises'
 import path from 'node:path'
-import { fail } from '../app/contract/failure.ts'
+import { fail } from '../app/contract/errors.ts'
 import { isReplayFile, type KeptReplay } from '../app/contract/replays.ts'
-import { textOfFile } from '../app/formats/file-text.ts'
-import { readReplay } from '../app/replay/read.ts'
+import { textOfFile } from '../app/formats/decode-text.ts'
+import { readReplay } from '../app/replay/parse-replay.ts'
 import { type Replay, replayCharacters, writeReplay } from '../app/replay/replay.ts'
 import { Writer } from './durable.ts'
 import { isMissing, reasonOf } from './refusal.ts'

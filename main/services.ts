@@ -1,9 +1,9 @@
 /** The table of handlers: what each method of the contract does, the same in both hosts. */
 import type { Result } from '../app/contract/api.ts'
-import { fail } from '../app/contract/failure.ts'
-import type { Handlers } from '../app/contract/host.ts'
-import type { RunSpec } from '../app/lab/run.ts'
-import type { SweepSpec } from '../app/lab/sweep.ts'
+import { fail } from '../app/contract/errors.ts'
+import type { Handlers } from '../app/contract/dispatcher.ts'
+import type { RunSpec } from '../app/protocol/run.ts'
+import type { SweepSpec } from '../app/protocol/sweep.ts'
 import type { Supervisor } from '../app/supervisor/supervisor.ts'
 import { belongingsHandlers } from './belongings.ts'
 import { consentHandlers } from './consent/handlers.ts'

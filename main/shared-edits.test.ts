@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node
 import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { isDataFile } from '../app/contract/belongings.ts'
+import { isDataFile } from '../app/contract/import-export.ts'
 import { UserFiles } from './files.ts'
 
 let folder: string

@@ -3,9 +3,9 @@ import type { IncomingMessage } from 'node:http'
 import type { Duplex } from 'node:stream'
 import { type WebSocket, WebSocketServer } from 'ws'
 import type { Event } from '../app/contract/api.ts'
-import { pack, unpack } from '../app/contract/envelope.ts'
-import { type Failure, failureOf } from '../app/contract/failure.ts'
-import type { Host } from '../app/contract/host.ts'
+import { pack, unpack } from '../app/contract/codec.ts'
+import { type Failure, failureOf } from '../app/contract/errors.ts'
+import type { Host } from '../app/contract/dispatcher.ts'
 
 /** What both ends of the socket must speak. */
 const protocol = 'orrery.1'

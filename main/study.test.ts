@@ -1,7 +1,7 @@
 import { setTimeout } from 'node:timers/promises'
 import { expect, test, vi } from 'vitest'
 import { createClient } from '../app/contract/client.ts'
-import { connectInMemory } from '../app/contract/memory.ts'
+import { connectInMemory } from '../app/contract/memory-transport.ts'
 import { startTestOrrery } from '../tests/fixtures/orrery.ts'
 import { Catalogue } from './catalogue.ts'
 

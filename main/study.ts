@@ -1,7 +1,7 @@
 /** What a reader has of cards, and what their answers to exercises came to. */
 import path from 'node:path'
 import { type ExerciseResult, isResult } from '../app/contract/exercises.ts'
-import type { Handlers } from '../app/contract/host.ts'
+import type { Handlers } from '../app/contract/dispatcher.ts'
 import { isCard, isReview, type StudyCard, type studyMethods } from '../app/contract/study.ts'
 import { cardKey, type Review } from '../app/study/schedule.ts'
 import type { Desk } from './desk.ts'

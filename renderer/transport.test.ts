@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { createClient } from '../app/contract/client.ts'
-import { pack, unpack } from '../app/contract/envelope.ts'
+import { pack, unpack } from '../app/contract/codec.ts'
 import { socketTransport } from './transport.ts'
 
 /** A socket whose other end is the test. */

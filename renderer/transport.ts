@@ -1,7 +1,7 @@
 /** The window's line to main: Electron's bridge where there is one, else a socket on loopback. */
 import type { Event } from '../app/contract/api.ts'
 import { type Answer, type Client, createClient, type Transport } from '../app/contract/client.ts'
-import { pack, unpack } from '../app/contract/envelope.ts'
+import { pack, unpack } from '../app/contract/codec.ts'
 import { t } from './words/words.ts'
 
 declare global {

@@ -1,7 +1,7 @@
 /** Each word of a service does the same in simulated time and on real threads. */
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import type { RunSpec } from '../app/lab/run.ts'
+import type { RunSpec } from '../app/protocol/run.ts'
 import type { Supervisor } from '../app/supervisor/supervisor.ts'
 import { Kind } from '../app/trace/format.ts'
 import { TraceReader } from '../app/trace/reader.ts'

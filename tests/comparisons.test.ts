@@ -1,7 +1,7 @@
 /** Claims over several runs, from a lab's files to the numbers of each run. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import type { LabFiles, RunSpec } from '../app/lab/run.ts'
-import { spreadSweep } from '../app/supervisor/spread.ts'
+import type { LabFiles, RunSpec } from '../app/protocol/run.ts'
+import { spreadSweep } from '../app/supervisor/parallel-sweep.ts'
 import type { Supervisor } from '../app/supervisor/supervisor.ts'
 import { build, realSupervisor } from './built.ts'
 

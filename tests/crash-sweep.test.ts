@@ -1,9 +1,9 @@
 /** A crash sweep reaches every instance, database, and the broker, and reports what it skipped. */
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import type { RunSpec } from '../app/lab/run.ts'
-import type { SweepCoverage, SweepResult, SweepSpec } from '../app/lab/sweep.ts'
-import { search } from '../app/supervisor/search.ts'
+import type { RunSpec } from '../app/protocol/run.ts'
+import type { SweepCoverage, SweepResult, SweepSpec } from '../app/protocol/sweep.ts'
+import { search } from '../app/supervisor/sweep-and-shrink.ts'
 import type { Supervisor } from '../app/supervisor/supervisor.ts'
 import { sampleGroups } from '../app/sweep/sampling.ts'
 import { readLabFiles } from '../workers/patterns.ts'

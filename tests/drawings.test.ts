@@ -1,7 +1,7 @@
 /** What the window needs of a note: drawings of a kind it draws, questions it can tell apart. */
 import path from 'node:path'
 import { expect, test } from 'vitest'
-import { parseBlocks } from '../app/note/blocks.ts'
+import { parseBlocks } from '../app/note/parse-blocks.ts'
 import { wordsOf } from '../app/note/questions.ts'
 import { parseGraph } from '../renderer/note/graph/parse.ts'
 import { labIds, readLabFiles } from '../workers/patterns.ts'

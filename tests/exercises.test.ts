@@ -1,11 +1,11 @@
 /** What every lab's exercises have to fulfil: they are judged as a reader's answers are. */
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { servicesOf } from '../app/catalogue/lab-files.ts'
+import { servicesOf } from '../app/lab/lab-files.ts'
 import { editedFiles } from '../app/exercise/edits.ts'
 import { failureIn, suspendedFor } from '../app/exercise/failure.ts'
 import { isReached } from '../app/exercise/targets.ts'
-import type { ExerciseVerdict } from '../app/lab/exercise.ts'
+import type { ExerciseVerdict } from '../app/protocol/exercise.ts'
 import type { Edit, Exercise } from '../app/sdk/orrery.d.ts'
 import type { Supervisor } from '../app/supervisor/supervisor.ts'
 import { labIds, readLabFiles } from '../workers/patterns.ts'

@@ -1,8 +1,8 @@
 /** The text a window prints for `lab.ts` says what the fault is, for every fault there can be. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { fault as faultSchema } from '../app/contract/values.ts'
-import { labWords } from '../app/sdk/lab.ts'
+import { fault as faultSchema } from '../app/protocol/schemas.ts'
+import { labWords } from '../app/runtime/sdk/lab-builders.ts'
 import type { Fault } from '../app/sdk/orrery.d.ts'
 import { faultCode, faultsCode } from '../renderer/run/fault-code.ts'
 

@@ -46,18 +46,18 @@ const layers: readonly Layer[] = [
       'app/study/',
       'app/find/',
       'app/exercise/targets.ts',
-      'app/lab/exercise.ts',
+      'app/protocol/exercise.ts',
       'app/compare/',
       'app/formats/',
       'app/sdk/orrery.d.ts',
       'app/sdk/globals.d.ts',
-      'app/lab/description.ts',
-      'app/lab/run.ts',
-      'app/lab/sweep.ts',
-      'app/lab/question.ts',
-      'app/replay/reasons.ts',
+      'app/protocol/lab-description.ts',
+      'app/protocol/run.ts',
+      'app/protocol/sweep.ts',
+      'app/protocol/sql-query.ts',
+      'app/replay/version-changes.ts',
       'app/replay/replay.ts',
-      'app/replay/rows.ts',
+      'app/replay/rows-codec.ts',
       'app/replay/verdict.ts',
       // Which lab holds which section of a course: texts, and nothing else.
       'patterns/courses.ts',
@@ -168,7 +168,7 @@ test('layers: the table refuses what it should', () => {
     'app/catalogue/x.ts imports workers/cli.ts, but app/ may import only app/.',
   )
   expect(told('main/x.ts', '../workers/compile.ts')).toMatch(/main\/ may import only app\//)
-  expect(told('renderer/x.tsx', '../app/engine/agenda.ts')).toMatch(/^renderer\/x.tsx imports/)
+  expect(told('renderer/x.tsx', '../app/engine/scheduler/scheduler.ts')).toMatch(/^renderer\/x.tsx imports/)
   expect(told('patterns/a/services/x.ts', '../../b/lab.ts')).toBe(
     'patterns/a/services/x.ts imports patterns/b/lab.ts, but patterns/*/ may import only patterns/a/.',
   )

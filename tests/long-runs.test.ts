@@ -1,6 +1,6 @@
 /** Runs whose trace is cut: checks still know of every request of the load. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import type { Limits } from '../app/lab/limits.ts'
+import type { Limits } from '../app/protocol/limits.ts'
 import type { Supervisor } from '../app/supervisor/supervisor.ts'
 import { build, realSupervisor } from './built.ts'
 

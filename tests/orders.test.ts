@@ -4,11 +4,11 @@
  * by just so much that it comes right behind each later one of the whole run.
  */
 import { describe, expect, test } from 'vitest'
-import { watchOrders } from '../app/engine/orders.ts'
+import { watchOrders } from '../app/engine/faults/reordering.ts'
 import { Random } from '../app/engine/random.ts'
 import type { Simulation } from '../app/engine/simulation.ts'
 import type { Fault, LinkSpec, Load } from '../app/sdk/orrery.d.ts'
-import { OrderSource } from '../app/sweep/orders.ts'
+import { OrderSource } from '../app/sweep/delivery-orders.ts'
 import { Kind } from '../app/trace/format.ts'
 import { advance, type Code, once, readerOf, type Setup, simulationOf } from './engine/harness.ts'
 

@@ -1,12 +1,12 @@
 /** What a search finds, and how small it makes it: programs whose bugs need one cause or two. */
 import { expect, test } from 'vitest'
-import { watchOrders } from '../app/engine/orders.ts'
+import { watchOrders } from '../app/engine/faults/reordering.ts'
 import type { Simulation } from '../app/engine/simulation.ts'
 import type { Fault, LinkSpec } from '../app/sdk/orrery.d.ts'
-import { combinationCount, combinations, messageFaults } from '../app/sweep/messages.ts'
-import { OrderSource } from '../app/sweep/orders.ts'
+import { combinationCount, combinations, messageFaults } from '../app/sweep/message-faults.ts'
+import { OrderSource } from '../app/sweep/delivery-orders.ts'
 import { shrink } from '../app/sweep/shrink.ts'
-import { simplerFaults } from '../app/sweep/simpler.ts'
+import { simplerFaults } from '../app/sweep/simplify-fault.ts'
 import { advance, type Code, once, type Setup, simulationOf } from './engine/harness.ts'
 
 const links: LinkSpec[] = [{ from: '*', to: '*', latencyMs: 2 }]

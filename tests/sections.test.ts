@@ -1,7 +1,7 @@
 /** Which sections of the courses have no lab yet, and that one of those it has names it. */
 import path from 'node:path'
 import { expect, test } from 'vitest'
-import { parseNote } from '../app/catalogue/note.ts'
+import { parseNote } from '../app/lab/parse-note.ts'
 import { courses, type Section } from '../patterns/courses.ts'
 import { labIds, readLabFiles } from '../workers/patterns.ts'
 import { root } from './sources.ts'

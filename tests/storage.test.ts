@@ -1,11 +1,11 @@
 /** Databases that fail, and disks of an instance's own, through real lab processes. */
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import type { Done, LabFiles, RunSpec } from '../app/lab/run.ts'
+import type { Done, LabFiles, RunSpec } from '../app/protocol/run.ts'
 import type { Fault } from '../app/sdk/orrery.d.ts'
 import type { Supervisor } from '../app/supervisor/supervisor.ts'
 import { Kind } from '../app/trace/format.ts'
 import { TraceReader } from '../app/trace/reader.ts'
-import { RowsAt } from '../app/trace/rows-at.ts'
+import { RowsAt } from '../app/trace/indexes/table-history.ts'
 import { build, realSupervisor } from './built.ts'
 
 vi.setConfig({ testTimeout: 120_000 })

@@ -1,8 +1,8 @@
 /** For every lab with a database, a sweep produces the same traces and verdicts as single runs. */
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import { databasesOf } from '../app/lab/realm.ts'
-import type { LabFiles, RunSpec } from '../app/lab/run.ts'
+import { databasesOf } from '../app/runtime/realm-api.ts'
+import type { LabFiles, RunSpec } from '../app/protocol/run.ts'
 import { labIds, readLabFiles } from '../workers/patterns.ts'
 import { Database } from '../workers/postgres/boot.ts'
 import type { Host } from '../workers/simulation/host.ts'

@@ -17,7 +17,7 @@ import { availableParallelism, homedir } from 'node:os'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import type { LabFiles } from '../app/lab/run.ts'
+import type { LabFiles } from '../app/protocol/run.ts'
 import { root } from './sources.ts'
 
 /** `npm run test:deep`: all seeds and all places to crash at, however long it takes. */

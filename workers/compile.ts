@@ -1,5 +1,5 @@
 /** From a learner's TypeScript to code that a host can run, watch and stop. */
-import type { Compiled, CompileResult } from '../app/lab/compiled.ts'
+import type { Compiled, CompileResult } from '../app/protocol/compiled-module.ts'
 import { Draft, type FileKind } from './compile/draft.ts'
 import { meaningOf } from './compile/meaning.ts'
 import { collectExports, dropExports, takeImports } from './compile/modules.ts'

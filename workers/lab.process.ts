@@ -5,8 +5,8 @@
  */
 import { fileURLToPath } from 'node:url'
 import { Worker } from 'node:worker_threads'
-import type { Command, Report } from '../app/lab/protocol.ts'
-import { machineIn } from '../app/supervisor/machine.ts'
+import type { Command, Report } from '../app/protocol/messages.ts'
+import { machineIn } from '../app/supervisor/machine-info.ts'
 import { requireNoCodeGeneration } from './code-generation.ts'
 import { Forwarder } from './simulation/forwarder.ts'
 import type { ThreadData, ThreadMessage } from './simulation/messages.ts'

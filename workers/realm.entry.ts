@@ -1,2 +1,2 @@
-export * from '../app/lab/realm.ts'
-export { makeStation, makeThreadsRun } from '../app/threads/realm.ts'
+export * from '../app/runtime/realm-api.ts'
+export { makeStation, makeThreadsRun } from '../app/threads/realm-api.ts'

@@ -1,7 +1,7 @@
 /** The simulation thread of a lab process: one run, sweep or description at a time. */
 import { parentPort, workerData } from 'node:worker_threads'
-import { variantsOf } from '../app/catalogue/lab-files.ts'
-import type { Command, Report } from '../app/lab/protocol.ts'
+import { variantsOf } from '../app/lab/lab-files.ts'
+import type { Command, Report } from '../app/protocol/messages.ts'
 import { Host } from './simulation/host.ts'
 import { judge } from './simulation/judge.ts'
 import { definitionOf, isProblem } from './simulation/lab.ts'

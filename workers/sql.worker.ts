@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs'
 import { parentPort, workerData } from 'node:worker_threads'
-import type { SqlAnswer, SqlQuestion } from '../app/lab/question.ts'
+import type { SqlAnswer, SqlQuestion } from '../app/protocol/sql-query.ts'
 import { Instants } from './sql/instants.ts'
 import type { SealedRun } from './sql/sealed.ts'
 

@@ -1,10 +1,10 @@
 /** Two runs laid beside each other, row by row. */
 import type { TraceReader } from '../trace/reader.ts'
-import { countUpTo } from './ascending.ts'
+import { countUpTo } from './binary-search.ts'
 import { type Difference, differenceBits, differencesOf, timeAlone } from './differences.ts'
 import { type Mates, matesOf } from './matching.ts'
-import { type Lines, linesOf } from './order.ts'
-import { finished } from './stepwise.ts'
+import { type Lines, linesOf } from './merge-rows.ts'
+import { finished } from './run-to-completion.ts'
 
 /** What a line of an alignment is. Numbers, for they lie in an array. */
 export const Match = {

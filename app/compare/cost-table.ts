@@ -1,5 +1,5 @@
 /** The costs of two runs side by side. */
-import type { MetricTotal } from '../lab/run.ts'
+import type { MetricTotal } from '../protocol/run.ts'
 import type { Costs, Count } from './costs.ts'
 
 /** One line of the table. */

@@ -1,10 +1,10 @@
 /** What a run cost: counted in its trace, timed by its loads. Nothing here is an estimate. */
-import type { MetricTotal, RunResult } from '../lab/run.ts'
-import { callOf, endsOf, rejectCode } from '../trace/ends.ts'
+import type { MetricTotal, RunResult } from '../protocol/run.ts'
+import { callOf, endsOf, rejectCode } from '../trace/message-endpoints.ts'
 import { Kind } from '../trace/format.ts'
-import { Handlers } from '../trace/handlers.ts'
+import { Handlers } from '../trace/indexes/handlers.ts'
 import type { TraceReader } from '../trace/reader.ts'
-import { finished } from './stepwise.ts'
+import { finished } from './run-to-completion.ts'
 
 /** What is counted in a trace; each belongs to the service that did it or had it done to it. */
 export type Count =

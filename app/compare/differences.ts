@@ -1,7 +1,7 @@
 /** In what two rows differ that are the same event of two runs. */
 import { Kind } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
-import { nameOf } from './identity.ts'
+import { nameOf } from './event-identity.ts'
 import { samePayload } from './payloads.ts'
 
 /** In what they may differ; a bit each. */

@@ -11,7 +11,7 @@
  */
 import { Kind } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
-import { type Identities, identitiesOf, SharedWords } from './identity.ts'
+import { type Identities, identitiesOf, SharedWords } from './event-identity.ts'
 
 /** Row of the other run by row; 0 where there is none. */
 export interface Mates {

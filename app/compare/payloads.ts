@@ -1,5 +1,5 @@
 /** Payloads of two traces compared as the bytes they were recorded in, which are canonical. */
-import { contextEnd } from '../trace/context.ts'
+import { contextEnd } from '../trace/traceparent.ts'
 import { payloadChunkBytes } from '../trace/format.ts'
 import { payloadEnd } from '../trace/payload.ts'
 import type { TraceReader } from '../trace/reader.ts'

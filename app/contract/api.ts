@@ -5,15 +5,15 @@
  * A window imports types from here and nothing else: the checks (and zod) stay in main.
  */
 import { z } from 'zod'
-import type { LabDescription } from '../lab/description.ts'
-import type { SqlAnswer } from '../lab/question.ts'
-import type { Done, Problem, Progress, RunPosition, TracePart } from '../lab/run.ts'
-import { belongingsMethods } from './belongings.ts'
+import type { LabDescription } from '../protocol/lab-description.ts'
+import type { SqlAnswer } from '../protocol/sql-query.ts'
+import type { Done, Problem, Progress, RunPosition, TracePart } from '../protocol/run.ts'
+import { belongingsMethods } from './import-export.ts'
 import { consentMethods } from './consent.ts'
 import { exerciseEvents, exerciseMethods } from './exercises.ts'
 import { findMethods } from './find.ts'
 import { historyMethods } from './history.ts'
-import { ownLabMethods } from './own-labs.ts'
+import { ownLabMethods } from './custom-labs.ts'
 import { preferenceMethods } from './preferences.ts'
 import { replayMethods } from './replays.ts'
 import { answersToLesson, studyMethods } from './study.ts'
@@ -29,10 +29,10 @@ import {
   titled,
   trusted,
   whichRun,
-} from './values.ts'
+} from '../protocol/schemas.ts'
 
 export type { Preferences } from './preferences.ts'
-export type { LabProgress } from './values.ts'
+export type { LabProgress } from '../protocol/schemas.ts'
 
 const files = z.record(z.string(), z.string())
 

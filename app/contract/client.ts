@@ -1,7 +1,7 @@
 /** The window's side of the contract: the same typed functions over every transport. */
 import { createNanoEvents } from 'nanoevents'
 import type { Event, Method, Params, Payload, Result } from './api.ts'
-import { type Failure, failureOf, OrreryError } from './failure.ts'
+import { type Failure, failureOf, OrreryError } from './errors.ts'
 
 /** One function for each method, and events. What every pane is given. */
 export type Client = {

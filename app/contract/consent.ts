@@ -1,6 +1,6 @@
 /** Methods for reviewing and approving code that came from a replay or an import. */
 import { z } from 'zod'
-import { labId, titled, variantId, whichRun } from './values.ts'
+import { labId, titled, variantId, whichRun } from '../protocol/schemas.ts'
 
 const hash = z.string().regex(/^[0-9a-f]{64}$/)
 

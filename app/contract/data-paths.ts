@@ -1,5 +1,5 @@
 /** The paths in the data folder that an export contains and an import accepts. */
-import { labId } from './values.ts'
+import { labId } from '../protocol/schemas.ts'
 
 /** The files that hold one JSON object. An import merges them key by key. */
 export const jsonObjectFiles: readonly string[] = [

@@ -1,9 +1,9 @@
 /** The part of the contract that is about exercises: answers tried, solutions shown. */
 import { z } from 'zod'
-import type { Change } from '../exercise/changes.ts'
-import type { Judged } from '../lab/exercise.ts'
-import type { SweepProgress } from '../lab/sweep.ts'
-import { exerciseId, fileName, labId, progress, sourceText, titled, trusted } from './values.ts'
+import type { Change } from '../exercise/solution-diff.ts'
+import type { Judged } from '../protocol/exercise.ts'
+import type { SweepProgress } from '../protocol/sweep.ts'
+import { exerciseId, fileName, labId, progress, sourceText, titled, trusted } from '../protocol/schemas.ts'
 
 const which = { lab: labId, exercise: exerciseId }
 

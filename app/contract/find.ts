@@ -1,8 +1,8 @@
 /** The part of the contract that is about finding. */
 import { z } from 'zod'
-import type { Hit } from '../find/finder.ts'
-import type { Place } from '../find/lab-texts.ts'
-import { labId, trusted, variantId } from './values.ts'
+import type { Hit } from '../search/search-index.ts'
+import type { Place } from '../search/lab-documents.ts'
+import { labId, trusted, variantId } from '../protocol/schemas.ts'
 
 /** The method; see `methods`. */
 export const findMethods = {

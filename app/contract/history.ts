@@ -1,6 +1,6 @@
 /** Calls about the runs of other days: each is kept as what makes it again. */
 import { z } from 'zod'
-import { labId, titled } from './values.ts'
+import { labId, titled } from '../protocol/schemas.ts'
 
 const told = {
   /** As the window called it. */

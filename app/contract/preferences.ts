@@ -1,6 +1,6 @@
 /** The part of the contract that is about preferences. */
 import { z } from 'zod'
-import { json } from './values.ts'
+import { json } from '../protocol/schemas.ts'
 
 const theme = z.enum(['dark', 'light', 'system'])
 /** 1 is 100 %. */

@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { type Replay, replayCharacters } from '../replay/replay.ts'
 import { at } from './history.ts'
-import { titled, trusted } from './values.ts'
+import { titled, trusted } from '../protocol/schemas.ts'
 
 /**
  * A kept run's file. Those kept here are called by their fingerprint, with a number where two that

@@ -1,6 +1,6 @@
 /** The part of the contract that is about what is asked: by cards, and by lessons. */
 import { z } from 'zod'
-import { exerciseId, labId, titled, whichRun } from './values.ts'
+import { exerciseId, labId, titled, whichRun } from '../protocol/schemas.ts'
 
 const { lab: _, base: __, ...schedule } = whichRun
 const brokenRun = titled('BrokenRun', {

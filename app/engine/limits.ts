@@ -1,11 +1,11 @@
 /** Where a run is ended rather than allowed to eat the machine; and the levels charts show. */
-import type { Limits } from '../lab/limits.ts'
+import type { Limits } from '../protocol/limits.ts'
 import { Kind } from '../trace/format.ts'
-import { grouped } from '../trace/literal.ts'
-import type { CallPool } from './call-pool.ts'
-import type { Messaging } from './messaging.ts'
-import { waitingIn } from './routing.ts'
-import type { Run } from './run.ts'
+import { grouped } from '../trace/text/format-value.ts'
+import type { CallPool } from './rpc/call-pool.ts'
+import type { Messaging } from './broker/simulated-broker.ts'
+import { waitingIn } from './broker/routing.ts'
+import type { Run } from './simulation-context.ts'
 
 /** A run with all in it that can pile up. */
 type QueuedRun = Run & { readonly messaging: Messaging; readonly calls: CallPool }

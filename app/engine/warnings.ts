@@ -1,5 +1,5 @@
 /** Warnings about service code. They are not part of the trace, so they change no fingerprint. */
-import type { Remark } from '../lab/run.ts'
+import type { Remark } from '../protocol/run.ts'
 
 /** A run keeps at most this many warnings, because option names can come from data. */
 const maxWarnings = 100

@@ -1,9 +1,9 @@
 /** How the runs of an exercise are chosen, and what in them speaks against an answer. */
 import { expect, test } from 'vitest'
-import { define } from '../lab/definition.ts'
-import type { CheckResult } from '../lab/run.ts'
+import { define } from '../runtime/lab-definition.ts'
+import type { CheckResult } from '../protocol/run.ts'
 import type { Check, Exercise, LabSpec } from '../sdk/orrery.d.ts'
-import { changesOf } from './changes.ts'
+import { changesOf } from './solution-diff.ts'
 import { editedFiles } from './edits.ts'
 import { failureIn, suspendedFor } from './failure.ts'
 import { trialsOf } from './trials.ts'

@@ -1,5 +1,5 @@
 /** From the checks of one run to what of them speaks against an answer. */
-import { type CheckResult, isViolated } from '../lab/run.ts'
+import { type CheckResult, isViolated } from '../protocol/run.ts'
 import type { Exercise } from '../sdk/orrery.d.ts'
 import { isPlain } from './trials.ts'
 

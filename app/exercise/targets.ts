@@ -1,5 +1,5 @@
 /** What an answer to an exercise comes to, in numbers. */
-import type { ExerciseVerdict, Measured } from '../lab/exercise.ts'
+import type { ExerciseVerdict, Measured } from '../protocol/exercise.ts'
 import type { Exercise, Run, Target } from '../sdk/orrery.d.ts'
 
 /** Measures a finished run; what can't be measured in it is left out. */

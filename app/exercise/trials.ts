@@ -1,5 +1,5 @@
 /** The runs an answer has to pass: the exercise's own on a few seeds, then its trials. */
-import type { Definition } from '../lab/definition.ts'
+import type { Definition } from '../runtime/lab-definition.ts'
 import type { Exercise, Fault, Trial } from '../sdk/orrery.d.ts'
 
 /** Runs of one kind, which differ in their seeds, or in where somebody dies. */

@@ -3,9 +3,9 @@
  * each instance (and more where an instance does several things at once), a complete slice for each
  * span, an arrow for each message, counters for what waits. Times are µs, as they are.
  */
-import { whatHappened } from '../trace/describe.ts'
+import { whatHappened } from '../trace/text/describe-event.ts'
 import { Kind, type Lane } from '../trace/format.ts'
-import { Queues } from '../trace/queues.ts'
+import { Queues } from '../trace/indexes/in-flight.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { toJson } from './json.ts'
 import { listed, type RunHead } from './otlp.ts'

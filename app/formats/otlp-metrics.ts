@@ -3,7 +3,7 @@
  * virtual time, gauges are gauges. Of a distribution the run keeps percentiles and not the samples:
  * over the whole run it is a summary, by step a gauge for each percentile and a sum of samples.
  */
-import type { MetricTotal, RunResult } from '../lab/run.ts'
+import type { MetricTotal, RunResult } from '../protocol/run.ts'
 import type { Lane, MetricSeries } from '../trace/format.ts'
 import { toJson } from './json.ts'
 import { keyValues, listed, nanoseconds, resourceOf, scope } from './otlp.ts'

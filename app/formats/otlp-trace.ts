@@ -1,5 +1,5 @@
 /** A trace as OTLP/JSON: an ExportTraceServiceRequest, as collectors and Jaeger import it. */
-import { spanId } from '../trace/context.ts'
+import { spanId } from '../trace/traceparent.ts'
 import { Kind } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { toJson } from './json.ts'

@@ -3,9 +3,9 @@
  * are lower-case hexadecimal instead of base64, and enumerations are numbers. 64-bit integers are
  * decimal text, field names lowerCamelCase.
  */
-import { runEpochMs } from '../database/port.ts'
-import type { RunResult } from '../lab/run.ts'
-import { spanId } from '../trace/context.ts'
+import { runEpochMs } from '../postgres/wire/port.ts'
+import type { RunResult } from '../protocol/run.ts'
+import { spanId } from '../trace/traceparent.ts'
 import type { Lane } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import type { Span } from './spans.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { drawn } from '../../tests/fixtures/trace.ts'
-import type { RunResult } from '../lab/run.ts'
+import type { RunResult } from '../protocol/run.ts'
 import { type TraceFormat, tracePieces } from './trace-files.ts'
 
 const trace = drawn(`

@@ -1,5 +1,5 @@
 /** The forms a run's trace is written in, for the command line and the window. */
-import type { RunResult } from '../lab/run.ts'
+import type { RunResult } from '../protocol/run.ts'
 import type { MetricSeries } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { chromePieces } from './chrome.ts'

@@ -1,5 +1,5 @@
 /** A trace as JSON of our own: `{ …the run…, rows: [ … ] }`, every row as an object. */
-import type { RunResult } from '../lab/run.ts'
+import type { RunResult } from '../protocol/run.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { toJson } from './json.ts'
 import { listed } from './otlp.ts'

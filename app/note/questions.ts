@@ -1,8 +1,8 @@
 /** Predictions: a note asks, the reader says, the run decides. */
-import type { LabDescription } from '../lab/description.ts'
-import type { Question } from './blocks.ts'
-import { plainText } from './inlines.ts'
-import { placeOf, type Traced } from './instants.ts'
+import type { LabDescription } from '../protocol/lab-description.ts'
+import type { Question } from './parse-blocks.ts'
+import { plainText } from './parse-inline.ts'
+import { placeOf, type Traced } from './resolve-instant.ts'
 
 /** What is asked: the last words in bold, else all that stands before the answers. */
 export function wordsOf({ asked }: Question): string {

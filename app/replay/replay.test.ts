@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { RunSpec } from '../lab/run.ts'
-import { readReplay } from './read.ts'
+import type { RunSpec } from '../protocol/run.ts'
+import { readReplay } from './parse-replay.ts'
 import { labHasChanged, type Replay, replayOf, specOf, writeReplay } from './replay.ts'
 
 const lab = {

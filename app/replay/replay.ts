@@ -2,11 +2,11 @@
  * A run that can be handed on: everything it is made of besides its lab, and what it was known by.
  * As text it is JSON (`.orrery`), small enough to be sent by mail and clear enough to be read.
  */
-import { servicesOf, variantsOf } from '../catalogue/lab-files.ts'
-import { instead, listed } from '../catalogue/names.ts'
-import type { LabFiles, RunResult, RunSpec } from '../lab/run.ts'
+import { servicesOf, variantsOf } from '../lab/lab-files.ts'
+import { instead, listed } from '../lab/suggestions.ts'
+import type { LabFiles, RunResult, RunSpec } from '../protocol/run.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
-import { shippedDigest } from './shipped.ts'
+import { shippedDigest } from './lab-digest.ts'
 
 /** The version written, and the only one read. */
 export const replayFormat = 1

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { outboxRun } from '../../tests/fixtures/outbox-run.ts'
-import { grouped } from '../trace/literal.ts'
+import { grouped } from '../trace/text/format-value.ts'
 import { TraceReader } from '../trace/reader.ts'
 import { type Seen, verdictOf, verdictText } from './verdict.ts'
 

@@ -3,8 +3,8 @@
  * Imported again, a card takes the place of the one it was.
  */
 import { fnv1a } from '../formats/fnv1a.ts'
-import { slugOf } from '../note/address.ts'
-import { parseCard } from '../note/blocks.ts'
+import { slugOf } from '../note/link-syntax.ts'
+import { parseCard } from '../note/parse-blocks.ts'
 import { blocksHtml, inlineHtml } from '../note/html.ts'
 import { asAsked } from './schedule.ts'
 

@@ -1,12 +1,12 @@
 /** One piece of work in a lab process: what was asked, who listens, how it is going. */
-import type { Described } from '../lab/description.ts'
-import type { Attempt, Judged } from '../lab/exercise.ts'
-import { defaultLimits, type Limits } from '../lab/limits.ts'
-import type { Command, Report } from '../lab/protocol.ts'
-import type { Done, LabFiles, Problem, RunSpec } from '../lab/run.ts'
-import type { SweepDone, SweepSpec } from '../lab/sweep.ts'
-import { brokenDescription, brokenRun, brokenSweep, brokenVerdict } from './problems.ts'
-import { type JobKind, Watch } from './watch.ts'
+import type { Described } from '../protocol/lab-description.ts'
+import type { Attempt, Judged } from '../protocol/exercise.ts'
+import { defaultLimits, type Limits } from '../protocol/limits.ts'
+import type { Command, Report } from '../protocol/messages.ts'
+import type { Done, LabFiles, Problem, RunSpec } from '../protocol/run.ts'
+import type { SweepDone, SweepSpec } from '../protocol/sweep.ts'
+import { brokenDescription, brokenRun, brokenSweep, brokenVerdict } from './failure-results.ts'
+import { type JobKind, Watch } from './watchdog.ts'
 
 /** The report that ends a job. */
 export type Final = Done | SweepDone | Judged | Described

@@ -1,5 +1,5 @@
 /** What a supervisor needs from its surroundings: processes and time. */
-import type { Command, Report } from '../lab/protocol.ts'
+import type { Command, Report } from '../protocol/messages.ts'
 
 /** How a lab process ended. */
 export interface Exit {

@@ -1,8 +1,8 @@
 import { describe, expect, test, vi } from 'vitest'
-import type { Command, Report } from '../lab/protocol.ts'
-import type { Done, Progress, RunPosition, RunSpec } from '../lab/run.ts'
+import type { Command, Report } from '../protocol/messages.ts'
+import type { Done, Progress, RunPosition, RunSpec } from '../protocol/run.ts'
 import type { Clock, Exit, LabProcess } from './ports.ts'
-import { onlyProblem } from './questions.ts'
+import { onlyProblem } from './sql-queries.ts'
 import { createSupervisor, type SupervisorOptions } from './supervisor.ts'
 
 /** Virtual time: tasks run in order when the test says that time passes. */

@@ -1,5 +1,5 @@
 /** What several seeds, or parts of a sweep, say of the same claims over several runs. */
-import type { ComparisonResult } from '../lab/sweep.ts'
+import type { ComparisonResult } from '../protocol/sweep.ts'
 
 const isFine = ({ judged, held }: ComparisonResult) => judged && held
 

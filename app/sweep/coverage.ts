@@ -5,11 +5,11 @@ import type {
   SweepResult,
   SweepSpec,
   TargetCoverage,
-} from '../lab/sweep.ts'
+} from '../protocol/sweep.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 import { sweepRestartMs } from './crash-points.ts'
 import { type Schedule, type Scope, targetOf } from './schedule.ts'
-import { mostOf, sharesSeeds } from './sources.ts'
+import { mostOf, sharesSeeds } from './schedule-sources.ts'
 
 /** The kinds of fault that some mode of a sweep injects. */
 const sweptKinds: readonly Fault['kind'][] = [

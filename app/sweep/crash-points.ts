@@ -1,6 +1,6 @@
 /** Crash points at SDK calls. `crash-targets.ts` adds all other crash points of a sweep. */
-import type { CallSite } from '../engine/crash.ts'
-import type { Replica } from '../engine/instance.ts'
+import type { CallSite } from '../engine/faults/crash.ts'
+import type { Replica } from '../engine/instances/instance.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 
 /** A crashed instance is back after this long, virtual ms. */

@@ -2,13 +2,13 @@
  * Finds everything in a run that can crash (instances, databases, and the broker) and the points
  * at which a sweep crashes each of them.
  */
-import { isBroker } from '../engine/broker-outage.ts'
-import type { Replica } from '../engine/instance.ts'
+import { isBroker } from '../engine/faults/broker-outage.ts'
+import type { Replica } from '../engine/instances/instance.ts'
 import type { Simulation } from '../engine/simulation.ts'
-import type { SkipReason, SweepSpec } from '../lab/sweep.ts'
+import type { SkipReason, SweepSpec } from '../protocol/sweep.ts'
 import type { Fault, When } from '../sdk/orrery.d.ts'
 import { chunkRows, endsLife, Kind } from '../trace/format.ts'
-import { databasePrefix, ownName } from '../trace/named.ts'
+import { databasePrefix, ownName } from '../trace/target-names.ts'
 import { callCrashes, legacyTargetName, sweepRestartMs } from './crash-points.ts'
 
 /** A component and its crash points. */

@@ -1,6 +1,6 @@
 /** What a sweep has found so far: counts, and the first schedule that broke each check. */
-import { type CheckResult, isViolated, type Problem } from '../lab/run.ts'
-import type { Unfinished, Violation } from '../lab/sweep.ts'
+import { type CheckResult, isViolated, type Problem } from '../protocol/run.ts'
+import type { Unfinished, Violation } from '../protocol/sweep.ts'
 import type { Schedule } from './schedule.ts'
 
 /** Gathers the verdicts of schedules, in whatever order they were tried. */

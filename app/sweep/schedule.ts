@@ -1,6 +1,6 @@
 /** A schedule is all that differs between the runs of a sweep: a seed and a list of faults. */
-import type { Orders } from '../engine/orders.ts'
-import type { SkipReason } from '../lab/sweep.ts'
+import type { Orders } from '../engine/faults/reordering.ts'
+import type { SkipReason } from '../protocol/sweep.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 
 /** One run of a sweep. */

@@ -8,7 +8,7 @@
  * be spared, and each try is a run whose verdict is exact, since a run is a function of its spec.
  */
 import type { Fault } from '../sdk/orrery.d.ts'
-import { simplerFaults } from './simpler.ts'
+import { simplerFaults } from './simplify-fault.ts'
 
 /** What is reduced. */
 export interface Candidate {

@@ -1,11 +1,11 @@
 /** `work`: the thread's processor, used for real. */
-import { Deque } from '../engine/deque.ts'
-import type { Instance } from '../engine/instance.ts'
-import type { Job as AnyJob } from '../engine/processor.ts'
-import { usOf } from '../engine/time.ts'
+import { Deque } from '../engine/scheduler/deque.ts'
+import type { Instance } from '../engine/instances/instance.ts'
+import type { Job as AnyJob } from '../engine/instances/cpu.ts'
+import { usOf } from '../engine/instances/timers.ts'
 import { Kind } from '../trace/format.ts'
-import type { Levers } from './levers.ts'
-import type { StationRun } from './station-run.ts'
+import type { Levers } from './control-flags.ts'
+import type { StationRun } from './instance-context.ts'
 
 type Job = Omit<AnyJob<(value: undefined) => void>, 'next'>
 

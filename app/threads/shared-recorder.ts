@@ -1,5 +1,5 @@
 /** Writes one thread's rows into the trace that all threads of a run share. */
-import type { RunRecorder } from '../engine/recorder.ts'
+import type { RunRecorder } from '../engine/recording/recorder.ts'
 import { type Chunk, chunkRows, type Lane, payloadChunkBytes } from '../trace/format.ts'
 import { PayloadWriter } from '../trace/payload.ts'
 import type { SharedTrace } from './trace-memory.ts'

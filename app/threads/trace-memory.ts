@@ -3,7 +3,7 @@
  * order of the rows is one for all threads, and whoever was woken comes after what woke it. It lies
  * in the same columns as any other trace.
  */
-import { headerFields } from '../engine/plan.ts'
+import { headerFields } from '../engine/simulation-config.ts'
 import {
   type Chunk,
   chunkBytes,

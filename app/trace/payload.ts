@@ -3,7 +3,7 @@
  * written during the run and read by panes and checks. Dates keep their ms, bigints their digits.
  */
 
-import { shortText } from './short-text.ts'
+import { shortText } from './string-cache.ts'
 
 const tag = {
   undefined: 0,

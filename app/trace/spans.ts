@@ -6,11 +6,11 @@
  *   order        commit       ▐███▌
  *   stock      order.created            ▐████▌
  */
-import { statementRow } from './describe.ts'
-import { callOf } from './ends.ts'
+import { statementRow } from './text/describe-event.ts'
+import { callOf } from './message-endpoints.ts'
 import { Kind } from './format.ts'
-import type { Handlers } from './handlers.ts'
-import { isDown, type Outages } from './outages.ts'
+import type { Handlers } from './indexes/handlers.ts'
+import { isDown, type Outages } from './indexes/outages.ts'
 import type { TraceReader } from './reader.ts'
 
 /** What a span is of. */

@@ -3,10 +3,10 @@
  * typing, external editors, and programs that send their own code need no approval. Code from a
  * replay or an import is recorded as pending before anything can run it.
  */
-import type { Files } from '../../app/catalogue/lab-files.ts'
-import { fail } from '../../app/contract/failure.ts'
-import type { Emit } from '../../app/contract/host.ts'
-import type { LabFiles } from '../../app/lab/run.ts'
+import type { Files } from '../../app/lab/lab-files.ts'
+import { fail } from '../../app/contract/errors.ts'
+import type { Emit } from '../../app/contract/dispatcher.ts'
+import type { LabFiles } from '../../app/protocol/run.ts'
 import type { ImportedFile } from '../import-hook.ts'
 import { reasonOf } from '../refusal.ts'
 import {

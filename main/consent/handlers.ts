@@ -1,8 +1,8 @@
 /** Lets a window review and approve code that arrived from outside. */
-import { type Files, servicesOf } from '../../app/catalogue/lab-files.ts'
+import { type Files, servicesOf } from '../../app/lab/lab-files.ts'
 import type { consentMethods, PendingFile } from '../../app/contract/consent.ts'
-import type { Handlers } from '../../app/contract/host.ts'
-import { diffTexts } from '../../app/exercise/changes.ts'
+import type { Handlers } from '../../app/contract/dispatcher.ts'
+import { diffTexts } from '../../app/exercise/solution-diff.ts'
 import type { Catalogue } from '../catalogue.ts'
 import { type Desk, mine } from '../desk.ts'
 import type { Consent } from './consent.ts'

@@ -1,9 +1,9 @@
 /** Finds the code in the files of a data folder. Nothing here evaluates it. */
 import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
-import type { Files } from '../../app/catalogue/lab-files.ts'
-import { parseNote } from '../../app/catalogue/note.ts'
-import { readReplay } from '../../app/replay/read.ts'
+import type { Files } from '../../app/lab/lab-files.ts'
+import { parseNote } from '../../app/lab/parse-note.ts'
+import { readReplay } from '../../app/replay/parse-replay.ts'
 import { decodeLikeTheApp } from '../data-import.ts'
 
 /** One piece of code. */

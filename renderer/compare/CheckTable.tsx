@@ -1,4 +1,4 @@
-import { type CheckResult, isViolated, verdictWord } from '../../app/lab/run.ts'
+import { type CheckResult, isViolated, verdictWord } from '../../app/protocol/run.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { signOf } from '../instrument/checks/verdict.ts'
 import { t } from '../words/words.ts'

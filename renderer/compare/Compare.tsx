@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { partingText } from '../../app/compare/words.ts'
+import { partingText } from '../../app/compare/format-diff.ts'
 import { Button, IconButton } from '../controls/Button.tsx'
 import { Empty } from '../controls/Empty.tsx'
 import { Icon } from '../controls/Icon.tsx'

@@ -1,6 +1,6 @@
 import { Fragment } from 'react'
 import type { CostLine } from '../../app/compare/cost-table.ts'
-import { costText, differenceText, shareText } from '../../app/compare/cost-text.ts'
+import { costText, differenceText, shareText } from '../../app/compare/format-cost.ts'
 import { t } from '../words/words.ts'
 import type { Found } from './comparing.ts'
 import type { Names } from './names.ts'

@@ -1,5 +1,5 @@
 import type { Count } from '../../app/compare/costs.ts'
-import { isViolated } from '../../app/lab/run.ts'
+import { isViolated } from '../../app/protocol/run.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { t } from '../words/words.ts'
 import type { Found } from './comparing.ts'

@@ -1,5 +1,5 @@
 /** What is drawn into the code besides the code: footnotes, the line that executes, problems. */
-import type { Problem, Remark } from '../../app/lab/run.ts'
+import type { Problem, Remark } from '../../app/protocol/run.ts'
 import { footnotesIn } from '../note/footnotes.ts'
 import { t } from '../words/words.ts'
 

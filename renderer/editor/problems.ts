@@ -1,6 +1,6 @@
 /** What is wrong with the code: said by the types while it is written, and by the last run. */
 import { useMemo } from 'react'
-import type { Problem } from '../../app/lab/run.ts'
+import type { Problem } from '../../app/protocol/run.ts'
 import { useRun } from '../instrument/use-run.ts'
 import { type Files, filesOf } from '../store/code.ts'
 import { labStore } from '../store/lab.ts'

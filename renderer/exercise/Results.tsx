@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import type { ExerciseResult } from '../../app/contract/exercises.ts'
 import { bestOf, isReached } from '../../app/exercise/targets.ts'
-import type { Measured } from '../../app/lab/exercise.ts'
+import type { Measured } from '../../app/protocol/exercise.ts'
 import { Button } from '../controls/Button.tsx'
 import { client, tellFailure } from '../store/client.ts'
 import { t } from '../words/words.ts'

@@ -1,7 +1,7 @@
 /** Answers to exercises: being tried, or judged, with the code as it was then. */
 import type { Params, Payload } from '../../app/contract/api.ts'
 import type { Client } from '../../app/contract/client.ts'
-import { failureOf } from '../../app/contract/failure.ts'
+import { failureOf } from '../../app/contract/errors.ts'
 import { showRun } from '../run/actions.ts'
 import { client } from '../store/client.ts'
 import { type Files, mine } from '../store/code.ts'

@@ -1,5 +1,5 @@
 /** A run of which only the beginning is shown: a question is asked before it goes on. */
-import { Readings } from '../../app/trace/readings.ts'
+import { Readings } from '../../app/trace/indexes/indexed-trace.ts'
 import { nextSeenUs, playedTo } from './playing.ts'
 import { endedOf, type FinishedRun, type RunChange, type RunState, timeAt } from './run-state.ts'
 

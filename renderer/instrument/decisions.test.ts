@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { MetricSeries } from '../../app/trace/format.ts'
-import { RowsAt } from '../../app/trace/rows-at.ts'
+import { RowsAt } from '../../app/trace/indexes/table-history.ts'
 import { timeMapOf } from '../../app/trace/time-map.ts'
 import { chartsOf, withOther } from './charts/specs.ts'
 import { columnsFor, firstFor, fitted, headOf, lifelineAt } from './sequence/columns.ts'

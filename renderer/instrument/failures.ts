@@ -1,5 +1,5 @@
 /** Where checks failed, in the order of the run: what F8 walks through. */
-import { type CheckResult, isViolated } from '../../app/lab/run.ts'
+import { type CheckResult, isViolated } from '../../app/protocol/run.ts'
 
 /** One failed check and the row that shows it. */
 export interface FailureAt {

@@ -1,13 +1,13 @@
 /** What panes see of a run. */
 import type { Params } from '../../app/contract/api.ts'
-import type { Done, Problem, Progress, RunResult, TracePart } from '../../app/lab/run.ts'
+import type { Done, Problem, Progress, RunResult, TracePart } from '../../app/protocol/run.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import type { MetricSeries, RowChange, TableShape } from '../../app/trace/format.ts'
-import { Messages } from '../../app/trace/messages.ts'
+import { Messages } from '../../app/trace/indexes/link-messages.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
-import { Readings } from '../../app/trace/readings.ts'
-import type { RowsAt } from '../../app/trace/rows-at.ts'
-import { type StepFilter, usualShow } from '../../app/trace/steps.ts'
+import { Readings } from '../../app/trace/indexes/indexed-trace.ts'
+import type { RowsAt } from '../../app/trace/indexes/table-history.ts'
+import { type StepFilter, usualShow } from '../../app/trace/indexes/sequence-steps.ts'
 import { usualSpeed } from './playing.ts'
 import type { Arrival } from './run-ports.ts'
 

@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import type { Lane } from '../../app/trace/format.ts'
-import { servicesOf } from '../../app/trace/lanes.ts'
+import { servicesOf } from '../../app/trace/indexes/lane-order.ts'
 import { laneColour } from '../theme/colours.ts'
 import { useRun } from './use-run.ts'
 

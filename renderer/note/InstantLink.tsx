@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { LabContents } from '../../app/contract/api.ts'
-import type { Instant } from '../../app/note/instants.ts'
+import type { Instant } from '../../app/note/resolve-instant.ts'
 import { Tip } from '../controls/Tip.tsx'
 import { useRun } from '../instrument/use-run.ts'
 import { printAddress } from '../store/address.ts'

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { MeantRun } from '../../app/note/meant.ts'
+import type { MeantRun } from '../../app/note/resolve-run.ts'
 import { Button } from '../controls/Button.tsx'
 import { Popover } from '../controls/Popover.tsx'
 import { runAsMeant } from '../run/actions.ts'

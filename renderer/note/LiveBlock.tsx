@@ -1,6 +1,6 @@
 import type { LabContents } from '../../app/contract/api.ts'
-import { meantRun } from '../../app/note/meant.ts'
-import type { Live } from '../../app/note/story.ts'
+import { meantRun } from '../../app/note/resolve-run.ts'
+import type { Live } from '../../app/note/run-context.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { t } from '../words/words.ts'
 import { InstantLink } from './InstantLink.tsx'

@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useMemo, useRef } from 'react'
 import type { LabContents } from '../../app/contract/api.ts'
-import type { Block } from '../../app/note/blocks.ts'
+import type { Block } from '../../app/note/parse-blocks.ts'
 import { chapterOf, titleOf } from '../catalogue/chapters.ts'
 import { Button } from '../controls/Button.tsx'
 import { Empty } from '../controls/Empty.tsx'

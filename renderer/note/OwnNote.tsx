@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { parseBlocks } from '../../app/note/blocks.ts'
+import { parseBlocks } from '../../app/note/parse-blocks.ts'
 import { Button } from '../controls/Button.tsx'
 import { keepOwnNote } from '../store/lab.ts'
 import { editNote, flushNotes, noteDrafts } from '../store/own-note.ts'

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useMemo } from 'react'
-import type { LabDescription } from '../../app/lab/description.ts'
-import type { Block } from '../../app/note/blocks.ts'
+import type { LabDescription } from '../../app/protocol/lab-description.ts'
+import type { Block } from '../../app/note/parse-blocks.ts'
 import { useStore } from '../store/store.ts'
 import { t } from '../words/words.ts'
 import { goToMoment, readingStore } from './reading.ts'

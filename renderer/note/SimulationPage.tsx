@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from 'react'
-import { parseBlocks } from '../../app/note/blocks.ts'
+import { parseBlocks } from '../../app/note/parse-blocks.ts'
 import { Dialog } from '../controls/Dialog.tsx'
 import { client, tellFailure } from '../store/client.ts'
 import { t } from '../words/words.ts'

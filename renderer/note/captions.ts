@@ -1,6 +1,6 @@
 /** A lesson as subtitles: a sentence at a time, each with the instant that it names. */
-import type { Inline } from '../../app/note/inline.ts'
-import type { Instant } from '../../app/note/instants.ts'
+import type { Inline } from '../../app/note/inline-types.ts'
+import type { Instant } from '../../app/note/resolve-instant.ts'
 import { linksIn } from '../../app/note/links.ts'
 import type { Moment } from './moments.ts'
 

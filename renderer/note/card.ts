@@ -1,9 +1,9 @@
 /** A card that stands at an instant: its stage waits there, and its answer is the run going on. */
 import type { BrokenRun } from '../../app/contract/study.ts'
-import type { LabDescription } from '../../app/lab/description.ts'
-import type { CardText } from '../../app/note/blocks.ts'
-import type { Instant } from '../../app/note/instants.ts'
-import { meantRun } from '../../app/note/meant.ts'
+import type { LabDescription } from '../../app/protocol/lab-description.ts'
+import type { CardText } from '../../app/note/parse-blocks.ts'
+import type { Instant } from '../../app/note/resolve-instant.ts'
+import { meantRun } from '../../app/note/resolve-run.ts'
 import { whenCardApproved, withdrawRequest } from '../consent/consent.ts'
 import { runStore } from '../instrument/run-store.ts'
 import { showBorrowed } from '../store/borrowed.ts'

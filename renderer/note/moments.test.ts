@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { parseBlocks } from '../../app/note/blocks.ts'
-import { plainText } from '../../app/note/inlines.ts'
+import { parseBlocks } from '../../app/note/parse-blocks.ts'
+import { plainText } from '../../app/note/parse-inline.ts'
 import { captionsIn } from './captions.ts'
 import { momentsIn, questionAhead, withoutRepeats } from './moments.ts'
 import { readingLine, scrollFor } from './reading-line.ts'

@@ -1,7 +1,7 @@
 /** Where the reader was in a lab: kept for the next start, and found again from the first page. */
 
-import { plainText } from '../../app/note/inlines.ts'
-import { timeText } from '../../app/trace/literal.ts'
+import { plainText } from '../../app/note/parse-inline.ts'
+import { timeText } from '../../app/trace/text/format-value.ts'
 import { runStore } from '../instrument/run-store.ts'
 import { timeWindowStore } from '../instrument/time/time-window.ts'
 import { labStore } from '../store/lab.ts'

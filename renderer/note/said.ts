@@ -1,6 +1,6 @@
 /** What the reader said to a lesson's questions: of this window, and of those before it. */
 import type { LessonAnswer } from '../../app/contract/study.ts'
-import type { Question } from '../../app/note/blocks.ts'
+import type { Question } from '../../app/note/parse-blocks.ts'
 import { wordsOf } from '../../app/note/questions.ts'
 import { client, tellFailure } from '../store/client.ts'
 import { labStore } from '../store/lab.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { Readings } from '../../app/trace/readings.ts'
+import { Readings } from '../../app/trace/indexes/indexed-trace.ts'
 import { drawnBy } from '../../tests/fixtures/trace.ts'
 import { isSketch } from '../store/sketch.ts'
 import { sketchOf } from './sketch-of.ts'

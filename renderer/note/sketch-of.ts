@@ -1,6 +1,6 @@
 /** Makes the sketch of where the stage stands. */
-import { servicesOf } from '../../app/trace/lanes.ts'
-import type { Readings } from '../../app/trace/readings.ts'
+import { servicesOf } from '../../app/trace/indexes/lane-order.ts'
+import type { Readings } from '../../app/trace/indexes/indexed-trace.ts'
 import type { Span } from '../instrument/time/time-window.ts'
 import { type Sketch, sketchSize } from '../store/sketch.ts'
 

@@ -1,6 +1,6 @@
 import { Autocomplete } from '@base-ui/react/autocomplete'
 import { useEffect, useMemo, useRef, useState } from 'react'
-import { Finder, type Hit, inGroups, type Kind } from '../../app/find/finder.ts'
+import { Finder, type Hit, inGroups, type Kind } from '../../app/search/search-index.ts'
 import { titleOf } from '../catalogue/chapters.ts'
 import { Dialog } from '../controls/Dialog.tsx'
 import { doersStore, keysOf } from '../keys/actions.ts'

@@ -1,7 +1,7 @@
 /** What the window itself has to be found: actions, and settings of the open lab. */
 import type { LabContents } from '../../app/contract/api.ts'
-import type { Findable } from '../../app/find/finder.ts'
-import type { Place } from '../../app/find/lab-texts.ts'
+import type { Findable } from '../../app/search/search-index.ts'
+import type { Place } from '../../app/search/lab-documents.ts'
 import { type ActionId, actions } from '../keys/table.ts'
 import { variantsOf } from '../store/code.ts'
 import { languages, nameOf } from '../words/languages.ts'

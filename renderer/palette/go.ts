@@ -1,5 +1,5 @@
 /** Leads to what was found. */
-import type { Place } from '../../app/find/lab-texts.ts'
+import type { Place } from '../../app/search/lab-documents.ts'
 import { showPlace } from '../editor/place.ts'
 import { act } from '../keys/actions.ts'
 import { takeStage } from '../note/following.ts'

@@ -1,5 +1,5 @@
 import { verdictText } from '../../app/replay/verdict.ts'
-import { grouped } from '../../app/trace/literal.ts'
+import { grouped } from '../../app/trace/text/format-value.ts'
 import { Button, IconButton } from '../controls/Button.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { runStore } from '../instrument/run-store.ts'

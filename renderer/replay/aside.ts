@@ -1,6 +1,6 @@
 /** A run made beside the one that is looked at, which stays where it is. */
 import type { Params } from '../../app/contract/api.ts'
-import type { Done, TracePart } from '../../app/lab/run.ts'
+import type { Done, TracePart } from '../../app/protocol/run.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
 import { client } from '../store/client.ts'
 

@@ -1,5 +1,5 @@
 /** Keeping the shown run: as a file to hand on, and among the kept runs of the data folder. */
-import { packedRows } from '../../app/replay/rows.ts'
+import { packedRows } from '../../app/replay/rows-codec.ts'
 import { runStore } from '../instrument/run-store.ts'
 import { chooseFile } from '../save/choose-file.ts'
 import { download } from '../save/download.ts'

@@ -3,11 +3,11 @@
  * a time; another run, or another lab, puts it away.
  */
 import type { Params } from '../../app/contract/api.ts'
-import { textOfFile } from '../../app/formats/file-text.ts'
-import type { LabDescription } from '../../app/lab/description.ts'
-import { reasonOf } from '../../app/replay/reasons.ts'
+import { textOfFile } from '../../app/formats/decode-text.ts'
+import type { LabDescription } from '../../app/protocol/lab-description.ts'
+import { reasonOf } from '../../app/replay/version-changes.ts'
 import type { Replay } from '../../app/replay/replay.ts'
-import { unpackedRows } from '../../app/replay/rows.ts'
+import { unpackedRows } from '../../app/replay/rows-codec.ts'
 import { type Verdict, verdictOf } from '../../app/replay/verdict.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
 import { showRequest, withdrawRequest } from '../consent/consent.ts'

@@ -1,4 +1,4 @@
-import { databasePrefix, ownName, placePrefix } from '../../app/trace/named.ts'
+import { databasePrefix, ownName, placePrefix } from '../../app/trace/target-names.ts'
 import { NumberField } from '../controls/NumberField.tsx'
 import { Select } from '../controls/Select.tsx'
 import { runStore } from '../instrument/run-store.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { fault as faultSchema } from '../../app/contract/values.ts'
+import { fault as faultSchema } from '../../app/protocol/schemas.ts'
 import { faultText } from './fault-text.ts'
 import { choicesOf, faultForms, formOf } from './faults.ts'
 

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react'
-import { isViolated } from '../../app/lab/run.ts'
-import { grouped } from '../../app/trace/literal.ts'
+import { isViolated } from '../../app/protocol/run.ts'
+import { grouped } from '../../app/trace/text/format-value.ts'
 import { Button } from '../controls/Button.tsx'
 import { useRun } from '../instrument/use-run.ts'
 import { keysOf } from '../keys/actions.ts'

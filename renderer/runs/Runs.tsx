@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useRef, useState } from 'react'
-import { grouped } from '../../app/trace/literal.ts'
+import { grouped } from '../../app/trace/text/format-value.ts'
 import { IconButton } from '../controls/Button.tsx'
 import { Empty } from '../controls/Empty.tsx'
 import { useActions } from '../keys/actions.ts'

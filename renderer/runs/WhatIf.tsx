@@ -1,6 +1,6 @@
 import { Fragment } from 'react'
-import { grouped } from '../../app/trace/literal.ts'
-import { isDown } from '../../app/trace/outages.ts'
+import { grouped } from '../../app/trace/text/format-value.ts'
+import { isDown } from '../../app/trace/indexes/outages.ts'
 import { MenuAt, MenuHead, MenuItem, MenuLine } from '../controls/Menu.tsx'
 import { runStore } from '../instrument/run-store.ts'
 import { useActions } from '../keys/actions.ts'

@@ -1,7 +1,7 @@
 /** Making a branch of the shown run: its faults changed at an event, all else as it was. */
 import type { MouseEvent } from 'react'
 import type { Params } from '../../app/contract/api.ts'
-import { grouped } from '../../app/trace/literal.ts'
+import { grouped } from '../../app/trace/text/format-value.ts'
 import { type RunStore, runStore } from '../instrument/run-store.ts'
 import { faultText } from '../run/fault-text.ts'
 import { tell } from '../store/client.ts'

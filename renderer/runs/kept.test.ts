@@ -1,7 +1,7 @@
 import { beforeEach, expect, test } from 'vitest'
 import type { Params } from '../../app/contract/api.ts'
 import type { Client } from '../../app/contract/client.ts'
-import type { Done, RunResult } from '../../app/lab/run.ts'
+import type { Done, RunResult } from '../../app/protocol/run.ts'
 import { drawnBy } from '../../tests/fixtures/trace.ts'
 import { RunStore } from '../instrument/run-store.ts'
 import { keepable } from './bound.ts'

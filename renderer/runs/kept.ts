@@ -5,10 +5,10 @@
  */
 import { firstDivergence } from '../../app/compare/divergence.ts'
 import type { Params } from '../../app/contract/api.ts'
-import type { RunResult } from '../../app/lab/run.ts'
+import type { RunResult } from '../../app/protocol/run.ts'
 import type { MetricSeries, RowChange, TableShape } from '../../app/trace/format.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
-import type { Readings } from '../../app/trace/readings.ts'
+import type { Readings } from '../../app/trace/indexes/indexed-trace.ts'
 import { endedOf, type FinishedRun } from '../instrument/run-state.ts'
 import { type RunStore, runStore } from '../instrument/run-store.ts'
 import { labStore } from '../store/lab.ts'

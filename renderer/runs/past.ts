@@ -1,6 +1,6 @@
 /** The runs of other days: kept as they end, opened again as replays. */
 import type { PastRun } from '../../app/contract/history.ts'
-import { isViolated } from '../../app/lab/run.ts'
+import { isViolated } from '../../app/protocol/run.ts'
 import { openReplay } from '../replay/replaying.ts'
 import { client, tellFailure } from '../store/client.ts'
 import { t } from '../words/words.ts'

@@ -1,5 +1,5 @@
 /** Kept runs as a tree: branches under the run they were made from. */
-import { type CheckResult, isViolated, verdictWord } from '../../app/lab/run.ts'
+import { type CheckResult, isViolated, verdictWord } from '../../app/protocol/run.ts'
 import { t } from '../words/words.ts'
 
 interface Node {

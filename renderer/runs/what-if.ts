@@ -1,9 +1,9 @@
 /** What could have gone otherwise at an event: each a change to the faults of its run. */
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import { Kind } from '../../app/trace/format.ts'
-import type { Messages, SentMessage } from '../../app/trace/messages.ts'
-import { ownName } from '../../app/trace/named.ts'
-import { isDown, type Outages } from '../../app/trace/outages.ts'
+import type { Messages, SentMessage } from '../../app/trace/indexes/link-messages.ts'
+import { ownName } from '../../app/trace/target-names.ts'
+import { isDown, type Outages } from '../../app/trace/indexes/outages.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
 import { lasting } from '../run/fault-text.ts'
 import { t } from '../words/words.ts'

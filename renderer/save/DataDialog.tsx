@@ -5,7 +5,7 @@ import type {
   ImportSummary,
   SkippedFile,
   SkipReason,
-} from '../../app/contract/belongings.ts'
+} from '../../app/contract/import-export.ts'
 import { Button } from '../controls/Button.tsx'
 import { Dialog } from '../controls/Dialog.tsx'
 import { useStore } from '../store/store.ts'

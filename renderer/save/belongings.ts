@@ -1,6 +1,6 @@
 /** Exports the user's data as one file, and imports such a file. */
-import type { ImportSummary, SkippedFile } from '../../app/contract/belongings.ts'
-import { failureOf } from '../../app/contract/failure.ts'
+import type { ImportSummary, SkippedFile } from '../../app/contract/import-export.ts'
+import { failureOf } from '../../app/contract/errors.ts'
 import { client, tellFailure } from '../store/client.ts'
 import { flushEdits } from '../store/lab.ts'
 import { createStore } from '../store/store.ts'

@@ -1,5 +1,5 @@
 /** Which part of the page each view's picture is of, and what its caption says of it. */
-import { grouped, timeText } from '../../app/trace/literal.ts'
+import { grouped, timeText } from '../../app/trace/text/format-value.ts'
 import type { RunState } from '../instrument/run-state.ts'
 import { linesInSight } from '../picture/picture.ts'
 import type { RunView } from '../store/panes.ts'

@@ -1,5 +1,5 @@
 /** Shows what a search tried and what it did not try. */
-import type { SkipReason, SweepCoverage, SweepMode, SweepResult } from '../../app/lab/sweep.ts'
+import type { SkipReason, SweepCoverage, SweepMode, SweepResult } from '../../app/protocol/sweep.ts'
 import { t } from '../words/words.ts'
 
 /** A `select` in a message cannot have hyphens in its keys. */

@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import type { Shrunk, SweepMode, SweepResult, Violation } from '../../app/lab/sweep.ts'
+import type { Shrunk, SweepMode, SweepResult, Violation } from '../../app/protocol/sweep.ts'
 import { Button } from '../controls/Button.tsx'
 import { Dialog } from '../controls/Dialog.tsx'
 import { NumberField } from '../controls/NumberField.tsx'

@@ -1,8 +1,8 @@
 /** The search for what breaks: what is looked for, how far it is, what it has found. */
 import type { Params, Payload } from '../../app/contract/api.ts'
 import type { Client } from '../../app/contract/client.ts'
-import { failureOf } from '../../app/contract/failure.ts'
-import type { SweepMode, SweepProgress, SweepResult, Violation } from '../../app/lab/sweep.ts'
+import { failureOf } from '../../app/contract/errors.ts'
+import type { SweepMode, SweepProgress, SweepResult, Violation } from '../../app/protocol/sweep.ts'
 import { nextRun, showRun } from '../run/actions.ts'
 import { client } from '../store/client.ts'
 import { flushEdits } from '../store/lab.ts'

@@ -1,5 +1,5 @@
 /** What a search says of itself. */
-import type { SweepMode, SweepProgress, SweepResult } from '../../app/lab/sweep.ts'
+import type { SweepMode, SweepProgress, SweepResult } from '../../app/protocol/sweep.ts'
 import { t } from '../words/words.ts'
 
 /** How far it is: `312 of 1,000 runs, 85 a second, 3 failed`. */

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { isViolated } from '../../app/lab/run.ts'
+import { isViolated } from '../../app/protocol/run.ts'
 import { Button } from '../controls/Button.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { later } from '../controls/later.tsx'

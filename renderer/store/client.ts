@@ -1,6 +1,6 @@
 /** The window's one client, given once at the start. */
 import type { Client } from '../../app/contract/client.ts'
-import { OrreryError } from '../../app/contract/failure.ts'
+import { OrreryError } from '../../app/contract/errors.ts'
 import { t } from '../words/words.ts'
 import { createStore } from './store.ts'
 

@@ -1,5 +1,5 @@
 /** Tracks unsaved text and the version of the file that each edit started from. */
-import { OrreryError } from '../../app/contract/failure.ts'
+import { OrreryError } from '../../app/contract/errors.ts'
 import { hashText } from '../../app/formats/text-hash.ts'
 
 /** Sends a text to the main process. `baseHash` is null if the file did not exist. */

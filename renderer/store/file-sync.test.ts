@@ -1,7 +1,7 @@
 import { beforeEach, expect, test, vi } from 'vitest'
 import type { Params } from '../../app/contract/api.ts'
 import type { Client } from '../../app/contract/client.ts'
-import { fail } from '../../app/contract/failure.ts'
+import { fail } from '../../app/contract/errors.ts'
 import { hashText } from '../../app/formats/text-hash.ts'
 import { giveClient } from './client.ts'
 import { reloadFiles } from './file-sync.ts'

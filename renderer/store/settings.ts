@@ -1,6 +1,6 @@
 /** What the next run is made with, besides the code: scenario, knobs, faults, seed. */
 import type { Params } from '../../app/contract/api.ts'
-import type { LabDescription } from '../../app/lab/description.ts'
+import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import type { Address } from './address.ts'
 import { type Files, mine } from './code.ts'

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react'
 import type { StudyCard } from '../../app/contract/study.ts'
-import type { LabDescription } from '../../app/lab/description.ts'
+import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { cardKey } from '../../app/study/schedule.ts'
 import { Button, IconButton } from '../controls/Button.tsx'
 import { closeCard } from '../note/card.ts'

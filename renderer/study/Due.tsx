@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
-import { parseInline } from '../../app/note/blocks.ts'
-import { plainText } from '../../app/note/inlines.ts'
+import { parseInline } from '../../app/note/parse-blocks.ts'
+import { plainText } from '../../app/note/parse-inline.ts'
 import { answeredToday } from '../../app/study/schedule.ts'
 import { titleOf } from '../catalogue/chapters.ts'
 import { Button } from '../controls/Button.tsx'

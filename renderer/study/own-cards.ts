@@ -1,6 +1,6 @@
 /** Cards that a reader makes of a run in which something broke, with the schedule that broke it. */
 import type { BrokenRun, StudyCard } from '../../app/contract/study.ts'
-import type { CheckResult } from '../../app/lab/run.ts'
+import type { CheckResult } from '../../app/protocol/run.ts'
 import { failuresOf } from '../instrument/failures.ts'
 import { runStore } from '../instrument/run-store.ts'
 import { measuredReason } from '../run/measured.ts'

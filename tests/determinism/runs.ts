@@ -1,6 +1,6 @@
 /** Which runs the golden file holds, and what is wrong when others come out. */
-import { variantsOf } from '../../app/catalogue/lab-files.ts'
-import type { LabFiles } from '../../app/lab/run.ts'
+import { variantsOf } from '../../app/lab/lab-files.ts'
+import type { LabFiles } from '../../app/protocol/run.ts'
 import type { LabSpec } from '../../app/sdk/orrery.d.ts'
 
 /** One run of a lab. */

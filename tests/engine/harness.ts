@@ -3,20 +3,20 @@
  * imports from `orrery` comes as its parameter.
  */
 import { createHash } from 'node:crypto'
-import type { Databases } from '../../app/engine/databases.ts'
-import type { Instance } from '../../app/engine/instance.ts'
-import type { TopicPlan } from '../../app/engine/logs.ts'
-import type { Plan } from '../../app/engine/plan.ts'
-import { Recorder } from '../../app/engine/recorder.ts'
-import type { Hash } from '../../app/engine/recording.ts'
-import type { Run } from '../../app/engine/run.ts'
+import type { Databases } from '../../app/engine/database-port.ts'
+import type { Instance } from '../../app/engine/instances/instance.ts'
+import type { TopicPlan } from '../../app/engine/broker/partitioned-log.ts'
+import type { Plan } from '../../app/engine/simulation-config.ts'
+import { Recorder } from '../../app/engine/recording/recorder.ts'
+import type { Hash } from '../../app/engine/recording/recorder-types.ts'
+import type { Run } from '../../app/engine/simulation-context.ts'
 import { Simulation } from '../../app/engine/simulation.ts'
-import { defaultLimits, type Limits } from '../../app/lab/limits.ts'
+import { defaultLimits, type Limits } from '../../app/protocol/limits.ts'
 import type { Fault, LinkSpec, Load } from '../../app/sdk/orrery.d.ts'
-import { allWords, makeWords } from '../../app/sdk/words.ts'
+import { allWords, makeWords } from '../../app/runtime/sdk/create-sdk.ts'
 import { Kind, type KindName } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
-import { laneWidthOf, rowText } from '../../app/trace/text.ts'
+import { laneWidthOf, rowText } from '../../app/trace/text/format-trace.ts'
 
 /** What a service is given: the SDK's words, and the timers of its world. */
 export type Words = typeof import('../../app/sdk/orrery.d.ts') & {

@@ -1,5 +1,5 @@
 /** The words of a lab's own files, with their types; also what `orrery` means to a test. */
-import { labWords } from '../../app/sdk/lab.ts'
+import { labWords } from '../../app/runtime/sdk/lab-builders.ts'
 
 /** Loads, faults and checks as labs write them. */
 export const { constant, poisson, burst, ramp, closedLoop } = labWords as Sdk

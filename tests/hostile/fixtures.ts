@@ -2,7 +2,7 @@
 import { chmodSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import type { Done, RunSpec } from '../../app/lab/run.ts'
+import type { Done, RunSpec } from '../../app/protocol/run.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { Kind } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'

@@ -1,5 +1,5 @@
 /** A small lab that is attacked, and what an attack is: code in, sentence out. */
-import type { LabFiles, RunSpec } from '../../app/lab/run.ts'
+import type { LabFiles, RunSpec } from '../../app/protocol/run.ts'
 
 const good = `import { db, handle, log } from 'orrery'
 

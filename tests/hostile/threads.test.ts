@@ -4,7 +4,7 @@
  * long anything took: only that it ended, and how.
  */
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import type { Done, LabFiles, RunSpec } from '../../app/lab/run.ts'
+import type { Done, LabFiles, RunSpec } from '../../app/protocol/run.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { Kind } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'

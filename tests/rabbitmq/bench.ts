@@ -1,9 +1,9 @@
 /** The broker's core with consumers that keep what they are given until they are told. */
-import { Refusal } from '../../app/broker/refusal.ts'
-import { BrokerCore } from '../../app/engine/broker.ts'
-import { deadSuffix } from '../../app/engine/consuming.ts'
-import { type Declaration, declare } from '../../app/engine/declarations.ts'
-import type { Consumer, Delivery, Stored } from '../../app/engine/queues.ts'
+import { Refusal } from '../../app/engine/broker/broker-error.ts'
+import { BrokerCore } from '../../app/engine/broker/broker-core.ts'
+import { deadSuffix } from '../../app/engine/broker/consumer-dispatch.ts'
+import { type Declaration, declare } from '../../app/engine/broker/declarations.ts'
+import type { Consumer, Delivery, Stored } from '../../app/engine/broker/queue-types.ts'
 
 const noLimit = Number.POSITIVE_INFINITY
 

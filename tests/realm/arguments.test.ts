@@ -1,7 +1,7 @@
 /** Wrong arguments of SDK functions produce a clear error or a warning, on both hosts. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { Random } from '../../app/engine/random.ts'
-import type { LabFiles, RunSpec } from '../../app/lab/run.ts'
+import type { LabFiles, RunSpec } from '../../app/protocol/run.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { Kind } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'

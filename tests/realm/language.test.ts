@@ -1,7 +1,7 @@
 /** The language is the same on every Node: nothing unknown gets in, nothing known is missing. */
 import vm from 'node:vm'
 import { beforeAll, expect, test } from 'vitest'
-import { differences } from '../../app/world/language.ts'
+import { differences } from '../../app/runtime/globals/language-allowlist.ts'
 import { absentNames, partialGlobals } from '../../workers/compile/absent.ts'
 import { openRealm } from '../../workers/simulation/realm.ts'
 import { build } from '../built.ts'
@@ -18,7 +18,7 @@ test(`language: every name that Node ${process.versions.node} brings has been th
   const bare = vm.createContext(vm.constants.DONT_CONTEXTIFY as unknown as vm.Context)
   const { unknown } = differences(vm.runInContext('globalThis', bare))
   const advice =
-    'Put it into a row of app/world/language.ts: known to all (newer.ts gives it to older Nodes), ' +
+    'Put it into a row of app/runtime/globals/language-allowlist.ts: known to all (newer.ts gives it to older Nodes), ' +
     'left where it is (`?`), or absent.'
   expect(unknown, advice).toEqual([])
 })

@@ -1,5 +1,5 @@
 /** What services say when they are run: code in, lines of the log out. */
-import type { LabFiles, Problem, Remark } from '../../app/lab/run.ts'
+import type { LabFiles, Problem, Remark } from '../../app/protocol/run.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { Kind } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'

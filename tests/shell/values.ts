@@ -1,5 +1,5 @@
 /** Values on their way between worlds and processes, which pass texts only. */
-import { pack, unpack } from '../../app/contract/envelope.ts'
+import { pack, unpack } from '../../app/contract/codec.ts'
 
 const stretch = 0x8000
 

@@ -1,5 +1,5 @@
 /** The words after `orrery`: which command, and what it is to do. Nothing is guessed. */
-import { instead } from '../../app/catalogue/names.ts'
+import { instead } from '../../app/lab/suggestions.ts'
 import { exerciseWords } from './exercise-words.ts'
 import { readFault } from './fault-words.ts'
 import type { Flag } from './flag.ts'

@@ -1,10 +1,10 @@
 /** Reads the folder of `--code`: service files, as people save and keep them. */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
-import { expandFileName, servicesOf } from '../../app/catalogue/lab-files.ts'
-import { instead, listed, nearest } from '../../app/catalogue/names.ts'
-import { lostAt, textOfFile } from '../../app/formats/file-text.ts'
-import type { LabFiles } from '../../app/lab/run.ts'
+import { expandFileName, servicesOf } from '../../app/lab/lab-files.ts'
+import { instead, listed, nearest } from '../../app/lab/suggestions.ts'
+import { lostAt, textOfFile } from '../../app/formats/decode-text.ts'
+import type { LabFiles } from '../../app/protocol/run.ts'
 import { UsageError } from './usage-error.ts'
 
 /** Names that look like source code, including `order.js`, `order.TS`, and `order.ts.txt`. */

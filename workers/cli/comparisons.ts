@@ -1,8 +1,8 @@
 /** What a lab claims of several runs side by side, with the numbers and how to have each run. */
-import type { LabDescription } from '../../app/lab/description.ts'
-import type { LabFiles, RunSpec } from '../../app/lab/run.ts'
-import type { ComparisonResult, SweepResult } from '../../app/lab/sweep.ts'
-import { counted } from '../../app/trace/literal.ts'
+import type { LabDescription } from '../../app/protocol/lab-description.ts'
+import type { LabFiles, RunSpec } from '../../app/protocol/run.ts'
+import type { ComparisonResult, SweepResult } from '../../app/protocol/sweep.ts'
+import { counted } from '../../app/trace/text/format-value.ts'
 import { replayCommand } from './report.ts'
 import type { Bench } from './session.ts'
 import { figure, grouped, wrapped } from './table.ts'

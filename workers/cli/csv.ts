@@ -1,9 +1,9 @@
 /** `run --csv`: what a run measured and what its tables hold, as files for a spreadsheet. */
 import path from 'node:path'
 import { seriesCsv, tableFiles, totalsCsv } from '../../app/formats/run-csv.ts'
-import type { Done } from '../../app/lab/run.ts'
-import { counted } from '../../app/trace/literal.ts'
-import { RowsAt } from '../../app/trace/rows-at.ts'
+import type { Done } from '../../app/protocol/run.ts'
+import { counted } from '../../app/trace/text/format-value.ts'
+import { RowsAt } from '../../app/trace/indexes/table-history.ts'
 import { writeWhole } from './files.ts'
 
 /** Writes the files and tells of them in a sentence for each thing to know. */

@@ -1,6 +1,6 @@
 /** A fault on the command line: JSON, as a sweep prints it. */
-import { instead, listed } from '../../app/catalogue/names.ts'
-import { fault as faultSchema } from '../../app/contract/values.ts'
+import { instead, listed } from '../../app/lab/suggestions.ts'
+import { fault as faultSchema } from '../../app/protocol/schemas.ts'
 import { faultKinds } from '../../app/sdk/fault-kinds.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import { UsageError } from './usage-error.ts'

@@ -1,7 +1,7 @@
 /** `list`: every lab with what may be asked of it. */
 
 import { toJson } from '../../app/formats/json.ts'
-import type { LabDescription } from '../../app/lab/description.ts'
+import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { type PatternLab, readPatterns } from '../patterns.ts'
 import { orrery } from './command.ts'

@@ -1,22 +1,22 @@
 /** `note`: what a lab's note and cards say of its runs, compared with those runs. */
 import { writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { parseCards } from '../../app/catalogue/cards.ts'
-import { describeMissingPart } from '../../app/catalogue/lab-files.ts'
-import { parseNote } from '../../app/catalogue/note.ts'
+import { parseCards } from '../../app/lab/cards.ts'
+import { describeMissingPart } from '../../app/lab/lab-files.ts'
+import { parseNote } from '../../app/lab/parse-note.ts'
 import { toJson } from '../../app/formats/json.ts'
-import type { LabDescription } from '../../app/lab/description.ts'
-import type { LabFiles } from '../../app/lab/run.ts'
-import { runInWords } from '../../app/note/meant.ts'
+import type { LabDescription } from '../../app/protocol/lab-description.ts'
+import type { LabFiles } from '../../app/protocol/run.ts'
+import { runInWords } from '../../app/note/resolve-run.ts'
 import {
   missingOn,
   type Proof,
   provedCards,
   provedNote,
   withNumbers,
-} from '../../app/note/proof.ts'
-import { type MakeRun, runsOf } from '../../app/note/runs.ts'
-import { counted } from '../../app/trace/literal.ts'
+} from '../../app/note/verify-note.ts'
+import { type MakeRun, runsOf } from '../../app/note/run-cache.ts'
+import { counted } from '../../app/trace/text/format-value.ts'
 import type { Request } from './request.ts'
 import { type Bench, BrokenLab, findLab } from './session.ts'
 import { grouped } from './table.ts'

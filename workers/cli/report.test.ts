@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { toJson } from '../../app/formats/json.ts'
-import type { CheckResult, Done, RunSpec } from '../../app/lab/run.ts'
+import type { CheckResult, Done, RunSpec } from '../../app/protocol/run.ts'
 import { drawn } from '../../tests/fixtures/trace.ts'
 import { excerpt } from './excerpt.ts'
 import {

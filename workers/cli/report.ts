@@ -8,11 +8,11 @@ import {
   type Problem,
   type RunSpec,
   verdictWord,
-} from '../../app/lab/run.ts'
+} from '../../app/protocol/run.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
-import { timeText } from '../../app/trace/literal.ts'
+import { timeText } from '../../app/trace/text/format-value.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
-import { laneWidthOf, rowText } from '../../app/trace/text.ts'
+import { laneWidthOf, rowText } from '../../app/trace/text/format-trace.ts'
 import { orrery } from './command.ts'
 import { excerpt } from './excerpt.ts'
 import { faultText } from './fault-text.ts'

@@ -1,11 +1,11 @@
 /** `run`: one run, told to a person, to a script, or as it happens. */
 
-import { standing } from '../../app/contract/standing.ts'
+import { standing } from '../../app/contract/stall-message.ts'
 import { toJson } from '../../app/formats/json.ts'
-import type { Report } from '../../app/lab/protocol.ts'
-import type { Progress, RunSpec, TracePart } from '../../app/lab/run.ts'
+import type { Report } from '../../app/protocol/messages.ts'
+import type { Progress, RunSpec, TracePart } from '../../app/protocol/run.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
-import { laneWidthOf, rowText } from '../../app/trace/text.ts'
+import { laneWidthOf, rowText } from '../../app/trace/text/format-trace.ts'
 import { comparisonLines, judgeComparisons, openComparisons } from './comparisons.ts'
 import { writeCsv } from './csv.ts'
 import { checkFile, makeFolder } from './files.ts'

@@ -1,7 +1,7 @@
 /** A finished run, kept as a file that anybody can replay. */
-import type { Done, RunSpec } from '../../app/lab/run.ts'
+import type { Done, RunSpec } from '../../app/protocol/run.ts'
 import { replayOf, writeReplay } from '../../app/replay/replay.ts'
-import { packedRows } from '../../app/replay/rows.ts'
+import { packedRows } from '../../app/replay/rows-codec.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
 import { writeWhole } from './files.ts'
 

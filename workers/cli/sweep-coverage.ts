@@ -1,7 +1,7 @@
 /** Formats what a sweep tried and what it did not try for the terminal. */
-import type { SkipReason, SweepCoverage, SweepMode, SweepResult } from '../../app/lab/sweep.ts'
+import type { SkipReason, SweepCoverage, SweepMode, SweepResult } from '../../app/protocol/sweep.ts'
 import { groupBy } from '../../app/sweep/sampling.ts'
-import { counted } from '../../app/trace/literal.ts'
+import { counted } from '../../app/trace/text/format-value.ts'
 import { grouped, table, wrapped } from './table.ts'
 
 const reasons: Readonly<Record<SkipReason, string>> = {

@@ -1,6 +1,6 @@
 /** What a sweep varies, as written after `sweep <lab>`. */
-import { instead } from '../../app/catalogue/names.ts'
-import type { CrashSet, SweepMode } from '../../app/lab/sweep.ts'
+import { instead } from '../../app/lab/suggestions.ts'
+import type { CrashSet, SweepMode } from '../../app/protocol/sweep.ts'
 import type { Flag } from './flag.ts'
 import { type Given, UsageError, whole } from './usage-error.ts'
 

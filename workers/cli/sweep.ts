@@ -1,7 +1,7 @@
 /** `sweep`: many runs in search of one that breaks a check, and the smallest one that does. */
 import { availableParallelism } from 'node:os'
 import { toJson } from '../../app/formats/json.ts'
-import type { Report } from '../../app/lab/protocol.ts'
+import type { Report } from '../../app/protocol/messages.ts'
 import type {
   Shrunk,
   SweepMode,
@@ -9,9 +9,9 @@ import type {
   SweepResult,
   SweepSpec,
   Violation,
-} from '../../app/lab/sweep.ts'
-import { search } from '../../app/supervisor/search.ts'
-import { counted } from '../../app/trace/literal.ts'
+} from '../../app/protocol/sweep.ts'
+import { search } from '../../app/supervisor/sweep-and-shrink.ts'
+import { counted } from '../../app/trace/text/format-value.ts'
 import { comparisonLines } from './comparisons.ts'
 import { faultText } from './fault-text.ts'
 import { checkFile } from './files.ts'

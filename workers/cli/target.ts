@@ -1,5 +1,5 @@
 /** Where a trace goes, and in which format. */
-import { instead } from '../../app/catalogue/names.ts'
+import { instead } from '../../app/lab/suggestions.ts'
 import { type TraceFormat, traceFormats } from '../../app/formats/trace-files.ts'
 import { UsageError } from './usage-error.ts'
 

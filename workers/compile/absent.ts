@@ -2,7 +2,7 @@
  * What a file cannot reach, and what to use instead: said before the run, and held against what is
  * really there by tests. Rows are names and their advice.
  */
-import { consoleMethods } from '../../app/lab/compiled.ts'
+import { consoleMethods } from '../../app/protocol/compiled-module.ts'
 
 type Rows = readonly (readonly [names: string, advice: string])[]
 

@@ -4,7 +4,7 @@
  * there are none, since there the order in which promises are settled may be seen.
  */
 import type { AnyNode, ArrowFunctionExpression, CallExpression, Program } from 'acorn'
-import { coroutineWords } from '../../app/lab/compiled.ts'
+import { coroutineWords } from '../../app/protocol/compiled-module.ts'
 import type { Draft } from './draft.ts'
 import type { Meaning } from './meaning.ts'
 import { eachChild, type FunctionNode, isFunction } from './tree.ts'

@@ -1,6 +1,6 @@
 import type { Program } from 'acorn'
 import MagicString from 'magic-string'
-import type { Problem } from '../../app/lab/run.ts'
+import type { Problem } from '../../app/protocol/run.ts'
 
 /** What sort of file is compiled: services run asynchronously and are located, labs are data. */
 export type FileKind = 'service' | 'lab'

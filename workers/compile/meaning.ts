@@ -1,4 +1,4 @@
-import type { Compiled } from '../../app/lab/compiled.ts'
+import type { Compiled } from '../../app/protocol/compiled-module.ts'
 import { findQueryables } from './queryables.ts'
 import type { Binding, Names } from './scopes.ts'
 

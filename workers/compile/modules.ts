@@ -9,7 +9,7 @@ import type {
   Literal,
   Pattern,
 } from 'acorn'
-import type { Compiled } from '../../app/lab/compiled.ts'
+import type { Compiled } from '../../app/protocol/compiled-module.ts'
 import { absentModules } from './absent.ts'
 import type { Draft } from './draft.ts'
 import { labWords, sdkTypes, serviceWords } from './words.ts'

@@ -1,6 +1,6 @@
 /** Refuses names that are not there, and those that belong to the compiler. */
 import type { AnyNode, Identifier, MemberExpression } from 'acorn'
-import { coroutineWords, guardNames, locatedMethods, locatedWords } from '../../app/lab/compiled.ts'
+import { coroutineWords, guardNames, locatedMethods, locatedWords } from '../../app/protocol/compiled-module.ts'
 import {
   absentInLabs,
   absentMembers,

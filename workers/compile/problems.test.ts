@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { CompileResult } from '../../app/lab/compiled.ts'
-import type { Problem } from '../../app/lab/run.ts'
+import type { CompileResult } from '../../app/protocol/compiled-module.ts'
+import type { Problem } from '../../app/protocol/run.ts'
 import { compileLab, compileService } from '../compile.ts'
 import {
   absentInLabs,

@@ -14,7 +14,7 @@ import {
   locatedMethods,
   locatedWords,
   platformMethods,
-} from '../../app/lab/compiled.ts'
+} from '../../app/protocol/compiled-module.ts'
 import { type Coroutines, findCoroutines, writeGenerator } from './coroutines.ts'
 import type { Draft } from './draft.ts'
 import type { Meaning } from './meaning.ts'

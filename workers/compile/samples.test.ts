@@ -1,6 +1,6 @@
 import { Script } from 'node:vm'
 import { expect, test } from 'vitest'
-import { locatedMethods, locatedWords } from '../../app/lab/compiled.ts'
+import { locatedMethods, locatedWords } from '../../app/protocol/compiled-module.ts'
 import { compileService } from '../compile.ts'
 
 const relay = `import { db, every, handle, log, type Queryable } from 'orrery'

@@ -1,8 +1,8 @@
 /** A bare world in which tests run compiled code: what the engine does, small and observable. */
 import { Script } from 'node:vm'
-import { consoleMethods, locatedMethods, locatedWords } from '../../app/lab/compiled.ts'
-import type { Problem } from '../../app/lab/run.ts'
-import { promisedWords } from '../../app/sdk/promised.ts'
+import { consoleMethods, locatedMethods, locatedWords } from '../../app/protocol/compiled-module.ts'
+import type { Problem } from '../../app/protocol/run.ts'
+import { promisedWords } from '../../app/runtime/sdk/generator-adapter.ts'
 import { compileService } from '../compile.ts'
 
 /** One call of a located word, as its `$` twin saw it. */

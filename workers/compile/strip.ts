@@ -2,7 +2,7 @@
 import { createRequire } from 'node:module'
 import { type Program, parse } from 'acorn'
 import type { transformSync } from 'amaro'
-import type { Problem } from '../../app/lab/run.ts'
+import type { Problem } from '../../app/protocol/run.ts'
 import { compileSparingly } from '../webassembly.ts'
 import { problemAt } from './draft.ts'
 import { fenceIn, fenceReason } from './pasted.ts'

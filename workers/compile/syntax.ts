@@ -1,6 +1,6 @@
 /** The two parsers' complaints in plain words: what is wrong, where, and what to do. */
 import { tokenizer } from 'acorn'
-import type { Problem } from '../../app/lab/run.ts'
+import type { Problem } from '../../app/protocol/run.ts'
 import { Lines, problemAt } from './draft.ts'
 import { fenceIn, fenceReason, strangeCharacter } from './pasted.ts'
 

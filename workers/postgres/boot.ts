@@ -2,8 +2,8 @@
  * A Postgres for simulations: made from the image, prepared, put back to a snapshot, replaced when
  * it dies.
  */
-import { Answer } from '../../app/database/answer.ts'
-import { Wire } from '../../app/database/wire.ts'
+import { Answer } from '../../app/postgres/wire/response-parser.ts'
+import { Wire } from '../../app/postgres/wire/message-writer.ts'
 import { unpackExtension } from './extensions.ts'
 import { copyOnWrite } from './files.ts'
 import { thaw } from './frozen.ts'

@@ -3,9 +3,9 @@
  * is the same to the byte wherever it is built, or runs on two machines could differ.
  */
 import { createRequire } from 'node:module'
-import { installedSql } from '../../app/database/installed.ts'
-import { runEpochMs } from '../../app/database/port.ts'
-import { Wire } from '../../app/database/wire.ts'
+import { installedSql } from '../../app/postgres/sql/bootstrap-sql.ts'
+import { runEpochMs } from '../../app/postgres/wire/port.ts'
+import { Wire } from '../../app/postgres/wire/message-writer.ts'
 import { freeze } from './frozen.ts'
 import { type Started, startPostgres } from './glue.ts'
 import { type WasmImports, wasm } from './module.ts'

@@ -1,7 +1,7 @@
 /** The table lists that are cached with a snapshot give the same results as new lists. */
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import type { ActorState } from '../../app/database/actor.ts'
-import { Session } from '../../app/database/job.ts'
+import type { ActorState } from '../../app/postgres/embedded/actor.ts'
+import { Session } from '../../app/postgres/job.ts'
 import { copyEnded, type Listed, listForCopies } from '../sql/copied.ts'
 import { bootPostgres, type Database } from './boot.ts'
 import { testImage } from './fixture.ts'

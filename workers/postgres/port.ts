@@ -1,7 +1,7 @@
 /**
  * Bytes in, bytes out over PGlite's module, synchronously: five to ten times as fast as its API.
  */
-import type { PostgresPort } from '../../app/database/port.ts'
+import type { PostgresPort } from '../../app/postgres/wire/port.ts'
 import { Buffers } from './buffers.ts'
 import { catalogueMessages, nextTransactionId } from './layout.ts'
 import type { PostgresModule } from './module.ts'

@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto'
 import { createRequire } from 'node:module'
 import { beforeAll, expect, test } from 'vitest'
-import { installedSql } from '../../app/database/installed.ts'
+import { installedSql } from '../../app/postgres/sql/bootstrap-sql.ts'
 import { bootPostgres, type Database } from './boot.ts'
 import { raw, said, stateHash, testImage } from './fixture.ts'
 import { wasm } from './module.ts'

@@ -2,8 +2,8 @@
  * What a statement may do: caches, waits, refusals, time and chance, and tables told at the end.
  */
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import type { ActorState } from '../../app/database/actor.ts'
-import { Session } from '../../app/database/job.ts'
+import type { ActorState } from '../../app/postgres/embedded/actor.ts'
+import { Session } from '../../app/postgres/job.ts'
 import { bootPostgres, type Database } from './boot.ts'
 import { testImage } from './fixture.ts'
 import { Timeline } from './timeline.ts'

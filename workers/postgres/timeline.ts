@@ -1,5 +1,5 @@
 /** The smallest engine a database can have, for tests: a list of what happens when. */
-import { type ActorOptions, type ActorState, DatabaseActor } from '../../app/database/actor.ts'
+import { type ActorOptions, type ActorState, DatabaseActor } from '../../app/postgres/embedded/actor.ts'
 import {
   type ActorHost,
   type Control,
@@ -8,8 +8,8 @@ import {
   Session,
   type TimeoutHost,
   Transaction,
-} from '../../app/database/job.ts'
-import { encodeParams } from '../../app/database/values.ts'
+} from '../../app/postgres/job.ts'
+import { encodeParams } from '../../app/postgres/wire/encode-params.ts'
 import type { Database } from './boot.ts'
 
 /** A job of a test, which knows when it was executed and whether it was answered. */

@@ -1,9 +1,9 @@
 /** PostgreSQL's timeouts on the embedded database, in virtual time. */
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import type { ActorState } from '../../app/database/actor.ts'
-import { Session } from '../../app/database/job.ts'
-import { formatTimeout, parseTimeoutMs } from '../../app/database/timeouts.ts'
-import { warnings } from '../../app/database/warnings.ts'
+import type { ActorState } from '../../app/postgres/embedded/actor.ts'
+import { Session } from '../../app/postgres/job.ts'
+import { formatTimeout, parseTimeoutMs } from '../../app/postgres/timeouts.ts'
+import { warnings } from '../../app/postgres/sql/sql-warnings.ts'
 import { bootPostgres, type Database } from './boot.ts'
 import { testImage } from './fixture.ts'
 import { type TestJob, Timeline } from './timeline.ts'

@@ -1,8 +1,8 @@
 /** Values on their way to Postgres and back. */
 import fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import type { ActorState } from '../../app/database/actor.ts'
-import { Session } from '../../app/database/job.ts'
+import type { ActorState } from '../../app/postgres/embedded/actor.ts'
+import { Session } from '../../app/postgres/job.ts'
 import { bootPostgres, type Database } from './boot.ts'
 import { testImage } from './fixture.ts'
 import { Timeline } from './timeline.ts'

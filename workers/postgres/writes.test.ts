@@ -1,7 +1,7 @@
 /** Which statements pay for a commit, and what VACUUM does. */
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import type { ActorState } from '../../app/database/actor.ts'
-import { Session } from '../../app/database/job.ts'
+import type { ActorState } from '../../app/postgres/embedded/actor.ts'
+import { Session } from '../../app/postgres/job.ts'
 import { bootPostgres, type Database } from './boot.ts'
 import { testImage } from './fixture.ts'
 import { Timeline } from './timeline.ts'

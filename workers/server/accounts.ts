@@ -3,8 +3,8 @@
  * service's tables, because reading or filling a table can call casts, constraints, index
  * expressions, and triggers that the service defined.
  */
-import { ownSchema } from '../../app/database/installed.ts'
-import { admitSql, allowExtensionsSql, quotedName, roleOf } from '../../app/database/roles.ts'
+import { ownSchema } from '../../app/postgres/sql/bootstrap-sql.ts'
+import { admitSql, allowExtensionsSql, quotedName, roleOf } from '../../app/postgres/sql/roles.ts'
 
 /** Creates roles and monitors locks. Its sessions resolve names only in `pg_catalog`. */
 export const superuser = 'orrery'

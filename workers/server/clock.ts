@@ -1,5 +1,5 @@
 /** The clock and the chance that statements see: the run's own, as in the built-in Postgres. */
-import { message } from '../../app/database/wire.ts'
+import { message } from '../../app/postgres/wire/message-writer.ts'
 import { timeoutsSql, withVirtualTimeouts } from './timeouts.ts'
 
 /** The five words that ask for the time without being functions; each is made one of its name. */

@@ -1,6 +1,6 @@
 /** Tables of a real server taken out, by COPY. */
-import { quotedName, schemaOf } from '../../app/database/roles.ts'
-import { message, Wire } from '../../app/database/wire.ts'
+import { quotedName, schemaOf } from '../../app/postgres/sql/roles.ts'
+import { message, Wire } from '../../app/postgres/wire/message-writer.ts'
 import { type CopiedTable, type Owners, tablesSql } from '../sql/copied.ts'
 import { rowsOf } from './filling.ts'
 import { messagesIn } from './line.ts'

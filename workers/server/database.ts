@@ -2,8 +2,8 @@
  * A database on a server of its own, for a simulation: brought to where a run begins, stepped, and
  * taken back there.
  */
-import { loginOf } from '../../app/database/roles.ts'
-import type { LinePort, ServerPort } from '../../app/server/port.ts'
+import { loginOf } from '../../app/postgres/sql/roles.ts'
+import type { LinePort, ServerPort } from '../../app/postgres/server/port.ts'
 import { maintenanceUser, type Tenants } from './accounts.ts'
 import { timed } from './clock.ts'
 import { anew, drawn, type Settled } from './cluster.ts'

@@ -1,9 +1,9 @@
 /** Takes a database back to where its runs begin, in milliseconds: all tables are filled anew. */
-import { Answer, undescribed } from '../../app/database/answer.ts'
-import { ownSchema } from '../../app/database/installed.ts'
-import type { PostgresPort } from '../../app/database/port.ts'
-import { executeText } from '../../app/database/text-answer.ts'
-import { Wire } from '../../app/database/wire.ts'
+import { Answer, undescribed } from '../../app/postgres/wire/response-parser.ts'
+import { ownSchema } from '../../app/postgres/sql/bootstrap-sql.ts'
+import type { PostgresPort } from '../../app/postgres/wire/port.ts'
+import { executeText } from '../../app/postgres/wire/text-result.ts'
+import { Wire } from '../../app/postgres/wire/message-writer.ts'
 
 const limits = { rows: 100_000, bytes: 64 << 20, cellBytes: 1 << 20 }
 

@@ -19,7 +19,7 @@ import {
 import { createServer } from 'node:net'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { installedSql } from '../../app/database/installed.ts'
+import { installedSql } from '../../app/postgres/sql/bootstrap-sql.ts'
 import { accountsSql, superuser } from './accounts.ts'
 import { clockSql } from './clock.ts'
 import { type Address, Line } from './line.ts'

@@ -1,5 +1,5 @@
 /** One connection to a server, from the simulation's side. */
-import type { LinePort } from '../../app/server/port.ts'
+import type { LinePort } from '../../app/postgres/server/port.ts'
 import { Buffers } from '../postgres/buffers.ts'
 
 const firstBytes = 1 << 14

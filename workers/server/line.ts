@@ -1,6 +1,6 @@
 /** One connection over a socket: knows when its statement is answered, and when it waits. */
 import { connect, type NetConnectOpts, type Socket } from 'node:net'
-import { message } from '../../app/database/wire.ts'
+import { message } from '../../app/postgres/wire/message-writer.ts'
 
 /** `waiting`: for another's lock, and the server said so. */
 export type LineState = 'idle' | 'running' | 'waiting' | 'gone'

@@ -1,8 +1,8 @@
 /** The PostgreSQL servers of a lab process: each holds one prepared database, and is used again. */
-import type { PreparedDatabase } from '../../app/database/prepared.ts'
-import type * as api from '../../app/lab/realm.ts'
-import type { DatabasePlan, Migrating } from '../../app/lab/realm.ts'
-import type { Problem } from '../../app/lab/run.ts'
+import type { PreparedDatabase } from '../../app/postgres/prepared-database.ts'
+import type * as api from '../../app/runtime/realm-api.ts'
+import type { DatabasePlan, Migrating } from '../../app/runtime/realm-api.ts'
+import type { Problem } from '../../app/protocol/run.ts'
 import type { ThreadData } from '../simulation/messages.ts'
 import type { CopiedTable } from '../sql/copied.ts'
 import { copyTables } from './copied.ts'

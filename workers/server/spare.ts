@@ -2,7 +2,7 @@
  * A server's database as it was at any event of a run: another server, with which everything is
  * done again that the run did up to that event. The run's own is never asked.
  */
-import { connectAsSql } from '../../app/database/roles.ts'
+import { connectAsSql } from '../../app/postgres/sql/roles.ts'
 import type { CopiedTable } from '../sql/copied.ts'
 import type { SealedServer } from '../sql/sealed.ts'
 import { copyTables } from './copied.ts'

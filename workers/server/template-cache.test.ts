@@ -15,7 +15,7 @@ import {
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { machineIn, machineWord } from '../../app/supervisor/machine.ts'
+import { machineIn, machineWord } from '../../app/supervisor/machine-info.ts'
 import { findCacheFolder, restoreTemplate, storeTemplate } from './template-cache.ts'
 
 let folder = ''

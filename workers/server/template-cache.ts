@@ -18,7 +18,7 @@ import {
 } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import type { Machine } from '../../app/supervisor/machine.ts'
+import type { Machine } from '../../app/supervisor/machine-info.ts'
 
 const isWindows = process.platform === 'win32'
 const manifestFile = 'manifest.txt'

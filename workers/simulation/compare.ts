@@ -1,6 +1,6 @@
 /** The runs that a lab's comparisons are about: each made, measured, and judged together. */
-import type { Definition } from '../../app/lab/definition.ts'
-import type { Problem, RunSpec } from '../../app/lab/run.ts'
+import type { Definition } from '../../app/runtime/lab-definition.ts'
+import type { Problem, RunSpec } from '../../app/protocol/run.ts'
 import type {
   ComparisonResult,
   MeasuredRun,
@@ -8,7 +8,7 @@ import type {
   SweepSpec,
   Unfinished,
   Violation,
-} from '../../app/lab/sweep.ts'
+} from '../../app/protocol/sweep.ts'
 import type { ComparedRun, NamedComparison } from '../../app/sdk/orrery.d.ts'
 import { joinedComparisons } from '../../app/sweep/comparisons.ts'
 import type { Host } from './host.ts'

@@ -1,9 +1,9 @@
 /** Postgres instances of this thread: started once, prepared for a lab, restored between runs. */
 import { readFileSync } from 'node:fs'
-import type { PreparedDatabase } from '../../app/database/prepared.ts'
-import type * as api from '../../app/lab/realm.ts'
-import type { DatabasePlan } from '../../app/lab/realm.ts'
-import type { Problem } from '../../app/lab/run.ts'
+import type { PreparedDatabase } from '../../app/postgres/prepared-database.ts'
+import type * as api from '../../app/runtime/realm-api.ts'
+import type { DatabasePlan } from '../../app/runtime/realm-api.ts'
+import type { Problem } from '../../app/protocol/run.ts'
 import { bootPostgres, type Database } from '../postgres/boot.ts'
 import { type MigratingServer, ServerPool } from '../server/pool.ts'
 import {

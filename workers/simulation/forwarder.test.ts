@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { headerFields } from '../../app/engine/plan.ts'
+import { headerFields } from '../../app/engine/simulation-config.ts'
 import { chunkBytes, chunkOf, Kind, payloadChunkBytes } from '../../app/trace/format.ts'
 import { PayloadWriter } from '../../app/trace/payload.ts'
 import { TraceReader } from '../../app/trace/reader.ts'

@@ -1,6 +1,6 @@
 /** What the simulation thread tells its process, besides the reports that go on as they are. */
-import type { Command, Report } from '../../app/lab/protocol.ts'
-import type { Machine } from '../../app/supervisor/machine.ts'
+import type { Command, Report } from '../../app/protocol/messages.ts'
+import type { Machine } from '../../app/supervisor/machine-info.ts'
 import type { TraceMemory } from '../../app/threads/trace-memory.ts'
 import type { Lane } from '../../app/trace/format.ts'
 import type { Sealed, SealedResult } from '../sql/sealed.ts'

@@ -1,7 +1,7 @@
 /** What Node knows of the web's standards, for a realm that has none of Node. */
 import { createHash } from 'node:crypto'
 import { types } from 'node:util'
-import { type Platform, urlParts } from '../../app/world/platform.ts'
+import { type Platform, urlParts } from '../../app/runtime/globals/host-functions.ts'
 
 const encoder = new TextEncoder()
 const hashes = /^SHA-(1|256|384|512)$/i

@@ -1,10 +1,10 @@
 /** The realm services run in: a context of its own, holding engine, SDK and the learner's code. */
 import { readFileSync } from 'node:fs'
 import vm from 'node:vm'
-import type { Compiled, MakeFunction } from '../../app/lab/compiled.ts'
-import type * as api from '../../app/lab/realm.ts'
-import type * as threads from '../../app/threads/realm.ts'
-import { aroundFile } from '../../app/world/stack.ts'
+import type { Compiled, MakeFunction } from '../../app/protocol/compiled-module.ts'
+import type * as api from '../../app/runtime/realm-api.ts'
+import type * as threads from '../../app/threads/realm-api.ts'
+import { aroundFile } from '../../app/runtime/globals/stack.ts'
 import { nodePlatform } from './platform.ts'
 
 /** Functions kept, by their code: a sweep makes each once. */

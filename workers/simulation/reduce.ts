@@ -1,7 +1,7 @@
 /** Violations of a sweep, each reduced to the smallest schedule that breaks the same check. */
 
-import type { Problem, RunSpec } from '../../app/lab/run.ts'
-import type { Shrunk, SweepSpec, Violation } from '../../app/lab/sweep.ts'
+import type { Problem, RunSpec } from '../../app/protocol/run.ts'
+import type { Shrunk, SweepSpec, Violation } from '../../app/protocol/sweep.ts'
 import { type Candidate, shrink } from '../../app/sweep/shrink.ts'
 import type { Host, Prepared } from './host.ts'
 import { isProblem } from './lab.ts'

@@ -1,11 +1,11 @@
 /** One run for somebody who watches: trace in shared memory, progress, checks, result. */
 
-import type { RecorderOptions } from '../../app/engine/recording.ts'
+import type { RecorderOptions } from '../../app/engine/recording/recorder-types.ts'
 import type { Simulation } from '../../app/engine/simulation.ts'
-import { defaultLimits, type Limits } from '../../app/lab/limits.ts'
-import type { Outcome } from '../../app/lab/outcome.ts'
-import type { Doing, Done, Problem, Progress, RunResult, RunSpec } from '../../app/lab/run.ts'
-import type { Recording } from '../../app/lab/run-parts.ts'
+import { defaultLimits, type Limits } from '../../app/protocol/limits.ts'
+import type { Outcome } from '../../app/runtime/run-outcome.ts'
+import type { Doing, Done, Problem, Progress, RunResult, RunSpec } from '../../app/protocol/run.ts'
+import type { Recording } from '../../app/runtime/run-inputs.ts'
 import type { TableShape } from '../../app/trace/format.ts'
 import { type Host, sha256 } from './host.ts'
 import { isProblem } from './lab.ts'

@@ -1,5 +1,5 @@
 /** Detects service code that needs a new PostgreSQL server for each run. */
-import type { RunParts } from '../../app/lab/run-parts.ts'
+import type { RunParts } from '../../app/runtime/run-inputs.ts'
 
 /** Numbers that go on from run to run on a server whose tables are only filled anew. */
 const numbers = /\btxid_|\bpg_(?:current_(?:xact|snapshot)|xact)|\b(?:xmin|xmax|cmin|cmax)\b/i

@@ -1,5 +1,5 @@
 /** Memory of one run's trace, used by the next one again. */
-import type { RecorderPorts } from '../../app/engine/recording.ts'
+import type { RecorderPorts } from '../../app/engine/recording/recorder-types.ts'
 import type { ThreadMessage } from './messages.ts'
 
 /** Numbers in the header shared with the process. */

@@ -1,8 +1,8 @@
 /** Many schedules of one lab, one after another over restored databases; no fingerprints. */
 
-import type { Outcome } from '../../app/lab/outcome.ts'
-import type { Problem } from '../../app/lab/run.ts'
-import type { SweepResult, SweepSpec } from '../../app/lab/sweep.ts'
+import type { Outcome } from '../../app/runtime/run-outcome.ts'
+import type { Problem } from '../../app/protocol/run.ts'
+import type { SweepResult, SweepSpec } from '../../app/protocol/sweep.ts'
 import { CoverageRecorder } from '../../app/sweep/coverage.ts'
 import { Findings } from '../../app/sweep/findings.ts'
 import type { Schedule, Share, Source } from '../../app/sweep/schedule.ts'
@@ -12,7 +12,7 @@ import {
   sharesSeeds,
   sourceOf,
   type Undisturbed,
-} from '../../app/sweep/sources.ts'
+} from '../../app/sweep/schedule-sources.ts'
 import { compareRuns } from './compare.ts'
 import type { Host, Prepared } from './host.ts'
 import { isProblem } from './lab.ts'

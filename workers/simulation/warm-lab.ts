@@ -1,5 +1,5 @@
 /** The lab of the runs that nobody sees: a little of all that a first run does. */
-import type { LabFiles } from '../../app/lab/run.ts'
+import type { LabFiles } from '../../app/protocol/run.ts'
 
 const front = `import { call, handle, log, metric, publish, random, sleep } from 'orrery'
 handle('ask', async (order) => {

@@ -1,6 +1,6 @@
 /** In whose handler a run stands still, read from its trace. */
 import { Kind, type Lane } from '../../app/trace/format.ts'
-import { Handlers } from '../../app/trace/handlers.ts'
+import { Handlers } from '../../app/trace/indexes/handlers.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
 
 /** A handler by name, and the last line it is known to have reached; 0 for none. */

@@ -1,9 +1,9 @@
 /** A question asked of a Postgres: limits, types by name, errors with their place. */
-import type { DatabaseErrorFields } from '../../app/database/answer.ts'
-import type { PostgresPort } from '../../app/database/port.ts'
-import { executeText, type TextAnswer, type TextColumn } from '../../app/database/text-answer.ts'
-import { Wire } from '../../app/database/wire.ts'
-import type { SqlAnswer, SqlProblem } from '../../app/lab/question.ts'
+import type { DatabaseErrorFields } from '../../app/postgres/wire/response-parser.ts'
+import type { PostgresPort } from '../../app/postgres/wire/port.ts'
+import { executeText, type TextAnswer, type TextColumn } from '../../app/postgres/wire/text-result.ts'
+import { Wire } from '../../app/postgres/wire/message-writer.ts'
+import type { SqlAnswer, SqlProblem } from '../../app/protocol/sql-query.ts'
 
 /** All cells of an answer together, bytes. */
 const answerBytes = 8 << 20

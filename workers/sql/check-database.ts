@@ -2,8 +2,8 @@
  * The Postgres that a lab's checks are put to, for one run after another. What they have in common
  * is there once: the tables, empty, and all that Postgres had to look up for the queries.
  */
-import type { RunSource } from '../../app/lab/run-rows.ts'
-import { type RunTable, runTables } from '../../app/trace/run-tables.ts'
+import type { RunSource } from '../../app/runtime/checks/copy-format.ts'
+import { type RunTable, runTables } from '../../app/trace/sql-schema.ts'
 import type { Database } from '../postgres/boot.ts'
 import type { State, States } from '../postgres/states.ts'
 import { ask, nothing, type Told } from './ask.ts'

@@ -1,6 +1,6 @@
 /** Puts the queries of a lab's checks to the run that has just ended, in its own thread. */
-import type { Session } from '../../app/lab/session.ts'
-import type { AskSql } from '../../app/lab/sql-check.ts'
+import type { Session } from '../../app/runtime/run-session.ts'
+import type { AskSql } from '../../app/runtime/checks/sql-check.ts'
 import type { Database } from '../postgres/boot.ts'
 import { CheckDatabase } from './check-database.ts'
 import type { CopiedTable } from './copied.ts'

@@ -1,6 +1,6 @@
 /** Statements of our own to a database that is only looked at. */
-import { errorAt } from '../../app/database/answer.ts'
-import { message, Wire } from '../../app/database/wire.ts'
+import { errorAt } from '../../app/postgres/wire/response-parser.ts'
+import { message, Wire } from '../../app/postgres/wire/message-writer.ts'
 import type { PglitePort } from '../postgres/port.ts'
 
 /** Executes a statement whose rows don't matter. Throws when Postgres refuses it. */

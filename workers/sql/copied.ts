@@ -1,8 +1,8 @@
 /** Tables taken from one Postgres to another, by files in memory and COPY. */
-import { ownSchema } from '../../app/database/installed.ts'
-import { quotedName, schemaOf } from '../../app/database/roles.ts'
-import { executeText, type TextAnswer } from '../../app/database/text-answer.ts'
-import { Wire } from '../../app/database/wire.ts'
+import { ownSchema } from '../../app/postgres/sql/bootstrap-sql.ts'
+import { quotedName, schemaOf } from '../../app/postgres/sql/roles.ts'
+import { executeText, type TextAnswer } from '../../app/postgres/wire/text-result.ts'
+import { Wire } from '../../app/postgres/wire/message-writer.ts'
 import type { Database } from '../postgres/boot.ts'
 import type { PglitePort } from '../postgres/port.ts'
 import { command } from './command.ts'

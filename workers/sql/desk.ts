@@ -3,7 +3,7 @@
  * in a thread of its own that is ended when a question takes too long or too much.
  */
 import { Worker } from 'node:worker_threads'
-import type { SqlAnswer, SqlQuestion } from '../../app/lab/question.ts'
+import type { SqlAnswer, SqlQuestion } from '../../app/protocol/sql-query.ts'
 import type { SqlCommand, SqlWord } from '../sql.worker.ts'
 import { nothing } from './ask.ts'
 import { type SealedRun, sealedBytes } from './sealed.ts'

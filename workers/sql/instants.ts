@@ -1,7 +1,7 @@
 /** Answers questions to sealed runs, in the thread that may be ended over one. */
-import type { SqlAnswer, SqlQuestion } from '../../app/lab/question.ts'
-import type { RunSource } from '../../app/lab/run-rows.ts'
-import { serviceOf } from '../../app/trace/named.ts'
+import type { SqlAnswer, SqlQuestion } from '../../app/protocol/sql-query.ts'
+import type { RunSource } from '../../app/runtime/checks/copy-format.ts'
+import { serviceOf } from '../../app/trace/target-names.ts'
 import { ServerSpare } from '../server/spare.ts'
 import { ask, nothing, type Told } from './ask.ts'
 import { type CopiedTable, copyOut } from './copied.ts'

@@ -2,8 +2,8 @@
  * The Postgres that holds a run's own tables: of the whole run, and views that show each instant
  * what was known then. Beside them lie the services' tables, brought in when a query names them.
  */
-import { copyText, type RunSource } from '../../app/lab/run-rows.ts'
-import { type RunTable, runTables, wholeRunTables } from '../../app/trace/run-tables.ts'
+import { copyText, type RunSource } from '../../app/runtime/checks/copy-format.ts'
+import { type RunTable, runTables, wholeRunTables } from '../../app/trace/sql-schema.ts'
 import { bootPostgres, type Database } from '../postgres/boot.ts'
 import type { State, States } from '../postgres/states.ts'
 import { ask, type Told } from './ask.ts'

@@ -1,5 +1,5 @@
 /** A finished run as it is kept for questions: all that its tables can be derived from again. */
-import type { RunResult } from '../../app/lab/run.ts'
+import type { RunResult } from '../../app/protocol/run.ts'
 import { chunkOf, type Lane } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
 import type { Step } from '../postgres/boot.ts'

@@ -3,7 +3,7 @@
  * was sent is sent again, up to that event. The run's database itself is never asked: a SELECT
  * alone can change it.
  */
-import { actAsSql } from '../../app/database/roles.ts'
+import { actAsSql } from '../../app/postgres/sql/roles.ts'
 import { bootPostgres, type Database, type Step } from '../postgres/boot.ts'
 import type { State, States } from '../postgres/states.ts'
 import { command, lastStatus } from './command.ts'

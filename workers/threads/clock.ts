@@ -1,5 +1,5 @@
 /** One clock for all threads of a run. */
-import type { WallClock } from '../../app/threads/wall.ts'
+import type { WallClock } from '../../app/threads/real-time-simulation.ts'
 
 /** Memory for the instant at which a run starts; 0 until it does. */
 export const originMemory = (): SharedArrayBuffer => new SharedArrayBuffer(8)

@@ -1,5 +1,5 @@
 /** Drives a hub by the clock on the wall, and watches the threads around it. */
-import type { Hub } from '../../app/threads/hub.ts'
+import type { Hub } from '../../app/threads/coordinator.ts'
 import type { SharedTrace } from '../../app/threads/trace-memory.ts'
 import type { Host } from '../simulation/host.ts'
 import type { Park } from './park.ts'

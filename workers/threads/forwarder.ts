@@ -1,6 +1,6 @@
 /** Reads the trace that a run's threads write together, and sends it on in parts. */
-import { headerFields } from '../../app/engine/plan.ts'
-import type { RunPosition, TracePart } from '../../app/lab/run.ts'
+import { headerFields } from '../../app/engine/simulation-config.ts'
+import type { RunPosition, TracePart } from '../../app/protocol/run.ts'
 import {
   awaitLine,
   maxThreads,

@@ -1,11 +1,11 @@
 /** One run on real threads, from its files to its result. */
 
-import { defaultLimits } from '../../app/lab/limits.ts'
-import type { Done, Problem, RunSpec } from '../../app/lab/run.ts'
-import type { RunParts } from '../../app/lab/run-parts.ts'
-import type { Threads } from '../../app/threads/hub.ts'
-import { Levers } from '../../app/threads/levers.ts'
-import type { ThreadsRun } from '../../app/threads/realm.ts'
+import { defaultLimits } from '../../app/protocol/limits.ts'
+import type { Done, Problem, RunSpec } from '../../app/protocol/run.ts'
+import type { RunParts } from '../../app/runtime/run-inputs.ts'
+import type { Threads } from '../../app/threads/coordinator.ts'
+import { Levers } from '../../app/threads/control-flags.ts'
+import type { ThreadsRun } from '../../app/threads/realm-api.ts'
 import { allocateTrace, SharedTrace } from '../../app/threads/trace-memory.ts'
 import type { Lane } from '../../app/trace/format.ts'
 import type { Host } from '../simulation/host.ts'

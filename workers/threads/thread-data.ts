@@ -1,11 +1,11 @@
 /** What the threads of a run are started with. */
 import type { MessagePort } from 'node:worker_threads'
-import type { Compiled } from '../../app/lab/compiled.ts'
-import type { DatabasePlan } from '../../app/lab/realm.ts'
-import type { Migration } from '../../app/lab/rehearsal.ts'
-import type { DeskResult } from '../../app/threads/database-desk.ts'
-import type { LifeSpec } from '../../app/threads/hub.ts'
-import type { LeverMemory } from '../../app/threads/levers.ts'
+import type { Compiled } from '../../app/protocol/compiled-module.ts'
+import type { DatabasePlan } from '../../app/runtime/realm-api.ts'
+import type { Migration } from '../../app/runtime/collect-migrations.ts'
+import type { DeskResult } from '../../app/threads/database-runtime.ts'
+import type { LifeSpec } from '../../app/threads/coordinator.ts'
+import type { LeverMemory } from '../../app/threads/control-flags.ts'
 import type { TraceMemory } from '../../app/threads/trace-memory.ts'
 import type { CopiedTable } from '../sql/copied.ts'
 

@@ -1,5 +1,5 @@
 import { memo, useDeferredValue, useEffect, useMemo, useRef, useState } from 'react'
-import { servicesOf } from '../../../app/trace/lanes.ts'
+import { servicesOf } from '../../../app/trace/indexes/lane-order.ts'
 import { namesOf } from '../../compare/names.ts'
 import { useCompared } from '../../compare/use-compared.ts'
 import { Button } from '../../controls/Button.tsx'

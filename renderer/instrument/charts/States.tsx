@@ -1,5 +1,5 @@
 import { memo, useMemo } from 'react'
-import { durationText } from '../../../app/trace/literal.ts'
+import { durationText } from '../../../app/trace/text/format-value.ts'
 import { t } from '../../words/words.ts'
 import { endUsOf } from '../time/use-time-window.ts'
 import { useLanes } from '../use-lanes.ts'

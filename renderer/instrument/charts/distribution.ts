@@ -1,7 +1,7 @@
 /** How long requests took, all of them: what a median and a mean do not tell. */
-import { callOf } from '../../../app/trace/ends.ts'
+import { callOf } from '../../../app/trace/message-endpoints.ts'
 import { Kind } from '../../../app/trace/format.ts'
-import type { Readings } from '../../../app/trace/readings.ts'
+import type { Readings } from '../../../app/trace/indexes/indexed-trace.ts'
 
 /** Answered requests of one kind, by how long they took. */
 export interface Distribution {

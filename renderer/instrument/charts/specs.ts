@@ -1,7 +1,7 @@
 /** Which charts a run has: rates, latencies, queues, and what the lab itself counts. */
 import type { ChartSpec } from '../../../app/sdk/orrery.d.ts'
 import type { MetricSeries } from '../../../app/trace/format.ts'
-import type { Happening } from '../../../app/trace/happenings.ts'
+import type { Happening } from '../../../app/trace/indexes/event-time-metrics.ts'
 import { t } from '../../words/words.ts'
 import { windowed } from './windows.ts'
 

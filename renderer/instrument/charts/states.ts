@@ -1,5 +1,5 @@
 /** Values of `state` that are one of a few words, over time: a breaker, a leader, who is up. */
-import type { Readings } from '../../../app/trace/readings.ts'
+import type { Readings } from '../../../app/trace/indexes/indexed-trace.ts'
 
 /** A stretch in which a value stayed the same. */
 export interface Stay {

@@ -1,5 +1,5 @@
 /** Sums of what happened, by windows of the time at which it did. */
-import type { Happening } from '../../../app/trace/happenings.ts'
+import type { Happening } from '../../../app/trace/indexes/event-time-metrics.ts'
 
 type Told = readonly Happening[]
 type Points = readonly { readonly atMs: number; readonly value: number }[]

@@ -1,4 +1,4 @@
-import { type CheckResult, isViolated, verdictWord } from '../../../app/lab/run.ts'
+import { type CheckResult, isViolated, verdictWord } from '../../../app/protocol/run.ts'
 import { Empty } from '../../controls/Empty.tsx'
 import { Icon } from '../../controls/Icon.tsx'
 import { keysOf } from '../../keys/actions.ts'

@@ -1,6 +1,6 @@
 import type { Params } from '../../../app/contract/api.ts'
-import type { ComparisonResult, MeasuredRun } from '../../../app/lab/sweep.ts'
-import { grouped } from '../../../app/trace/literal.ts'
+import type { ComparisonResult, MeasuredRun } from '../../../app/protocol/sweep.ts'
+import { grouped } from '../../../app/trace/text/format-value.ts'
 import { Icon } from '../../controls/Icon.tsx'
 import { showRun } from '../../run/actions.ts'
 import { labStore } from '../../store/lab.ts'

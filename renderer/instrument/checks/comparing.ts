@@ -1,8 +1,8 @@
 /** What the lab claims of several runs: asked for, being judged, judged. */
 import type { Params } from '../../../app/contract/api.ts'
 import type { Client } from '../../../app/contract/client.ts'
-import { failureOf } from '../../../app/contract/failure.ts'
-import type { ComparisonResult, MeasuredRun } from '../../../app/lab/sweep.ts'
+import { failureOf } from '../../../app/contract/errors.ts'
+import type { ComparisonResult, MeasuredRun } from '../../../app/protocol/sweep.ts'
 import { client } from '../../store/client.ts'
 import { mine, pattern } from '../../store/code.ts'
 import { createStore } from '../../store/store.ts'

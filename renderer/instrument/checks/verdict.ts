@@ -1,5 +1,5 @@
 /** A check's outcome in words. */
-import { type CheckResult, isViolated, verdictWord } from '../../../app/lab/run.ts'
+import { type CheckResult, isViolated, verdictWord } from '../../../app/protocol/run.ts'
 import { t } from '../../words/words.ts'
 
 /** The sign beside it: a cross is of what failed alone. */

@@ -1,6 +1,6 @@
 import { useDeferredValue, useEffect, useMemo, useState } from 'react'
-import { partnersOf, whatHappened } from '../../../app/trace/describe.ts'
-import { timeText } from '../../../app/trace/literal.ts'
+import { partnersOf, whatHappened } from '../../../app/trace/text/describe-event.ts'
+import { timeText } from '../../../app/trace/text/format-value.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
 import { Empty } from '../../controls/Empty.tsx'
 import { Segments } from '../../controls/Segments.tsx'

@@ -1,4 +1,4 @@
-import type { PartitionAt } from '../../../app/trace/partitions.ts'
+import type { PartitionAt } from '../../../app/trace/indexes/partitions.ts'
 import { t } from '../../words/words.ts'
 import { useRun } from '../use-run.ts'
 import { mostPartitions } from './parties.ts'

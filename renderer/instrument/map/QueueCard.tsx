@@ -1,4 +1,4 @@
-import { grouped } from '../../../app/trace/literal.ts'
+import { grouped } from '../../../app/trace/text/format-value.ts'
 import { t } from '../../words/words.ts'
 import { useRun } from '../use-run.ts'
 import type { CardProps } from './card-props.ts'

@@ -1,7 +1,7 @@
 /** The text of a line that ran: of the very code the run was made with. */
 import { createContext, useContext, useMemo } from 'react'
 import type { LabContents } from '../../../app/contract/api.ts'
-import type { Executing } from '../../../app/trace/executing.ts'
+import type { Executing } from '../../../app/trace/indexes/executing-lines.ts'
 import { mine, pattern } from '../../store/code.ts'
 import { labStore } from '../../store/lab.ts'
 import { useStore } from '../../store/store.ts'

@@ -1,5 +1,5 @@
 /** Where tables lie: beneath the card of who has a database alone, or on a card of their own. */
-import type { Readings } from '../../../app/trace/readings.ts'
+import type { Readings } from '../../../app/trace/indexes/indexed-trace.ts'
 import type { Link, Party } from './layout/system.ts'
 import { spareLines, type Tables } from './tray-lines.ts'
 

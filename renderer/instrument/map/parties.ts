@@ -1,6 +1,6 @@
 /** Which system a run is of: who has a card on the map, and who sends whom anything. */
 import type { Lane } from '../../../app/trace/format.ts'
-import type { Readings } from '../../../app/trace/readings.ts'
+import type { Readings } from '../../../app/trace/indexes/indexed-trace.ts'
 import { diskParty, linksTo, ownRows, sharedDisks } from './disks.ts'
 import type { Link, Party, System } from './layout/system.ts'
 import type { End } from './layout/way.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { Readings } from '../../../app/trace/readings.ts'
-import { RowsAt } from '../../../app/trace/rows-at.ts'
+import { Readings } from '../../../app/trace/indexes/indexed-trace.ts'
+import { RowsAt } from '../../../app/trace/indexes/table-history.ts'
 import { drawnBy } from '../../../tests/fixtures/trace.ts'
 import { lanesOf, systemOf } from './parties.ts'
 import {

@@ -1,10 +1,10 @@
 /** The map at one instant: who is up and what they do, what waits, what is on its way. */
-import type { Executing } from '../../../app/trace/executing.ts'
+import type { Executing } from '../../../app/trace/indexes/executing-lines.ts'
 import { Kind } from '../../../app/trace/format.ts'
-import { databasePrefix } from '../../../app/trace/named.ts'
-import type { Outage } from '../../../app/trace/outages.ts'
-import type { Readings } from '../../../app/trace/readings.ts'
-import type { StateValue } from '../../../app/trace/values.ts'
+import { databasePrefix } from '../../../app/trace/target-names.ts'
+import type { Outage } from '../../../app/trace/indexes/outages.ts'
+import type { Readings } from '../../../app/trace/indexes/indexed-trace.ts'
+import type { StateValue } from '../../../app/trace/indexes/state-history.ts'
 import type { End } from './layout/way.ts'
 import { endOf, type Lanes } from './parties.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { RowChange, TableShape } from '../../../app/trace/format.ts'
-import { RowsAt } from '../../../app/trace/rows-at.ts'
+import { RowsAt } from '../../../app/trace/indexes/table-history.ts'
 import { sharedLines, spareLines } from './tray-lines.ts'
 import { type Look, trayOf } from './trays.ts'
 

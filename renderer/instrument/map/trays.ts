@@ -1,7 +1,7 @@
 /** What of a table has room on its service's disk: a token a row, with its key. */
 import type { MissingRow } from '../../../app/sdk/orrery.d.ts'
 import type { TableShape } from '../../../app/trace/format.ts'
-import type { Cells, TableAt } from '../../../app/trace/rows-at.ts'
+import type { Cells, TableAt } from '../../../app/trace/indexes/table-history.ts'
 
 /** A row as a token. */
 export interface Token {

@@ -1,6 +1,6 @@
 /** The map of the run that is looked at. */
 import { useEffect, useMemo, useState } from 'react'
-import type { Readings } from '../../../app/trace/readings.ts'
+import type { Readings } from '../../../app/trace/indexes/indexed-trace.ts'
 import type { RunState } from '../run-state.ts'
 import { useRun } from '../use-run.ts'
 import type { MapLayout } from './layout/drawn.ts'

@@ -1,6 +1,6 @@
 import { memo } from 'react'
-import type { Readings } from '../../../app/trace/readings.ts'
-import { Shape, type Step } from '../../../app/trace/steps.ts'
+import type { Readings } from '../../../app/trace/indexes/indexed-trace.ts'
+import { Shape, type Step } from '../../../app/trace/indexes/sequence-steps.ts'
 import { Hatch } from '../time/Hatch.tsx'
 import type { ShownLane } from '../use-lanes.ts'
 import { Arrow } from './Arrow.tsx'

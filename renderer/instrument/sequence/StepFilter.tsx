@@ -1,4 +1,4 @@
-import { Show } from '../../../app/trace/steps.ts'
+import { Show } from '../../../app/trace/indexes/sequence-steps.ts'
 import { Button, IconButton } from '../../controls/Button.tsx'
 import { Menu, MenuLine, MenuSwitch } from '../../controls/Menu.tsx'
 import { act, keysOf } from '../../keys/actions.ts'

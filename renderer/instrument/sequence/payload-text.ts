@@ -1,5 +1,5 @@
 /** A payload in full, indented, for reading; long ones are cut with a word about it. */
-import { grouped } from '../../../app/trace/literal.ts'
+import { grouped } from '../../../app/trace/text/format-value.ts'
 import { t } from '../../words/words.ts'
 
 const mostCharacters = 20_000

@@ -1,6 +1,6 @@
 import { memo } from 'react'
-import type { SqlAnswer } from '../../../app/lab/question.ts'
-import { grouped } from '../../../app/trace/literal.ts'
+import type { SqlAnswer } from '../../../app/protocol/sql-query.ts'
+import { grouped } from '../../../app/trace/text/format-value.ts'
 import { useStore } from '../../store/store.ts'
 import { t } from '../../words/words.ts'
 import { useRun } from '../use-run.ts'

@@ -1,4 +1,4 @@
-import { runTables, sqlName } from '../../../app/trace/run-tables.ts'
+import { runTables, sqlName } from '../../../app/trace/sql-schema.ts'
 import { t } from '../../words/words.ts'
 import { theRun } from './asking.ts'
 

@@ -1,5 +1,5 @@
 /** The query box: what is asked of whose tables, the answer, and of which event that is true. */
-import type { SqlAnswer } from '../../../app/lab/question.ts'
+import type { SqlAnswer } from '../../../app/protocol/sql-query.ts'
 import { client } from '../../store/client.ts'
 import { createStore } from '../../store/store.ts'
 

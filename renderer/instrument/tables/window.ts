@@ -1,5 +1,5 @@
 /** Which rows of a table are drawn, and how each differs from the instant before. */
-import type { Cells, TableAt } from '../../../app/trace/rows-at.ts'
+import type { Cells, TableAt } from '../../../app/trace/indexes/table-history.ts'
 
 /** One drawn row. */
 export interface ShownRow {

@@ -1,5 +1,5 @@
 import { memo, useMemo } from 'react'
-import { durationText } from '../../../app/trace/literal.ts'
+import { durationText } from '../../../app/trace/text/format-value.ts'
 import type { TimeMap } from '../../../app/trace/time-map.ts'
 import { t } from '../../words/words.ts'
 import { useRun } from '../use-run.ts'

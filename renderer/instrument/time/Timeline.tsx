@@ -1,5 +1,5 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useRef } from 'react'
-import { timeText } from '../../../app/trace/literal.ts'
+import { timeText } from '../../../app/trace/text/format-value.ts'
 import { RunHead } from '../../compare/RunHead.tsx'
 import { useCompared } from '../../compare/use-compared.ts'
 import { t } from '../../words/words.ts'

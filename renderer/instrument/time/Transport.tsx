@@ -1,5 +1,5 @@
-import { isViolated } from '../../../app/lab/run.ts'
-import { grouped, timeText } from '../../../app/trace/literal.ts'
+import { isViolated } from '../../../app/protocol/run.ts'
+import { grouped, timeText } from '../../../app/trace/text/format-value.ts'
 import { Bar } from '../../controls/Bar.tsx'
 import { Button, IconButton } from '../../controls/Button.tsx'
 import { Icon } from '../../controls/Icon.tsx'

@@ -1,7 +1,7 @@
 /** Where the faults of the next run lie in the shown one, and how they are moved. */
 import type { Fault } from '../../../app/sdk/orrery.d.ts'
-import type { Messages } from '../../../app/trace/messages.ts'
-import type { Outages } from '../../../app/trace/outages.ts'
+import type { Messages } from '../../../app/trace/indexes/link-messages.ts'
+import type { Outages } from '../../../app/trace/indexes/outages.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
 import { becauseOf } from '../../runs/what-if.ts'
 

@@ -1,5 +1,5 @@
 /** Which part of the run the timeline shows. */
-import type { Readings } from '../../../app/trace/readings.ts'
+import type { Readings } from '../../../app/trace/indexes/indexed-trace.ts'
 import { createStore } from '../../store/store.ts'
 
 /** A stretch of virtual time, µs. */

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useId, useMemo } from 'react'
 import { criticalPath, type Wait } from '../../../app/trace/critical-path.ts'
-import { durationText, statement } from '../../../app/trace/literal.ts'
+import { durationText, statement } from '../../../app/trace/text/format-value.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
 import { mostSpans, type Span, spansOf } from '../../../app/trace/spans.ts'
 import { Button } from '../../controls/Button.tsx'

@@ -1,0 +1,113 @@
+/** The methods that export and import the user's data. */
+import { z } from 'zod'
+import { findPathProblem } from './data-paths.ts'
+import { titled } from '../protocol/schemas.ts'
+
+/** Returns whether an export contains this path and an import accepts it. */
+export const isDataFile = (path: string): boolean => findPathProblem(path) === null
+
+/** `readDataFile` also reads files that the user added to the data folder under other names. */
+function isReadable(path: string): boolean {
+  const [first = '', ...others] = path.split('/')
+  const isPlainName = (name: string) => /^[^./\\:\p{Cc}][^/\\:\p{Cc}]{0,200}$/u.test(name)
+  if (![first, ...others].every(isPlainName) || first.toLowerCase() === 'instance.json') {
+    return false
+  }
+  if (others.length === 0) return /\.jsonl?$/.test(first)
+  return ['workspace', 'notes', 'runs', 'labs'].includes(first)
+}
+
+const notADataFile = 'is not a file that Orrery stores in the data folder'
+
+const skipReason = z.enum([
+  'unknown-file',
+  'unsafe-name',
+  'name-collision',
+  'malformed',
+  'unreadable',
+  'too-large',
+  'write-failed',
+])
+/** Why a file is not exported or not imported. */
+export type SkipReason = z.infer<typeof skipReason>
+
+const skippedFile = titled('SkippedFile', {
+  file: z.string(),
+  reason: skipReason,
+  /** The colliding path or the file system's error. It is empty for the other reasons. */
+  detail: z.string(),
+})
+export type SkippedFile = z.infer<typeof skippedFile>
+
+const importedFile = titled('FileChange', {
+  file: z.string(),
+  action: z.enum(['added', 'merged', 'replaced', 'unchanged']),
+  /** The import brings code into this file. */
+  hasCode: z.boolean(),
+})
+/** What an import does, or would do, to one file. */
+export type FileChange = z.infer<typeof importedFile>
+
+const importSummary = { files: z.array(importedFile), rejected: z.array(skippedFile) }
+export type ImportSummary = z.infer<z.ZodObject<typeof importSummary>>
+
+const bytes = z.custom<Uint8Array>((value) => value instanceof Uint8Array).meta({ title: 'Bytes' })
+const offset = z.int().nonnegative()
+
+/** The methods; see `methods`. A window has at most one export and one import in progress. */
+export const belongingsMethods = {
+  dataFiles: {
+    params: z.strictObject({}),
+    result: z.object({ files: z.array(z.string()) }),
+    says: 'Lists the paths of the user’s files in the data folder.',
+  },
+  readDataFile: {
+    params: z.strictObject({
+      file: z.string().refine((path) => isDataFile(path) || isReadable(path), notADataFile),
+    }),
+    result: z.object({ text: z.string().nullable() }),
+    says: 'Returns the text of a file, or null if it is missing or is not Unicode text. Damaged lines of a JSON Lines file are skipped.',
+  },
+  restoreDataFile: {
+    params: z.strictObject({
+      file: z.string().refine(isDataFile, notADataFile),
+      text: z.string().max(3_500_000),
+    }),
+    result: z.object({ did: z.enum(['same', 'added', 'merged', 'replaced']) }),
+    says: 'Imports one file, and keeps a copy next to any file that it merges or replaces.',
+  },
+  startExport: {
+    params: z.strictObject({}),
+    result: z.object({ sizeBytes: z.int(), omitted: z.array(skippedFile) }),
+    says: 'Creates an export of the data folder, and names the files that the export leaves out.',
+  },
+  readExport: {
+    params: z.strictObject({ offset }),
+    result: z.object({ bytes }),
+    says: 'Returns the chunk of the export that starts at a byte offset. The last chunk ends the export.',
+  },
+  uploadImport: {
+    params: z.strictObject({ offset, bytes }),
+    result: z.object({}),
+    says: 'Receives the next chunk of an export file, of at most 2 MiB. Offset 0 starts a new import.',
+  },
+  previewImport: {
+    params: z.strictObject({}),
+    result: z.object(importSummary),
+    says: 'Validates the uploaded export and reports what importing it would do, without writing anything.',
+  },
+  applyImport: {
+    params: z.strictObject({}),
+    result: z.object({
+      ...importSummary,
+      remaining: z.int(),
+      backupFolder: z.string().nullable(),
+    }),
+    says: 'Writes the next batch of the previewed import and reports on that batch. Call it until no files remain.',
+  },
+  closeImport: {
+    params: z.strictObject({}),
+    result: z.object({}),
+    says: 'Discards the uploaded export. Batches that were already written stay.',
+  },
+}

@@ -1,0 +1,18 @@
+import { expect, test } from 'vitest'
+import { standing } from './stall-message.ts'
+
+test('standing: a run that has worked at one event for long is told with its line', () => {
+  const at = {
+    run: 1,
+    events: 9,
+    row: 20,
+    virtualMs: 5,
+    instance: 'order#2',
+    handler: 'placeOrder',
+    line: 31,
+  }
+  expect(standing(at, 2_999)).toBe('')
+  expect(standing(at, 5_900)).toBe('order.ts:31 has been at one event for 5 s')
+  expect(standing({ ...at, line: 0 }, 3_000)).toBe('order.ts has been at one event for 3 s')
+  expect(standing({ ...at, instance: '' }, 60_000)).toBe('')
+})

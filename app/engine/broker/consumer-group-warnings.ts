@@ -1,0 +1,70 @@
+/** Warnings about consumer groups, each reported once at the line that subscribed. */
+import type { Remark } from '../../protocol/run.ts'
+import { counted } from '../../trace/text/format-value.ts'
+import type { Joining } from './connection.ts'
+import type { Group, Place } from './queue-types.ts'
+import type { Subscriber } from './subscriber.ts'
+
+type Subscription = Pick<Subscriber, 'instance' | 'line'>
+
+/** Collects what happened to the groups of log topics. Ordinary queues are ignored. */
+export class GroupRemarks {
+  /** The most recent subscription of each group. */
+  readonly #subscriptions = new Map<Group, Subscription>()
+  /** The first removal of a member, by cause and source line. */
+  readonly #removals = new Map<string, Remark>()
+
+  addSubscription({ queue, consumer }: Joining): void {
+    if (queue.group !== null) this.#subscriptions.set(queue.group, consumer as Subscriber)
+  }
+
+  addTimeout({ queue, consumer }: Place): void {
+    if (queue.group === null) return
+    const member = consumer as Subscriber
+    const message =
+      `${member.instance.name} was removed from the consumer group ${queue.name} because a record ` +
+      `was not acknowledged within ${member.ackTimeoutUs / 1000} ms (ackTimeoutMs, which ` +
+      "corresponds to Kafka's max.poll.interval.ms). Its late commits are rejected, and it rejoins " +
+      'only when it is running, it can reach the broker, and its handlers have returned.'
+    this.#addRemoval('timeout', member, message)
+  }
+
+  /** Only crashes are reported, because Kafka also removes a member at once when it shuts down. */
+  addExit({ queue, consumer }: Place): void {
+    const member = consumer as Subscriber
+    if (queue.group === null || member.instance.isLeaving) return
+    const message =
+      `${member.instance.name} was removed from the consumer group ${queue.name} as soon as it ` +
+      'crashed. Kafka first waits for session.timeout.ms (45 s by default), so in production its ' +
+      'partitions would not be read for that long.'
+    this.#addRemoval('crash', member, message)
+  }
+
+  list(): Remark[] {
+    const losses = [...this.#subscriptions]
+      .filter(([group]) => group.expiredCount > 0)
+      .map(([group, subscription]) => createRemark(subscription, describeLoss(group)))
+    return [...losses, ...this.#removals.values()]
+  }
+
+  #addRemoval(cause: string, member: Subscription, message: string): void {
+    const key = `${cause} ${member.instance.program}:${member.line}`
+    if (!this.#removals.has(key)) this.#removals.set(key, createRemark(member, message))
+  }
+}
+
+function createRemark({ instance, line }: Subscription, message: string): Remark {
+  return { message, file: `${instance.program}.ts`, line, service: instance.service.name }
+}
+
+function describeLoss({ whole, expiredCount, skippedCount }: Group): string {
+  const expired =
+    `${counted(expiredCount, 'record')} expired unread because the consumer group ${whole.name} ` +
+    "fell behind the topic's retention. Increase retentionMs, or consume faster."
+  if (skippedCount === 0) return expired
+  return (
+    `${expired} The group then reset to the end of the log, as Kafka does with ` +
+    `auto.offset.reset=latest, and skipped ${counted(skippedCount, 'more record')}. To resume at ` +
+    "the oldest retained record instead, subscribe with from: 'start'."
+  )
+}

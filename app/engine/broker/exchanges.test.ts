@@ -1,0 +1,191 @@
+import { expect, test } from 'vitest'
+import { once, run, type Setup } from '../../../tests/engine/harness.ts'
+import { crash, restart } from '../../../tests/engine/lab-words.ts'
+
+const sendAt = (startMs: number, payload: unknown) =>
+  once('shop', 'send', { startMs, payload: () => payload })
+
+test('exchanges: a copy for each queue whose binding fits; the others hear nothing', async () => {
+  const ran = await run({
+    links: [{ from: '*', to: 'broker', latencyMs: 1 }],
+    services: {
+      shop: async ({ exchange, handle, publish }) => {
+        await exchange('events', { type: 'topic' })
+        handle('send', ({ key }) => publish('events', key, { key }))
+      },
+      books: async ({ exchange, queue, bind, consume, log }) => {
+        await exchange('events', { type: 'topic' })
+        await queue('invoices')
+        await bind('invoices', 'events', { key: 'order.*' })
+        consume('invoices', (key) => log(key))
+      },
+    },
+    loads: [sendAt(10, { key: 'order.created' }), sendAt(20, { key: 'order.created.eu' })],
+  })
+  expect(ran.text()).toMatchInlineSnapshot(`
+    "
+    0.000 000 s  shop     declare  · broker events exchange of type topic
+    0.000 000 s  books    declare  · broker events exchange of type topic
+    0.000 000 s  books    declare  · broker invoices queue
+    0.000 000 s  books    declare  · broker invoices gets 'order.*' from events
+    0.010 000 s  clients  arrive   → shop send { key: 'order.created' }
+    0.010 000 s  shop     publish  → broker events 'order.created'
+    0.011 000 s  broker   accept   ← shop events 'order.created', key order.created
+    0.011 000 s  broker   route    invoices gets a copy
+    0.012 000 s  books    deliver  ← broker invoices 'order.created'
+    0.012 000 s  books    log      order.created
+    0.012 000 s  books    ack      → broker invoices acknowledged
+    0.012 000 s  shop     confirm  ← broker events the broker has it
+    0.012 000 s  shop     reply    → clients send
+    0.020 000 s  clients  arrive   → shop send { key: 'order.created.eu' }
+    0.020 000 s  shop     publish  → broker events 'order.created.eu'
+    0.021 000 s  broker   accept   ← shop events 'order.created.eu', key order.created.eu
+    0.022 000 s  shop     confirm  ← broker events the broker has it
+    0.022 000 s  shop     reply    → clients send
+    "
+  `)
+})
+
+test('exchanges: who may declare what, and what is published for nobody', async () => {
+  const tell = (log: (text: string) => void, asked: Promise<void>) =>
+    asked.then(
+      () => log('done'),
+      ({ code, message }) => log(`${code}: ${message}`),
+    )
+  const { logged } = await run({
+    services: {
+      first: async ({ exchange, queue }) => {
+        await exchange('events', { type: 'direct' })
+        await queue('mine', { exclusive: true })
+      },
+      second: async ({ exchange, queue, bind, publish, log }) => {
+        await tell(log, exchange('events', { type: 'fanout' }))
+        await tell(log, queue('mine'))
+        await tell(log, bind('nobody', 'events'))
+        await tell(log, publish('events', 1, { key: 'a' }))
+        await tell(log, publish('events', 1, { key: 'a', mandatory: true }))
+      },
+    },
+  })
+  expect(logged).toMatchInlineSnapshot(`
+    [
+      "0 refused: 406 PRECONDITION_FAILED: exchange 'events' is there with type 'direct', not 'fanout'",
+      "0 refused: 405 RESOURCE_LOCKED: queue 'mine' is exclusive to another connection",
+      "0 refused: 404 NOT_FOUND: no queue 'nobody'",
+      "0 done",
+      "0 refused: 312 NO_ROUTE: no queue gets what is published to 'events' with this key",
+    ]
+  `)
+})
+
+test('exchanges: queues outlive whoever dies without having used the broker', async () => {
+  const { logged } = await run({
+    services: {
+      shop: ({ handle, enqueue }) => handle('send', (text) => enqueue('jobs', text)),
+      stranger: () => {},
+      worker: ({ consume, log }) => consume('jobs', (text) => log(text)),
+    },
+    faults: [crash('stranger').at(5)],
+    loads: [sendAt(10, 'after')],
+  })
+  expect(logged).toEqual(['10 after'])
+})
+
+test('exchanges: an auto-delete queue goes with its last consumer, an exclusive one with its own', async () => {
+  const { sim } = await run({
+    services: {
+      shop: ({ exchange }) => exchange('news', { type: 'fanout' }),
+      reader: async ({ queue, bind, consume, self }) => {
+        await queue('shared', { autoDelete: true })
+        await queue(`own-${self.instance}`, { exclusive: true })
+        await bind('shared', 'news')
+        await bind(`own-${self.instance}`, 'news')
+        consume('shared', () => {})
+      },
+    },
+    faults: [crash('reader').at(5)],
+  })
+  expect([...sim.messaging.core.queues.keys()]).toEqual([])
+})
+
+/** Letters of two kinds wait in queues of two kinds while the broker dies. */
+const dying: Setup = {
+  services: {
+    shop: async ({ exchange, queue, bind, handle, publish, log }) => {
+      await exchange('events', { type: 'fanout' })
+      await queue('lasting')
+      await queue('fleeting', { durable: false })
+      await bind('lasting', 'events')
+      await bind('fleeting', 'events')
+      handle('send', ({ text, persistent }) =>
+        publish('events', text, { persistent }).catch(({ code }) => log(`${text} ${code}`)),
+      )
+    },
+    late: ({ consume, sleep, log }) => {
+      sleep(50).then(() => {
+        for (const name of ['lasting', 'fleeting']) consume(name, (text) => log(`${name} ${text}`))
+      })
+    },
+  },
+  loads: [
+    sendAt(5, { text: 'kept' }),
+    sendAt(6, { text: 'transient', persistent: false }),
+    sendAt(15, { text: 'while it is down' }),
+    sendAt(30, { text: 'after' }),
+  ],
+}
+
+test('broker: after its death there is what was durable, and declarations are made again', async () => {
+  const ran = await run({ ...dying, faults: [crash('broker').at(10, { restartAfterMs: 10 })] })
+  expect(ran.logged).toMatchInlineSnapshot(`
+    [
+      "15 while it is down refused",
+      "50 lasting kept",
+      "50 fleeting after",
+      "50 lasting after",
+    ]
+  `)
+  expect(ran.text('crash', 'disconnect', 'restart', 'connect')).toMatchInlineSnapshot(`
+    "
+    0.010 000 s  broker   crash    at 10 ms
+    0.010 000 s  shop     disconnect · broker the broker died
+    0.020 000 s  broker   restart  what is durable is there again
+    0.020 000 s  shop     connect  · broker connected
+    "
+  `)
+  const later = await run({ ...dying, faults: [crash('broker').at(10), restart('broker').at(20)] })
+  expect(later.logged).toEqual(ran.logged)
+})
+
+test('consume: one thing at a time, though more is sent ahead; a Nack is final', async () => {
+  const ran = await run({
+    services: {
+      jobs: {
+        replicas: 2,
+        code: ({ consume, sleep, log, self, Nack }) => {
+          consume('jobs', { prefetch: 3 }, async (n, { attempt }) => {
+            await sleep(10)
+            if (n === 2) throw new Nack('no such thing')
+            log(`${self.instance} ${n} ${attempt}`)
+          })
+        },
+      },
+      dead: ({ consume, log }) => consume('jobs.dead', (n, { died }) => log(n, died)),
+      shop: ({ handle, enqueue }) => handle('send', ({ n }) => enqueue('jobs', n)),
+    },
+    loads: [once('shop', 'send', { size: 8 })],
+    faults: [crash('jobs#2').at(15)],
+  })
+  expect(ran.logged).toMatchInlineSnapshot(`
+    [
+      "10 jobs#1 1 1",
+      "10 2 {"queue":"jobs","attempts":1,"because":"no such thing"}",
+      "20 jobs#1 3 1",
+      "30 jobs#1 5 1",
+      "40 jobs#1 7 1",
+      "50 jobs#1 4 2",
+      "60 jobs#1 6 2",
+      "70 jobs#1 8 2",
+    ]
+  `)
+})

@@ -1,0 +1,168 @@
+import { expect, test } from 'vitest'
+import { once, run, type Setup } from '../../../tests/engine/harness.ts'
+import { crash, start } from '../../../tests/engine/lab-words.ts'
+
+const topic = { name: 'moves', partitions: 3, retentionUs: Number.POSITIVE_INFINITY }
+
+const bank: Setup['services'] = {
+  bank: ({ handle, publish }) =>
+    handle('move', ({ n }) => publish('moves', n, { key: `account ${n % 4}` })),
+}
+const reader = (more = {}): Setup['services'][string] => ({
+  replicas: 2,
+  code: ({ subscribe, sleep, log, self }) =>
+    subscribe('moves', more, async (n, { partition, offset, attempt }) => {
+      await sleep(4)
+      log(`${self.instance} ${n} at ${partition}:${offset}${attempt > 1 ? ' again' : ''}`)
+    }),
+})
+const moves = (count: number, startMs = 0) => ({
+  shape: 'constant' as const,
+  to: 'bank',
+  method: 'move',
+  rate: 100,
+  count,
+  startMs,
+})
+
+test('logs: a key keeps its order, and each partition has one reader of a group', async () => {
+  const ran = await run({
+    topics: [topic],
+    services: { ...bank, reader: reader() },
+    loads: [moves(8)],
+  })
+  expect(ran.text('route', 'deliver', 'offset', 'assign')).toMatchInlineSnapshot(`
+    "
+    0.000 000 s  reader#1  assign   · broker moves/reader[0] reads on from record 0
+    0.000 000 s  reader#1  assign   · broker moves/reader[1] reads on from record 0
+    0.000 000 s  reader#1  assign   · broker moves/reader[2] reads on from record 0
+    0.000 000 s  reader#2  assign   · broker moves/reader[2] reads on from record 0
+    0.010 000 s  broker    route    moves[0] has it as record 0
+    0.010 000 s  reader#1  deliver  ← broker moves 1
+    0.014 000 s  broker    offset   moves/reader[0] goes on at record 1
+    0.020 000 s  broker    route    moves[2] has it as record 0
+    0.020 000 s  reader#2  deliver  ← broker moves 2
+    0.024 000 s  broker    offset   moves/reader[2] goes on at record 1
+    0.030 000 s  broker    route    moves[2] has it as record 1
+    0.030 000 s  reader#2  deliver  ← broker moves 3
+    0.034 000 s  broker    offset   moves/reader[2] goes on at record 2
+    0.040 000 s  broker    route    moves[2] has it as record 2
+    0.040 000 s  reader#2  deliver  ← broker moves 4
+    0.044 000 s  broker    offset   moves/reader[2] goes on at record 3
+    0.050 000 s  broker    route    moves[0] has it as record 1
+    0.050 000 s  reader#1  deliver  ← broker moves 5
+    0.054 000 s  broker    offset   moves/reader[0] goes on at record 2
+    0.060 000 s  broker    route    moves[2] has it as record 3
+    0.060 000 s  reader#2  deliver  ← broker moves 6
+    0.064 000 s  broker    offset   moves/reader[2] goes on at record 4
+    0.070 000 s  broker    route    moves[2] has it as record 4
+    0.070 000 s  reader#2  deliver  ← broker moves 7
+    0.074 000 s  broker    offset   moves/reader[2] goes on at record 5
+    0.080 000 s  broker    route    moves[2] has it as record 5
+    0.080 000 s  reader#2  deliver  ← broker moves 8
+    0.084 000 s  broker    offset   moves/reader[2] goes on at record 6
+    "
+  `)
+})
+
+test('logs: a new group reads what is still there, or only what comes', async () => {
+  const late = (from: 'start' | 'end') => ({
+    code: (({ subscribe, log, sleep }) => {
+      sleep(100).then(() => subscribe('moves', { from }, (n) => log(`${from} ${n}`)))
+    }) satisfies Setup['services'][string],
+  })
+  const services = { ...bank, first: late('start'), last: late('end') }
+  const loads = [moves(6), moves(1, 150)]
+  const kept = await run({ topics: [topic], services, loads })
+  expect(kept.logged).toMatchInlineSnapshot(`
+    [
+      "100 start 1",
+      "100 start 2",
+      "100 start 5",
+      "100 start 3",
+      "100 start 4",
+      "100 start 6",
+      "160 start 1",
+      "160 end 1",
+    ]
+  `)
+  // Kept for 70 ms: at 100 those of the first 30 are gone.
+  const forgetting = { ...topic, retentionUs: 70_000 }
+  const cut = await run({ topics: [forgetting], services, loads })
+  expect(cut.logged).toMatchInlineSnapshot(`
+    [
+      "100 start 5",
+      "100 start 4",
+      "100 start 6",
+      "160 start 1",
+      "160 end 1",
+    ]
+  `)
+  expect(cut.text('offset')).toMatchInlineSnapshot(`
+    "
+    0.080 000 s  broker   offset   moves[0] begins at record 1 now
+    0.090 000 s  broker   offset   moves[2] begins at record 1 now
+    0.100 000 s  broker   offset   moves[2] begins at record 2 now
+    0.100 000 s  broker   offset   moves/first[2] goes on at record 2
+    0.100 000 s  broker   offset   moves/first[0] goes on at record 2
+    0.100 000 s  broker   offset   moves/first[2] goes on at record 3
+    0.100 000 s  broker   offset   moves/first[2] goes on at record 4
+    0.110 000 s  broker   offset   moves[2] begins at record 3 now
+    0.120 000 s  broker   offset   moves[0] begins at record 2 now
+    0.130 000 s  broker   offset   moves[2] begins at record 4 now
+    0.160 000 s  broker   offset   moves/first[0] goes on at record 3
+    0.160 000 s  broker   offset   moves/last[0] goes on at record 3
+    0.230 000 s  broker   offset   moves[0] begins at record 3 now
+    "
+  `)
+})
+
+test('logs: partitions move when a reader dies and when another comes', async () => {
+  const ran = await run({
+    topics: [topic],
+    services: { ...bank, reader: reader() },
+    loads: [moves(12)],
+    faults: [crash('reader#1').at(32), start('reader').at(70)],
+  })
+  expect(ran.text('assign', 'crash', 'requeue')).toMatchInlineSnapshot(`
+    "
+    0.000 000 s  reader#1  assign   · broker moves/reader[0] reads on from record 0
+    0.000 000 s  reader#1  assign   · broker moves/reader[1] reads on from record 0
+    0.000 000 s  reader#1  assign   · broker moves/reader[2] reads on from record 0
+    0.000 000 s  reader#2  assign   · broker moves/reader[2] reads on from record 0
+    0.032 000 s  reader#1  crash    at 32 ms
+    0.032 000 s  reader#2  assign   · broker moves/reader[0] reads on from record 1
+    0.032 000 s  reader#2  assign   · broker moves/reader[1] reads on from record 0
+    0.070 000 s  reader#3  assign   · broker moves/reader[2] reads on from record 4
+    "
+  `)
+  const read = ran.logged.map((line) => Number(line.split(' ')[2]))
+  expect(new Set(read).size).toBe(12)
+  for (const key of [0, 1, 2, 3]) {
+    const own = read.filter((n) => n % 4 === key)
+    expect(own).toEqual(own.toSorted((a, b) => a - b))
+  }
+})
+
+test('logs: what was tried too often is put aside, and its partition goes on', async () => {
+  const { logged } = await run({
+    topics: [{ ...topic, partitions: 1 }],
+    services: {
+      ...bank,
+      reader: ({ subscribe, log }) =>
+        subscribe('moves', { maxAttempts: 2, retryDelayMs: 5 }, (n) => {
+          if (n === 2) throw new Error('unreadable')
+          log(n)
+        }),
+      dead: ({ consume, log }) => consume('moves/reader.dead', (n, { died }) => log(n, died)),
+    },
+    loads: [once('bank', 'move', { size: 3 })],
+  })
+  expect(logged).toMatchInlineSnapshot(`
+    [
+      "0 1",
+      "5 2 {"queue":"moves/reader","attempts":2,"because":"unreadable"}",
+      "5 3",
+    ]
+  `)
+})

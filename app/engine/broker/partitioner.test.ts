@@ -1,0 +1,51 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { dealt, murmur2, partitionOf } from './partitioner.ts'
+
+test('partitions: a key has the hash that Kafka gives it', () => {
+  // Values of the tests of Kafka's own clients.
+  expect(['21', 'foobar', 'a-little-bit-long-string', 'abc'].map(murmur2)).toEqual([
+    -973932308, -790332482, -985981536, 479470107,
+  ])
+  expect(
+    ['a-little-bit-longer-string', 'lkjh234lh9fiuh90y23oiuhsafujhadof229phr9h19h89h8'].map(murmur2),
+  ).toEqual([-1486304829, -58897971])
+  expect(['k1', 'k2', 'é'].every((key) => [0, 1, 2].includes(partitionOf(key, 3)))).toBe(true)
+})
+
+test('partitions: who joins gets a fair share, and nothing else moves', () => {
+  expect(dealt([null, null, null], ['a'])).toEqual(['a', 'a', 'a'])
+  expect(dealt(['a', 'a', 'a'], ['a', 'b'])).toEqual(['a', 'a', 'b'])
+  expect(dealt(['a', 'a', 'b'], ['a', 'b', 'c', 'd'])).toEqual(['a', 'c', 'b'])
+  expect(dealt(['a', 'c', 'b'], ['b', 'c'])).toEqual(['b', 'c', 'b'])
+  expect(dealt(['a', 'b'], [])).toEqual([null, null])
+})
+
+test('partitions: dealt out evenly, whoever comes and goes', () => {
+  const groups = fc.array(fc.uniqueArray(fc.integer({ min: 0, max: 9 })), { maxLength: 8 })
+  fc.assert(
+    fc.property(fc.integer({ min: 1, max: 12 }), groups, (partitions, steps) => {
+      let owners: (number | null)[] = Array.from({ length: partitions }, () => null)
+      for (const members of steps) {
+        const before = owners
+        owners = dealt(owners, members)
+        if (members.length === 0) {
+          expect(owners.every((owner) => owner === null)).toBe(true)
+          continue
+        }
+        const counts = members.map((member) => owners.filter((owner) => owner === member).length)
+        expect(Math.max(...counts) - Math.min(...counts)).toBeLessThanOrEqual(1)
+        // Whoever stays loses only what is above the fair share.
+        const most = Math.ceil(partitions / members.length)
+        for (const member of members) {
+          const had = before.filter((owner) => owner === member).length
+          const kept = owners.filter((owner, i) => owner === member && before[i] === member).length
+          expect(kept).toBeGreaterThanOrEqual(
+            Math.min(had, Math.floor(partitions / members.length)),
+          )
+          expect(kept).toBeLessThanOrEqual(most)
+        }
+      }
+    }),
+  )
+})

@@ -1,0 +1,40 @@
+/** Finds the faults of a finished run that were never triggered. */
+import type { Fault } from '../../sdk/orrery.d.ts'
+import type { FaultRun } from './schedule-faults.ts'
+import type { Orders } from './reordering.ts'
+import { usOf } from '../instances/timers.ts'
+
+/** What a run that is over knows of its faults. */
+export interface EndedRun extends FaultRun {
+  readonly endUs: number
+  readonly orders: Orders | null
+}
+
+/**
+ * Returns the faults whose time, call, or message never came, or that found no target to act on.
+ * Each fault is recorded when it acts, because its target may be gone by the end of the run.
+ * Callers identify faults by value, so a fault is not listed if an equal one was triggered.
+ */
+export function idleFaults(sim: EndedRun, faults: readonly Fault[]): Fault[] {
+  if (faults.length === 0) return []
+  const triggered = [
+    ...sim.triggeredFaults,
+    ...sim.network.appliedFaults(),
+    ...(sim.orders?.appliedFaults() ?? []),
+    ...faults.filter((fault) => isOngoingPartition(sim, fault)),
+  ]
+  const keys = new Set(triggered.map(toKey))
+  return faults.filter((fault) => !keys.has(toKey(fault)))
+}
+
+/** A partition also isolates instances that start after it begins. */
+function isOngoingPartition({ endUs, network }: EndedRun, fault: Fault): boolean {
+  if (fault.kind !== 'partition') return false
+  return usOf(fault.fromMs) <= endUs && endUs < usOf(fault.untilMs) && network.separates(fault)
+}
+
+/** The network keeps its own copies of link faults, which have the derived field `byUs`. */
+function toKey(fault: object): string {
+  const fields = Object.entries(fault).filter(([name]) => name !== 'byUs')
+  return JSON.stringify(fields.sort(([a], [b]) => (a < b ? -1 : 1)))
+}

@@ -1,0 +1,223 @@
+import { expect, test } from 'vitest'
+import { type Code, run } from '../../../tests/engine/harness.ts'
+import { crash, start, stop } from '../../../tests/engine/lab-words.ts'
+
+const server: Code = ({ handle, self, work }) => {
+  handle('get', async () => {
+    await work(20)
+    return self.instance
+  })
+}
+
+test('platform: an instance is started, takes its turn, finishes what it has and is gone', async () => {
+  // Ordered at 0, there at 50; the second of two calls at 60 is its, and takes until 80.
+  const scaler: Code = async ({ call, instances, log, platform, sleep }) => {
+    log(instances('server').join())
+    const name = await platform.start('server')
+    log(name, instances('server').join())
+    await sleep(10)
+    const answers = [call('server', 'get'), call('server', 'get')]
+    const gone = platform.stop(name, { drainMs: 100 })
+    log(instances('server').join(), await Promise.all(answers))
+    await gone
+    log('gone')
+  }
+  const ran = await run({ services: { server: { code: server, startMs: 50 }, scaler }, endMs: 200 })
+  expect(ran.logged).toMatchInlineSnapshot(`
+    [
+      "0 server#1",
+      "50 server#2 server#1,server#2",
+      "80 server#1 ["server#1","server#2"]",
+      "80 gone",
+    ]
+  `)
+  expect(ran.text('launch', 'restart', 'drain', 'stop', 'obeyed')).toMatchInlineSnapshot(`
+    "
+    0.000 000 s  scaler    launch   · server#2 takes 50 ms
+    0.050 000 s  server#2  restart  joins
+    0.050 000 s  scaler    obeyed   · server#2 is ready
+    0.060 000 s  scaler    drain    · server#2 has 100 ms to finish
+    0.080 000 s  server#2  stop     it had finished
+    0.080 000 s  scaler    obeyed   · server#2 is gone
+    "
+  `)
+})
+
+test('platform: one whose time is up goes, and who waits for it learns so; its name is free', async () => {
+  const client: Code = async ({ call, log, platform }) => {
+    const lost = call('server#2', 'get').catch((error) => log(error.code, error.message))
+    await platform.stop('server#2', { drainMs: 5 })
+    await lost
+    log(await platform.start('server'))
+    await platform.stop('server#2')
+    await call('server#2', 'get').catch((error) => log(error.code, error.message))
+  }
+  const ran = await run({ services: { server: { code: server, replicas: 2 }, client } })
+  expect(ran.logged).toMatchInlineSnapshot(`
+    [
+      "5 lost server#2 was stopped: connection lost",
+      "5 server#2",
+      "5 refused server#2 is down: connection refused",
+    ]
+  `)
+})
+
+test('platform: of a service that grew from one, the first is reached alone as well', async () => {
+  const server: Code = ({ handle, self }) => {
+    handle('who', () => self.instance)
+  }
+  const client: Code = async ({ call, instances, log, platform }) => {
+    await platform.start('server')
+    log(instances('server'))
+    for (const name of ['server#1', 'server#1', 'server#2', 'server', 'server']) {
+      log(name, await call(name, 'who'))
+    }
+  }
+  const faults = [crash('server#1').at(50), crash('server').at(60)]
+  const ran = await run({ services: { server, client }, faults })
+  expect(ran.logged).toMatchInlineSnapshot(`
+    [
+      "0 ["server","server#2"]",
+      "0 server#1 server",
+      "0 server#1 server",
+      "0 server#2 server#2",
+      "0 server server",
+      "0 server server#2",
+    ]
+  `)
+  expect(ran.text('crash')).toMatchInlineSnapshot(`
+    "
+    0.050 000 s  server    crash    at 50 ms
+    0.060 000 s  server#2  crash    at 60 ms
+    "
+  `)
+})
+
+test('platform: versions and places are as asked, else the first and the emptiest', async () => {
+  const shop: Code = ({ log, self }) => log(self.instance, self.version, self.place)
+  const client: Code = async ({ log, platform, instances }) => {
+    await platform.start('shop', { version: 'v2' })
+    await platform.start('shop', { place: 'eu' })
+    log(instances('shop', 'eu'))
+    const told = (error: unknown) => log(String(error))
+    await (async () => platform.start('shop', { version: 'v3' }))().catch(told)
+    await (async () => platform.start('shop', { place: 'mars' }))().catch(told)
+    await platform.stop('client#7').catch(told)
+  }
+  const places = ['eu', 'us', 'asia']
+  const service = { code: shop, replicas: 4, places, versions: ['v1', 'v2'] }
+  const ran = await run({ services: { shop: service, client } })
+  expect(ran.logged).toMatchInlineSnapshot(`
+    [
+      "0 shop#1 v1 eu",
+      "0 shop#2 v1 us",
+      "0 shop#3 v1 asia",
+      "0 shop#4 v1 eu",
+      "0 shop#5 v2 us",
+      "0 shop#6 v1 eu",
+      "0 ["shop#1","shop#4","shop#6"]",
+      "0 TypeError: There is no shop@v3.ts: shop has the versions v1, v2",
+      "0 TypeError: shop has no place 'mars' (it has: eu, us, asia)",
+      "0 TypeError: There is no instance 'client#7' to stop",
+    ]
+  `)
+})
+
+test('platform: who is stopped before it starts, or fails then, is told of', async () => {
+  const server: Code = ({ self }) => {
+    if (self.version === 'v2') throw new RangeError('no such setting')
+  }
+  const client: Code = async ({ log, platform }) => {
+    const told = (error: { code: string; message: string }) => log(error.code, error.message)
+    const started = platform.start('server').catch(told)
+    await platform.stop('server#2')
+    await started
+    await platform.start('server', { version: 'v2' }).catch(told)
+  }
+  const service = { code: server, startMs: 10, versions: ['v1', 'v2'] }
+  const ran = await run({ services: { server: service, client } })
+  expect(ran.logged).toMatchInlineSnapshot(`
+    [
+      "0 refused server#2 was stopped before it had started",
+      "10 failed server#2 died: its start failed: RangeError: no such setting",
+    ]
+  `)
+  expect(ran.sim.problem).toBeNull()
+})
+
+test('platform: a consumer that is stopped keeps what it has and gets no more', async () => {
+  const worker: Code = ({ consume, log, self, sleep }) => {
+    consume('jobs', async (job) => {
+      await sleep(30)
+      log(`${self.instance} did ${job}`)
+    })
+  }
+  const client: Code = async ({ enqueue }) => {
+    for (const job of [1, 2, 3, 4]) await enqueue('jobs', job)
+  }
+  const faults = [stop('worker#1', { drainMs: 1_000 }).at(10), start('worker').at(100)]
+  const ran = await run({ services: { worker: { code: worker, replicas: 2 }, client }, faults })
+  expect(ran.logged).toMatchInlineSnapshot(`
+    [
+      "30 worker#1 did 1",
+      "30 worker#2 did 2",
+      "60 worker#2 did 3",
+      "90 worker#2 did 4",
+    ]
+  `)
+  expect(ran.text('drain', 'stop', 'requeue')).toMatchInlineSnapshot(`
+    "
+    0.010 000 s            drain    · worker#1 has 1 s to finish
+    0.030 000 s  worker#1  stop     it had finished
+    "
+  `)
+})
+
+test('platform: what a stopped consumer leaves behind another gets', async () => {
+  const worker: Code = ({ consume, log, self, sleep }) => {
+    consume('jobs', async (job) => {
+      await sleep(30)
+      log(`${self.instance} did ${job}`)
+    })
+  }
+  const client: Code = ({ enqueue }) => enqueue('jobs', 1)
+  const services = { worker: { code: worker, replicas: 2 }, client }
+  const ran = await run({ services, faults: [stop('worker#1', { drainMs: 5 }).at(10)] })
+  expect(ran.logged).toEqual(['45 worker#2 did 1'])
+})
+
+test('platform: a start reuses the lowest stopped name, but never that of a crashed instance', async () => {
+  const counter: Code = ({ handle }) => {
+    let count = 0
+    handle('count', () => ++count)
+  }
+  const client: Code = async ({ call, log, platform, sleep }) => {
+    await call('server#2', 'count')
+    await sleep(10)
+    await platform.stop('server#3')
+    await platform.stop('server#2')
+    for (let i = 0; i < 3; i++) log(await platform.start('server'))
+    log(await call('server#2', 'count'))
+  }
+  const { logged } = await run({
+    services: { server: { code: counter, replicas: 3 }, client },
+    faults: [crash('server#1').at(5)],
+  })
+  expect(logged).toEqual(['10 server#2', '10 server#3', '10 server#4', '10 1'])
+})
+
+test('platform: a name is not reused while its instance drains, or in another place', async () => {
+  const client: Code = async ({ call, log, platform, sleep }) => {
+    void call('server#1', 'get')
+    await sleep(1)
+    const stopped = platform.stop('server#1', { drainMs: 100 })
+    log(await platform.start('server', { place: 'eu' }))
+    await stopped
+    log(await platform.start('server', { place: 'us' }))
+    log(await platform.start('server', { place: 'eu' }))
+  }
+  const { logged } = await run({
+    services: { server: { code: server, replicas: 2, places: ['eu', 'us'] }, client },
+  })
+  expect(logged).toEqual(['1 server#3', '20 server#4', '20 server#1'])
+})

@@ -1,0 +1,62 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { textOfFile } from './decode-text.ts'
+import { readLooseJson } from './lenient-json.ts'
+
+const whole = { theme: 'dark', layout: { folded: ['Traffic', 'Data'], sizes: { a: -1.5e3 } } }
+
+test.each([
+  ['a comma too many', '{"a": [1, 2,], "b": {"c": true,},}', { a: [1, 2], b: { c: true } }],
+  ['a comma too few', '{"a": 1\n "b": "x // y"}', { a: 1, b: 'x // y' }],
+  ['comments', '// mine\n{"a": 1, /* not 2 */ "b": null} // end', { a: 1, b: null }],
+])('loose JSON: %s costs nothing', (_what, text, value) => {
+  expect(readLooseJson(text)).toEqual({ value, lost: [], isStrict: false })
+})
+
+test.each([
+  ['half a file', '{"a": 1, "b": {"c": 2, "d": "e', { a: 1, b: { c: 2 } }, 3],
+  ['a line that does not end', '{"a": "one,\n"b": 2}', { b: 2 }, 1],
+  ['a word without quotes', '{"a": yes, b: 2, "c": 3}', { c: 3 }, 2],
+  ['typographic quotes', '{“a”: “one”, "b": {“c”: 1}}', { b: {} }, 2],
+  ['more behind it', '{"a": 1}}', { a: 1 }, 1],
+  ['nothing', '', undefined, 0],
+  ['a page of the web', '<!doctype html>', undefined, 1],
+  ['comments without end', `{"a": 1, ${'/* '.repeat(200_000)}`, { a: 1 }, 1],
+  ['brackets without end', '['.repeat(100_000), expect.any(Array), expect.any(Number)],
+])('loose JSON: %s costs what is damaged', (_what, text, value, lost) => {
+  const read = readLooseJson(text)
+  expect(read.value).toEqual(value)
+  expect(read.lost.length).toEqual(lost)
+})
+
+test('loose JSON: what is whole is read as JSON is, and whatever its end, its beginning is', () => {
+  fc.assert(
+    fc.property(fc.dictionary(fc.string(), fc.jsonValue(), { minKeys: 1 }), (value) => {
+      const text = JSON.stringify(value)
+      expect(readLooseJson(text)).toEqual({ value: JSON.parse(text), lost: [], isStrict: true })
+      const loose = readLooseJson(`${text.slice(0, -1)},}`)
+      expect(loose).toEqual({ value: JSON.parse(text), lost: [], isStrict: false })
+      const last = Object.keys(value).at(-1)!
+      const { [last]: _, ...others } = value
+      const cut = text.slice(0, JSON.stringify(others).length)
+      expect(readLooseJson(cut).value).toEqual(JSON.parse(JSON.stringify(others)))
+    }),
+    { numRuns: 200 },
+  )
+})
+
+test('file text: UTF-8 and UTF-16, with and without a mark; nothing is guessed of others', () => {
+  const text = `${JSON.stringify(whole)}\r\n“ü” 🚀`
+  const utf8 = Buffer.from(text)
+  const little = Buffer.from(text, 'utf16le')
+  const big = Buffer.from(little).swap16()
+  const mark = Buffer.from('\uFEFF', 'utf16le')
+  expect(textOfFile(utf8)).toBe(text)
+  expect(textOfFile(Buffer.concat([Buffer.from('\uFEFF'), utf8]))).toBe(text)
+  expect(textOfFile(little)).toBe(text)
+  expect(textOfFile(big)).toBe(text)
+  expect(textOfFile(Buffer.concat([mark, little]))).toBe(text)
+  expect(textOfFile(Buffer.concat([Buffer.from(mark).swap16(), big]))).toBe(text)
+  expect(textOfFile(new Uint8Array(0))).toBe('')
+  expect(textOfFile(Buffer.from('für', 'latin1'))).toBeNull()
+})

@@ -1,0 +1,284 @@
+import { expect, test } from 'vitest'
+import { drawn, TraceWriter } from '../../tests/fixtures/trace.ts'
+import type { LabDescription } from '../protocol/lab-description.ts'
+import { parseBlocks } from './parse-blocks.ts'
+import { placeOf, type Traced } from './resolve-instant.ts'
+import { linksIn } from './links.ts'
+import { provedCards, provedNote } from './verify-note.ts'
+import type { MakeRun } from './run-cache.ts'
+
+/**
+ * Two customers buy; the second's seat is slow to come, and payments is cut off:
+ *
+ *     1 ready order   2 buy A   3 buy B   4 A: reserve   5 B: reserve   6 A: answer
+ *     7 partition   8 B: reserve lost   9 B: timeout   10 B: release   11 A: charge
+ *     12 breaker open   13 crash order   14 restart   15 ready   16 join   17 ready order#2
+ */
+function traced(): Traced {
+  const trace = new TraceWriter()
+  trace.lane('buyers', 'load')
+  trace.row('ready', { lane: 'order' })
+  const a = trace.row('arrive', { lane: 'buyers', peer: 'order', name: 'buy' })
+  const b = trace.row('arrive', { lane: 'buyers', peer: 'order', name: 'buy' })
+  const call = (request: number, name: string, peer: string) =>
+    trace.row('send', { lane: 'order', peer, name, request })
+  const first = call(a, 'reserve', 'seats')
+  const second = call(b, 'reserve', 'seats')
+  const end = { lane: 'order', peer: 'seats', name: 'reserve' }
+  trace.row('resume', { ...end, request: a, value: first })
+  trace.row('partition', { lane: 'order', peer: 'payments' })
+  trace.row('drop', { ...end, request: b })
+  trace.row('reject', { ...end, request: b, value: second, payload: { code: 'timeout' } })
+  call(b, 'release', 'seats')
+  call(a, 'charge', 'payments')
+  trace.row('state', { lane: 'order', name: 'breaker', payload: 'open' })
+  trace.row('crash', { lane: 'order' })
+  const back = trace.row('restart', { lane: 'order' })
+  trace.row('ready', { lane: 'order', parent: back })
+  const joins = trace.row('restart', { lane: 'order#2' })
+  trace.row('ready', { lane: 'order#2', parent: joins })
+  trace.row('query', { lane: 'order', name: 'insert into "orders" select * from carts' })
+  trace.row('query', { lane: 'order', name: 'with x as (update carts set a = 1) select * from x' })
+  trace.row('query', { lane: 'order', name: 'commit' })
+  trace.row('nack', { lane: 'order', peer: 'broker', name: 'carts', payload: { name: 'Empty' } })
+  const check = { judged: true, count: 1 }
+  const checks = [
+    {
+      ...check,
+      name: 'Seats end',
+      kind: 'always',
+      held: false,
+      witness: { event: 9, because: '' },
+    },
+    {
+      ...check,
+      name: 'Half is sold',
+      kind: 'sometimes',
+      held: true,
+      witness: { event: 0, because: '' },
+    },
+    { ...check, name: 'All is well', kind: 'always', held: true, witness: null },
+    { ...check, name: 'It rains', kind: 'sometimes', held: false, witness: null },
+  ] as const
+  return { trace: trace.reader(), result: { scenario: 'rush', checks } }
+}
+
+const run = traced()
+const lab = {
+  variants: ['pattern'],
+  scenarios: [{ id: 'rush', variant: 'pattern', seed: 1 }],
+  knobs: [],
+  charts: [{ title: 'Waits' }],
+  checks: run.result.checks,
+} as unknown as LabDescription
+
+/** Where the links of a paragraph lead. */
+const places = (paragraph: string) =>
+  [...linksIn(parseBlocks(paragraph))].flatMap((link) =>
+    link.kind === 'instant' ? [placeOf(link.at, lab, run)] : [],
+  )
+const links = (...whats: readonly string[]) => places(whats.map((it) => `[x](@${it})`).join(' '))
+
+test('instants: the next after the one before, in its request if there is one', () => {
+  expect(links('rush/pattern/call:reserve', 'answer:reserve', 'call:charge')).toEqual([4, 6, 11])
+  expect(links('rush/pattern/call:reserve,2', 'timeout:reserve', 'call:release')).toEqual([
+    5, 9, 10,
+  ])
+  // Nothing of B's request follows but another's.
+  expect(links('rush/pattern/timeout', 'call:charge')).toEqual([9, 11])
+  // A run that is named again is told from its beginning.
+  expect(links('call:charge', 'rush/pattern/call:reserve')).toEqual([11, 4])
+})
+
+test('instants: the answer to a request from outside, with and without a network between', () => {
+  const trace = new TraceWriter()
+  trace.lane('buyers', 'load')
+  const near = trace.row('arrive', { lane: 'buyers', peer: 'order', name: 'buy' })
+  const far = trace.row('send', { lane: 'buyers', peer: 'order', name: 'buy' })
+  const reply = { lane: 'order', peer: 'buyers', name: 'buy' }
+  trace.row('reply', { ...reply, request: far })
+  trace.row('reply', { ...reply, request: near })
+  trace.row('resume', { lane: 'buyers', peer: 'order', name: 'buy', request: far })
+  const both = { ...run, trace: trace.reader() }
+  const found = [...linksIn(parseBlocks('[a](@answer:buy,1) [b](@answer:order.buy,2)'))]
+  expect(found.map((link) => link.kind === 'instant' && placeOf(link.at, lab, both))).toEqual([
+    4, 5,
+  ])
+})
+
+test('instants: every word finds its event', () => {
+  const found = (what: string) => links(what)[0]
+  expect(
+    Object.fromEntries(
+      [
+        ['partition:payments', 'partition:order', 'drop:reserve', 'call:seats.release'],
+        [
+          'breaker=open',
+          'crash:order',
+          'restart:order',
+          'start:order',
+          'end',
+          'check:seats',
+          'check:half',
+        ],
+        ['insert:orders', 'update:carts', 'select:x', 'commit:order', 'fail:Empty', 'rush/pattern'],
+      ]
+        .flat()
+        .map((what) => [what, found(what)]),
+    ),
+  ).toEqual({
+    'partition:payments': 7,
+    'partition:order': 7,
+    'drop:reserve': 8,
+    'call:seats.release': 10,
+    'breaker=open': 12,
+    'crash:order': 13,
+    'restart:order': 14,
+    'start:order': 17,
+    'insert:orders': 18,
+    'update:carts': 19,
+    'select:x': 19,
+    'commit:order': 20,
+    'fail:Empty': 21,
+    end: 21,
+    'check:seats': 9,
+    'check:half': 21,
+    'rush/pattern': 7,
+  })
+})
+
+test('instants: what does not happen is a sentence, and what follows is found all the same', () => {
+  expect(links('crash:order', 'call:reserve', 'crashed', 'start')).toMatchInlineSnapshot(`
+    [
+      13,
+      "\`call:reserve\` happens only before \`crash:order\`, the link in front of it: tell it first, or count (\`call:reserve,1\`).",
+      "There is no "crashed": there are crash, restart, start, launch, drain, stop, pause, unpause, slow, unslow, partition, heal, drop, duplicate, delay, call, answer, timeout, refused, lost, fail, publish, deliver, dead, copy, assign, select, insert, update, delete, commit, check and end. Did you mean crash? A value in \`state\` is name=value.",
+      17,
+    ]
+  `)
+  expect(
+    [
+      'breaker=opened',
+      'braker=open',
+      'call:resrve',
+      'call:reserve,20',
+      'pause:order',
+      'check:all',
+      'check:it-rains',
+    ].map((what) => links(what)[0]),
+  ).toMatchInlineSnapshot(`
+    [
+      "\`breaker=opened\` does not happen: \`breaker\` was open.",
+      "\`braker=open\` does not happen: in \`state\` there is breaker. Did you mean breaker?",
+      "\`call:resrve\` does not happen: there are buy, order.buy, reserve, seats.reserve, release, seats.release, charge and payments.charge. Did you mean reserve?",
+      "\`call:reserve,20\` does not happen: there are 2.",
+      "\`pause:order\` does not happen, nor anything of the kind.",
+      ""All is well" held: there is no place where it fails.",
+      ""It rains" was not seen: there is no place where it happens.",
+    ]
+  `)
+})
+
+test('instants: a run is entered at the first fault that meets it at work, or deep in a request', () => {
+  const drawnRun = (faults: string) => ({
+    ...run,
+    trace: drawn(`
+      load buyers
+      0     order#2  slow
+      1000  buyers   arrive  →order buy
+      1100  order    query   "select" <2 #2 :4
+      1200  order    send    →seats reserve <2 #2 :7
+      1300  buyers   arrive  →order buy
+      1400  seats    receive →order reserve <4 #2 :3
+      1500  seats    reply   →order reserve <6 #2 =4 :5
+      ${faults}
+    `),
+  })
+  const [link] = linksIn(parseBlocks('[so](@rush/pattern)'))
+  const place = (faults: string) =>
+    link?.kind === 'instant' && placeOf(link.at, lab, drawnRun(faults))
+  expect([place('1600 order crash'), place('1600 order log')]).toEqual([8, 6])
+})
+
+test('instants: a run without a fault begins at its first request from outside', () => {
+  const trace = new TraceWriter()
+  trace.lane('buyers', 'load')
+  trace.row('ready', { lane: 'order' })
+  trace.row('send', { lane: 'order', peer: 'seats', name: 'health' })
+  trace.row('send', { lane: 'buyers', peer: 'order', name: 'buy' })
+  const quiet = { ...run, trace: trace.reader() }
+  const [link] = linksIn(parseBlocks('[so](@rush/pattern)'))
+  expect(link?.kind === 'instant' && placeOf(link.at, lab, quiet)).toBe(3)
+})
+
+async function proved(text: string): Promise<readonly string[]> {
+  const file = `---\ntitle: T\nsummary: S\nchapter: C\n---\n${text}\n`
+  const makeRun = (async () => run) as unknown as MakeRun
+  const proofs = await provedNote(file, lab, makeRun)
+  return proofs.map(({ line, event, problem }) => `${line}: ${problem ?? event}`)
+}
+
+test('questions: the run decides which answer is right', async () => {
+  const ask = (...answers: readonly string[]) =>
+    `> [Cut off](@rush/pattern/partition). **And then?**\n${answers.map((it, at) => `> ${at + 1}. ${it}\n`).join('')}`
+  // Each answer is looked for behind the question, not behind the answer above it.
+  expect(await proved(ask('Nothing', '[It dies](@crash:order)'))).toEqual(['6: 7', '8: 13'])
+  expect(await proved(ask('[It opens](@breaker=open)', '[Closes](@breaker=closed)'))).toEqual([
+    '6: 7',
+    '7: 12',
+    '8: null',
+  ])
+  expect(await proved(ask('Nothing', 'Something'))).toEqual([
+    '6: 7',
+    '6: No answer is a link: which one does the run prove?',
+  ])
+  expect(await proved(ask('[Dies](@crash:order)', '[Opens](@breaker=open)'))).toEqual([
+    '6: 7',
+    '7: 13',
+    '7: Two answers are links, and both come true: `@crash:order`, `@breaker=open`.',
+    '8: 12',
+  ])
+  // Five of them, or a list within a list, are an ordinary quotation.
+  expect(parseBlocks(ask('a', 'b', 'c', 'd', 'e'))[0]?.kind).toBe('quote')
+  expect(parseBlocks('> 1. a')[0]?.kind).toBe('quote')
+})
+
+test('proof: instants need a run, and a title that is a pane', async () => {
+  expect(
+    await proved(
+      '[a](@crash:order)\n\n[a](@rush/pattern "Waits") [b](@crash "Wait") [c](@end "tables")',
+    ),
+  ).toEqual([
+    '6: The first moment names no run: `@scenario/variant/…`.',
+    '8: 7',
+    '8: There is no pane "Wait": there are latency, errors, throughput, sequence, tables, checks and Waits. Did you mean Waits?',
+    '8: 21',
+  ])
+})
+
+test('cards: the answer goes on where the question stands', async () => {
+  const proofs = await provedCards(
+    `## First
+
+None.
+
+## 1. A seat [is slow](@rush/pattern/call:reserve,2). What does the [order](@timeout) do?
+
+It lets [the seat](@call:release) go, not [the first](@answer:reserve).
+
+## And [then](@call:charge)?
+
+So.
+`,
+    {},
+    lab,
+    (async () => run) as unknown as MakeRun,
+  )
+  expect(proofs.map(({ line, event, problem }) => `${line}: ${problem ?? event}`)).toEqual([
+    '5: 5',
+    '5: 9',
+    '7: 10',
+    '7: `answer:reserve` happens only before `call:release`, the link in front of it: tell it first, or count (`answer:reserve,1`). (rush, pattern, seed 1)',
+    '9: The first moment names no run: `@scenario/variant/…`.',
+  ])
+})

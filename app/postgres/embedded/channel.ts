@@ -1,0 +1,85 @@
+/** Messages to Postgres and back, over one connection. */
+import { Answer, type Description, Status, undescribed } from '../wire/response-parser.ts'
+import type { DateClass, Times } from '../wire/decode-values.ts'
+import type { PostgresPort } from '../wire/port.ts'
+import { ended, explainParameterCount, mustSucceed } from '../sql/rejected-statements.ts'
+import { type EncodedParams, Twofold } from '../wire/encode-params.ts'
+import { Wire } from '../wire/message-writer.ts'
+
+/** Has what lies in {@link wire} executed; {@link answer} holds what came of it. */
+export class Line {
+  readonly answer: Answer
+  readonly wire: Wire
+  /** How the backend ended; null while it lives. */
+  fatal: string | null = null
+
+  constructor(port: PostgresPort, dates: DateClass) {
+    this.answer = new Answer(port, dates)
+    this.wire = new Wire(port)
+  }
+
+  /** Goes on after a restore of the database. */
+  reset(): void {
+    this.wire.clear()
+    this.answer.status = Status.idle
+    this.fatal = null
+  }
+
+  /**
+   * Executes the unnamed statement, as `pg` does. PostgreSQL parses and plans it on every call, so
+   * literals such as `'now'`, the search path, and the plan never come from an earlier call.
+   */
+  execute(sql: string, params: EncodedParams): void {
+    const { answer, wire } = this
+    const description = undescribed()
+    // The text of a date or an array depends on whether the parameter has a JSON type.
+    if (params.some((param) => param instanceof Twofold)) {
+      wire.parse('', sql)
+      wire.describe('')
+      wire.sync()
+      this.send(description)
+      if (answer.error !== null) return
+    }
+    wire.parse('', sql)
+    wire.bind('', params, description.types)
+    wire.describePortal()
+    wire.execute()
+    wire.sync()
+    this.send(description)
+    answer.error = explainParameterCount(answer.error, params.length)
+  }
+
+  /** A statement of ours; answers its rows. Throws when it fails. */
+  command(sql: string, times?: Times): unknown[] {
+    this.wire.query(sql)
+    this.send(undescribed(), times)
+    mustSucceed(this.answer.error)
+    return this.answer.rows
+  }
+
+  /** The same between a service's statements: that the database ends over it is theirs to hear. */
+  commandOrEnd(sql: string): unknown[] {
+    try {
+      return this.command(sql)
+    } catch (error) {
+      if (this.fatal === null) throw error
+      return []
+    }
+  }
+
+  /** Sends the messages in {@link wire} and reads the response into {@link answer}. */
+  send(description: Description = undescribed(), times?: Times): void {
+    if (this.fatal === null) {
+      try {
+        this.answer.read(this.wire.send(), description, times)
+        return
+      } catch (thrown) {
+        // The port's error belongs to another realm: only its words may go on.
+        this.fatal = String((thrown as { message?: unknown }).message ?? thrown)
+      }
+    }
+    this.wire.clear()
+    this.answer.refuse(ended(this.fatal))
+    this.answer.status = Status.idle
+  }
+}

@@ -1,0 +1,335 @@
+/** One job after another against the connection, and what it costs. */
+import { type DatabaseErrorFields, refusal } from '../wire/response-parser.ts'
+import type { Connection } from './connection.ts'
+import type { History } from './change-log.ts'
+import type { Costs, HistoryRow, Job, Session, Transaction } from '../job.ts'
+import { explained } from '../sql/error-hints.ts'
+import { PageCount } from './page-counter.ts'
+import type { PostgresPort } from '../wire/port.ts'
+import { sessionCodes } from '../sql/session-sql.ts'
+import { SessionTimeouts } from './session-timeouts.ts'
+import { classifyStatement, type Statement } from './statement-cache.ts'
+import {
+  abortSql,
+  canRunInBlock,
+  type Deadline,
+  failAtDeadline,
+  missesDeadline,
+  needsAutocommit,
+} from '../timeouts.ts'
+import { flushWalSql, mentionsVacuum } from '../sql/vacuum.ts'
+import { warnings } from '../sql/sql-warnings.ts'
+
+/** What the execution of statements depends on. */
+export interface ExecutionOptions {
+  readonly costs: Costs
+  /** Service by table name, of all databases of the run: for the sentence in an error. */
+  readonly owners: ReadonlyMap<string, string>
+}
+
+/** What the execution of one job needs to know about the run. */
+export interface JobContext {
+  nowUs(): number
+  slownessOf(job: Job): number
+  /** Reports a warning at the line of the job. */
+  warn(job: Job, message: string): void
+}
+
+/** Why a job is refused that Postgres itself would take otherwise. */
+export const mistakes = {
+  over: refusal(
+    '25P01',
+    'this transaction has ended: its statements must be awaited inside its body',
+  ),
+  rolledBack: refusal(
+    '25P02',
+    'a statement of this transaction had failed, so commit rolled it back',
+  ),
+  endedInside: refusal('2D000', 'the transaction was ended by a statement inside its body'),
+  begunAlone: refusal('0A000', 'a transaction was begun by a statement: use db.transaction'),
+  leftOpen: refusal('0A000', 'db.migrate left a transaction open: leave out begin and commit'),
+} as const
+const writing = /^(INSERT|UPDATE|DELETE|MERGE|COPY|TRUNCATE)/
+
+/**
+ * Whether a statement is a write command. Any other statement counts as a write if PostgreSQL
+ * assigned a transaction ID to it.
+ */
+export const hasWritten = (statement: Statement | null, tag: string): boolean =>
+  statement !== null && (statement.kind === 'schema' || writing.test(tag))
+
+/** How {@link Execution.applied} names a migration. */
+export const migrationKey = (service: string, sql: string): string => `${service}\0${sql}`
+
+/** Executes jobs one by one over a connection, and knows the open transaction. */
+export class Execution {
+  /** Migrations in the database: {@link migrationKey} of each. */
+  readonly applied = new Set<string>()
+  /** The open transaction. */
+  holder: Transaction | null = null
+  /** Whether the last job released an advisory lock. */
+  hasUnlocked = false
+  readonly timeouts: SessionTimeouts
+  readonly #context: JobContext
+  readonly #connection: Connection
+  readonly #port: PostgresPort
+  readonly #history: History | null
+  readonly #options: ExecutionOptions
+  /** The last statement changed settings only. */
+  #wasSetting = false
+  /** Whether the last statement wrote. */
+  #hasWritten = false
+  /** The deadline of the current job, until the job has been checked against it. */
+  #deadline: Deadline | null = null
+  /** Where a page costs something. */
+  readonly #pages: PageCount | null
+
+  constructor(
+    connection: Connection,
+    port: PostgresPort,
+    history: History | null,
+    options: ExecutionOptions,
+    context: JobContext,
+  ) {
+    this.#context = context
+    this.timeouts = new SessionTimeouts(connection)
+    this.#connection = connection
+    this.#port = port
+    this.#history = history
+    this.#options = options
+    this.#pages = options.costs.pageUs ? new PageCount(connection) : null
+  }
+
+  /** A run begins, with these migrations in the database. */
+  reset(applied: Iterable<string>): void {
+    this.holder = null
+    this.applied.clear()
+    for (const key of applied) this.applied.add(key)
+    this.#pages?.reset()
+    this.timeouts.reset(this.applied)
+  }
+
+  /**
+   * Executes a job and returns the row changes that it made visible. `startedUs` is earlier than
+   * the current time if the job has waited for an advisory lock.
+   */
+  execute(job: Job, startedUs: number): readonly HistoryRow[] {
+    const { session, control, transaction } = job
+    this.hasUnlocked = false
+    job.result = null
+    job.error = null
+    job.costUs = this.#options.costs.statementUs
+    if (transaction !== null && control !== 'begin' && transaction !== this.holder) {
+      this.#fail(job, transaction.terminatedBy ?? mistakes.over)
+      return []
+    }
+    if (this.#pages !== null) job.pages = 0
+    this.#pages?.begin(session)
+    const nowUs = this.#context.nowUs()
+    const timeouts = this.timeouts.before(job, nowUs)
+    const isLimited = control === 'none' || control === 'migrate'
+    this.#deadline = (isLimited && timeouts?.forStatement(startedUs)) || null
+    const changes = this.#execute(job)
+    this.#chargePages(job)
+    if (timeouts === undefined) return changes
+    if (this.#missesDeadline(job)) this.#context.warn(job, warnings.notCanceled)
+    const wasIdleLimited = timeouts.valueUs('idle_session_timeout') > 0
+    this.timeouts.read(session, nowUs)
+    if (!wasIdleLimited && timeouts.valueUs('idle_session_timeout') > 0) {
+      this.#context.warn(job, warnings.idleSession)
+    }
+    return changes
+  }
+
+  /** Discards the state of a session whose connection a timeout has closed. */
+  resetSession(session: Session): void {
+    const { sessions, fatal } = this.#connection
+    if (fatal === null) sessions.enter(null)
+    sessions.end(session)
+    this.timeouts.forget(session)
+  }
+
+  #chargePages(job: Job): void {
+    // Settings of a transaction come before its first query, so ours must not.
+    const isNone = job.control === 'begin' || job.control === 'gone' || this.#wasSetting
+    if (this.#pages === null || isNone) return
+    const pages = this.#pages.since(job.session)
+    job.pages = (job.pages ?? 0) + pages
+    job.costUs += Math.round(pages * this.#options.costs.pageUs!)
+  }
+
+  #missesDeadline(job: Job): boolean {
+    // A job that must wait for an advisory lock runs again later.
+    if (this.#deadline === null || job.error?.code === sessionCodes.taken) return false
+    const context = this.#context
+    return missesDeadline(job, this.#deadline, context.nowUs(), context.slownessOf(job))
+  }
+
+  /** Makes the job fail if it took too long, and returns whether it did. */
+  #enforceDeadline(job: Job): boolean {
+    const deadline = this.#deadline
+    if (deadline === null) return false
+    this.#chargePages(job)
+    const isLate = this.#missesDeadline(job)
+    this.#deadline = null
+    if (isLate) failAtDeadline(job, deadline, this.#context.nowUs(), this.#context.slownessOf(job))
+    return isLate
+  }
+
+  #execute(job: Job): readonly HistoryRow[] {
+    const { control, transaction } = job
+    this.#wasSetting = false
+    switch (control) {
+      case 'begin':
+        return this.#begin(job, transaction!)
+      case 'commit':
+      case 'rollback':
+        return this.#end(job, transaction!)
+      case 'gone':
+        return this.#end(job, this.holder!)
+      case 'migrate':
+        return this.#migrate(job)
+      default:
+        return transaction === null ? this.#alone(job) : this.#within(job, transaction)
+    }
+  }
+
+  #begin(job: Job, transaction: Transaction): readonly HistoryRow[] {
+    this.#connection.execute(job.session, 'begin', [], true)
+    this.#take(job)
+    if (job.error !== null) {
+      transaction.state = 'over'
+      return []
+    }
+    transaction.state = 'open'
+    this.holder = transaction
+    return []
+  }
+
+  #end(job: Job, transaction: Transaction): readonly HistoryRow[] {
+    const { session } = job
+    const wants = job.control === 'commit' ? 'commit' : 'rollback'
+    this.#connection.execute(session, wants, [], true)
+    this.#take(job)
+    const { tag, told } = this.#connection.answer
+    // Deferred triggers change rows during the commit.
+    this.#history?.add(told)
+    if (!this.#connection.isIdle) this.#connection.execute(session, 'rollback', [], true)
+    this.#release(transaction)
+    const isCommitted = wants === 'commit' && job.error === null && tag === 'COMMIT'
+    if (isCommitted && transaction.wrote) job.costUs += this.#options.costs.commitUs
+    if (wants === 'commit' && job.error === null && !isCommitted)
+      this.#fail(job, mistakes.rolledBack)
+    return this.#history?.end(isCommitted) ?? []
+  }
+
+  #within(job: Job, transaction: Transaction): readonly HistoryRow[] {
+    const statement = this.#statement(job)
+    if (this.#enforceDeadline(job)) this.#connection.execute(job.session, abortSql, [], true)
+    if (job.error === null && statement !== null) {
+      this.#history?.follow(statement, this.#connection.answer.told)
+    }
+    transaction.wrote ||= this.#hasWritten
+    if (this.#connection.isIdle) {
+      // A procedure ended it, or the backend itself.
+      this.#release(transaction)
+      if (job.error === null) this.#fail(job, mistakes.endedInside)
+      return this.#history?.end(false) ?? []
+    }
+    return []
+  }
+
+  #alone(job: Job): readonly HistoryRow[] {
+    const { session } = job
+    if (this.#deadline !== null && canRunInBlock(classifyStatement(job.sql))) {
+      const changes = this.#aloneInBlock(job)
+      if (changes !== null) return changes
+    }
+    if (mentionsVacuum(job.sql)) this.#connection.askAside(session, flushWalSql)
+    this.#statement(job)
+    const { answer } = this.#connection
+    this.#history?.add(answer.told)
+    if (!this.#connection.isIdle) {
+      this.#connection.execute(session, 'rollback', [], true)
+      this.#fail(job, mistakes.begunAlone)
+    }
+    if (job.error === null && this.#hasWritten) job.costUs += this.#options.costs.commitUs
+    return this.#history?.end(job.error === null) ?? []
+  }
+
+  /** Runs a statement so that it can be rolled back. Returns null if PostgreSQL forbids that. */
+  #aloneInBlock(job: Job): readonly HistoryRow[] | null {
+    const { session } = job
+    const connection = this.#connection
+    const { answer } = connection
+    connection.execute(session, 'begin', [], true)
+    this.#statement(job)
+    if (needsAutocommit(job.error)) {
+      connection.execute(session, 'rollback', [], true)
+      job.costUs = this.#options.costs.statementUs
+      return null
+    }
+    this.#history?.add(answer.told)
+    this.#enforceDeadline(job)
+    connection.execute(session, job.error === null ? 'commit' : 'rollback', [], true)
+    this.#history?.add(answer.told)
+    if (answer.error !== null) this.#fail(job, answer.error)
+    if (job.error === null && this.#hasWritten) job.costUs += this.#options.costs.commitUs
+    return this.#history?.end(job.error === null) ?? []
+  }
+
+  #migrate(job: Job): readonly HistoryRow[] {
+    const { session } = job
+    const key = migrationKey(session.service, job.sql)
+    if (this.applied.has(key)) {
+      job.result = { rows: [], rowCount: 0 }
+      return []
+    }
+    if (mentionsVacuum(job.sql)) this.#connection.askAside(session, flushWalSql)
+    this.#connection.executeScript(session, job.sql)
+    this.#take(job)
+    this.#history?.add(this.#connection.answer.told)
+    if (!this.#connection.isIdle) {
+      this.#connection.execute(session, 'rollback', [], true)
+      this.#fail(job, mistakes.leftOpen)
+    }
+    if (job.error === null) this.applied.add(key)
+    job.costUs += this.#options.costs.commitUs
+    return this.#history?.end(job.error === null) ?? []
+  }
+
+  #statement(job: Job): Statement | null {
+    const connection = this.#connection
+    // Switching sessions can write to the catalog, which must not count as the statement's write.
+    if (connection.isIdle && connection.fatal === null) connection.sessions.enter(job.session)
+    const transactionId = this.#port.nextTransactionId
+    const statement = connection.execute(job.session, job.sql, job.params ?? [])
+    this.#take(job)
+    this.#hasWritten =
+      hasWritten(statement, connection.answer.tag) || this.#port.nextTransactionId !== transactionId
+    this.#wasSetting = statement?.kind === 'session'
+    return statement
+  }
+
+  /** Takes over what the connection answered, and what it cost. */
+  #take(job: Job): void {
+    const { answer } = this.#connection
+    job.error = answer.error && explained(answer.error, job.session.service, this.#options.owners)
+    job.costUs += answer.sleptUs + this.#port.waitedUs
+    this.hasUnlocked ||= answer.session.some(({ code }) => code === sessionCodes.unlock)
+    if (answer.error !== null) return
+    const { rows, rowCount } = answer
+    job.result = { rows, rowCount }
+    job.costUs += rowCount * this.#options.costs.rowUs
+  }
+
+  #release(transaction: Transaction): void {
+    transaction.state = 'over'
+    this.holder = null
+  }
+
+  #fail(job: Job, mistake: DatabaseErrorFields): void {
+    job.result = null
+    job.error = mistake
+  }
+}

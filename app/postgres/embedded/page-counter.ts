@@ -1,0 +1,104 @@
+/** Pages of 8 kB that a statement touches, as Postgres counts them for every table and index. */
+import { Status } from '../wire/response-parser.ts'
+import type { Connection } from './connection.ts'
+import type { Session } from '../job.ts'
+
+/** PostgreSQL counts the current transaction separately from the earlier ones. */
+const total = (counter: string): string =>
+  `(pg_stat_get_${counter}(oid) + pg_stat_get_xact_${counter}(oid))`
+
+/**
+ * The counters of every table, index, and sequence over the life of the database. System catalogs,
+ * which have lower OIDs, are excluded, because their use depends on earlier statements.
+ */
+const countersSql = `
+select oid::int8::float8 as id, ${total('blocks_fetched')}::float8 as accesses,
+  ${total('tuples_inserted')}::float8 as inserted,
+  (${total('tuples_updated')} + ${total('tuples_deleted')})::float8 as changed,
+  case when relkind = 'r' then (pg_relation_size(oid) / 8192)::float8 end as size
+from pg_catalog.pg_class where oid >= 16384`
+
+const sizesSql = (ids: readonly number[]): string => `
+select id::int8::float8, (pg_relation_size(id) / 8192)::float8 as size
+from unnest('{${ids.join(',')}}'::oid[]) id`
+
+interface Counters {
+  readonly id: number
+  /** Buffer accesses, whether or not the page was in memory. */
+  readonly accesses: number
+  readonly inserted: number
+  /** Rows updated or deleted. */
+  readonly changed: number
+  /** The pages of a table. It is null for other relations. */
+  readonly size: number | null
+}
+
+/** Tells what each statement of a connection touched. */
+export class PageCount {
+  readonly #connection: Connection
+  /** null until a run's first statement. */
+  #counters: ReadonlyMap<number, Counters> | null = null
+
+  constructor(connection: Connection) {
+    this.#connection = connection
+  }
+
+  /** A run begins. */
+  reset(): void {
+    this.#counters = null
+  }
+
+  /** To be called before any statement. */
+  begin(session: Session): void {
+    this.#counters ??= this.#read(session)
+  }
+
+  /** Pages touched since the last time: none in a transaction that has failed. */
+  since(session: Session): number {
+    const before = this.#counters
+    const after = this.#read(session)
+    if (after === null) return 0
+    this.#counters = after
+    const increases = [...after.values()]
+      .map((now) => subtract(now, before?.get(now.id)))
+      .filter(({ accesses }) => accesses > 0)
+    const isBulkWrite = increases.some(({ inserted, changed }) => inserted + changed > 1)
+    if (isBulkWrite) return this.#estimateDistinctPages(session, increases)
+    return increases.reduce((sum, { accesses }) => sum + accesses, 0)
+  }
+
+  /**
+   * A write of many rows accesses the same few pages again for every row. PostgreSQL does not count
+   * distinct pages, so this returns an upper bound: no relation contributes more than its size, and
+   * inserted rows contribute the pages by which the table grew instead of one access each.
+   */
+  #estimateDistinctPages(session: Session, increases: readonly Counters[]): number {
+    const sql = sizesSql(increases.map(({ id }) => id))
+    const rows = this.#connection.askAside(session, sql) as { id: number; size: number }[]
+    const sizes = new Map(rows.map(({ id, size }) => [id, size]))
+    let pages = 0
+    for (const { id, accesses, inserted, size: growth } of increases) {
+      const filled = Math.min(inserted, (growth ?? inserted) + 1)
+      pages += Math.min(sizes.get(id) ?? accesses, Math.max(0, accesses - inserted) + filled)
+    }
+    return pages
+  }
+
+  #read(session: Session): Map<number, Counters> | null {
+    if (this.#connection.answer.status === Status.failed) return null
+    const rows = this.#connection.askAside(session, countersSql) as Counters[]
+    return new Map(rows.map((row) => [row.id, row]))
+  }
+}
+
+/** TRUNCATE resets some counters, so a difference is never allowed to be negative. */
+function subtract(now: Counters, before: Counters | undefined): Counters {
+  if (before === undefined) return now
+  return {
+    id: now.id,
+    accesses: Math.max(0, now.accesses - before.accesses),
+    inserted: Math.max(0, now.inserted - before.inserted),
+    changed: Math.max(0, now.changed - before.changed),
+    size: now.size === null ? null : Math.max(0, now.size - (before.size ?? 0)),
+  }
+}

@@ -1,0 +1,38 @@
+/** The connection pool of one instance, and the warning for a pool that is exhausted. */
+import type { Job, Session } from '../job.ts'
+import type { Queue } from '../embedded/queue.ts'
+import type { Remark } from '../../protocol/run.ts'
+import type { Seat } from './active-connection.ts'
+
+/** The connections of one instance, and the jobs that wait for one of them to become free. */
+export interface Pool<J extends Job> {
+  readonly session: Session
+  readonly seats: Seat<J>[]
+  readonly queue: Queue<J>
+}
+
+/** A pool in which no transaction has made progress for this long is stuck and not just busy. */
+const stuckUs = 1_000_000
+
+/** Describes a pool whose connections are all held by idle transactions when the run ends. */
+export function findExhaustion<J extends Job>(
+  { session, seats, queue }: Pool<J>,
+  size: number,
+  nowUs: number,
+): { readonly remark: Remark; readonly seats: readonly Seat<J>[] } | null {
+  const isIdle = ({ job, connection }: Seat<J>) => job === null && connection.transaction !== null
+  if (queue.length === 0 || seats.length < size || !seats.every(isIdle)) return null
+  const waiting = queue.list()
+  // Further transactions from the line that opened these ones are ordinary load, not nested use.
+  const nestedIn = ({ opener, connection }: Seat<J>) =>
+    waiting.find((job) => job.request === opener && job.line !== connection.transaction!.line)
+  const isNested = seats.every(nestedIn)
+  if (!isNested && seats.some(({ startedUs }) => nowUs - startedUs < stuckUs)) return null
+  const { line } = isNested ? nestedIn(seats[0]!)! : seats[0]!.connection.transaction!
+  const { instance, service, file } = session
+  const state = `The connection pool of ${instance} (size ${size}) was exhausted when the run ended. Every connection was held by an idle transaction, and ${waiting.length === 1 ? '1 statement was' : `${waiting.length} statements were`} waiting for a connection.`
+  const advice = isNested
+    ? 'This call needs a second connection while its request holds one, so the pool deadlocks if the transaction awaits it. Inside a transaction, use tx.query instead of db.query or db.transaction.'
+    : 'Keep slow calls out of the transaction that starts here.'
+  return { remark: { message: `${state} ${advice}`, file, line, service }, seats }
+}

@@ -1,0 +1,20 @@
+/** A statement of Orrery's that follows a service's statement in the same transaction. */
+import type { Statement } from '../embedded/statement-cache.ts'
+
+/** The SQLSTATEs of the notices that the probe sends. */
+export const probeCodes = {
+  /** The transaction has an ID, which PostgreSQL assigns at the first write. */
+  wrote: 'SESSX',
+  /** A timeout was set on the server itself, and the probe has disabled it again. */
+  realTimeout: 'SESST',
+} as const
+
+export const probeSql = 'select orrery.probe()'
+
+const probed = new Set(['select', 'with', 'values', 'table', 'explain', 'execute', 'do', 'call'])
+
+/**
+ * Whether a statement can run arbitrary code. The probe takes a snapshot, so it must not follow a
+ * statement such as SET or LOCK, after which the isolation level can still change.
+ */
+export const needsProbe = ({ command }: Statement): boolean => probed.has(command)

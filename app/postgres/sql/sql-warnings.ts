@@ -1,0 +1,73 @@
+/** Warnings about SQL that the simulation cannot treat as a production PostgreSQL server does. */
+import type { Job } from '../job.ts'
+import { statementWords } from './tokenizer.ts'
+import { parseTimeoutMs, timeoutNames } from '../timeouts.ts'
+
+const useServer = 'To simulate separate connections, set database: { sessions } in lab.ts.'
+
+export const warnings = {
+  idleSession:
+    'Orrery does not enforce idle_session_timeout. PostgreSQL would close an idle connection and discard its settings, temporary tables, and advisory locks.',
+  defaultTimeout:
+    'A timeout that ALTER ROLE or ALTER DATABASE sets has no effect in Orrery. Use SET or SET LOCAL in the service instead.',
+  lockTimeoutInRoutine:
+    'Orrery reads lock_timeout between statements, so a value that a function or a DO block sets does not limit its own lock waits. Set it in an earlier statement.',
+  migrationTimeout:
+    'A timeout that a migration sets does not apply to the connections of the service. Use SET LOCAL in each transaction that needs it.',
+  computedTimeout:
+    'This statement computes the name of a timeout setting, so Orrery does not enforce the timeout. Write the name in full, as in SET LOCAL statement_timeout.',
+  notCanceled:
+    'This statement ran longer than statement_timeout or transaction_timeout allows, and PostgreSQL would have canceled it. Orrery cannot cancel a migration or a statement that must run outside a transaction block.',
+  queueNotLimited: `This statement or its transaction waited longer than lock_timeout or statement_timeout allows. The embedded database runs one transaction at a time and does not count that wait, because PostgreSQL would wait only for a conflicting lock. ${useServer}`,
+  sharedSequences:
+    'Orrery tracks currval and lastval for each instance only if the name appears in the code of a service. This call can return a value of another instance. Write the name in full, or use INSERT … RETURNING.',
+  sharedBackend: `All instances share one backend of the embedded database, so pg_backend_pid(), pg_locks, and pg_stat_activity do not distinguish them. ${useServer}`,
+  sharedTemporary: `Temporary functions and types are visible to all instances that use the embedded database, and they survive a crash. ${useServer}`,
+  sharedSetting:
+    'A setting that UPDATE pg_settings changes applies to all instances that use the embedded database. Use SET or set_config instead.',
+} as const
+
+/** Most statements fail this test, which keeps the check cheap. */
+const candidate = /_timeout|pg_(?:backend_pid|locks|stat_activity|temp|settings)/i
+const backendState = /\b(?:pg_backend_pid|pg_locks|pg_stat_activity)\b/i
+const temporaryObject = /\b(?:function|procedure|type|domain)\s+pg_temp\s*\./i
+const settingsUpdate = /\bupdate\s+(?:pg_catalog\.)?pg_settings\b/i
+const lockTimeoutSetter =
+  /\b(?:set\s+(?:local\s+|session\s+)?|set_config\s*\(\s*'+)lock_timeout\b/gi
+const sessionTimeout = new RegExp(
+  String.raw`(?:^|;)\s*set\s+(?:session\s+)?(?:${timeoutNames.join('|')})\s*(?:=|to\b)\s*'?([^';]*)`,
+  'gim',
+)
+const none: readonly string[] = []
+
+const namesTimeout = (words: readonly string[]): boolean =>
+  timeoutNames.some((name) => words[words.indexOf(name) - 1] === 'set')
+
+const isRoutine = (words: readonly string[]): boolean =>
+  words[0] === 'do' || words.slice(1, 4).some((word) => word === 'function' || word === 'procedure')
+
+/** The warnings that follow from the text of a statement or migration that has succeeded. */
+export function findWarnings(
+  { sql, control }: Pick<Job, 'sql' | 'control'>,
+  backend: 'embedded' | 'server',
+): readonly string[] {
+  if (!candidate.test(sql)) return none
+  const statements = statementWords(sql)
+  const found: string[] = []
+  const setsDefault = (words: readonly string[]) =>
+    /^alter (?:role|user|database)$/.test(words.slice(0, 2).join(' ')) && namesTimeout(words)
+  if (statements.some(setsDefault)) found.push(warnings.defaultTimeout)
+  const direct = statements.filter((words) => !isRoutine(words) && words.includes('lock_timeout'))
+  if (statements.some(isRoutine) && [...sql.matchAll(lockTimeoutSetter)].length > direct.length) {
+    found.push(warnings.lockTimeoutInRoutine)
+  }
+  if (backend === 'server') {
+    const values = control === 'migrate' ? [...sql.matchAll(sessionTimeout)] : []
+    if (values.some(([, value]) => parseTimeoutMs(value!))) found.push(warnings.migrationTimeout)
+    return found
+  }
+  if (backendState.test(sql)) found.push(warnings.sharedBackend)
+  if (temporaryObject.test(sql)) found.push(warnings.sharedTemporary)
+  if (settingsUpdate.test(sql)) found.push(warnings.sharedSetting)
+  return found
+}

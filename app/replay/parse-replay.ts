@@ -1,0 +1,89 @@
+/** Reads a replay file, which may come from anybody: whatever is wrong with it is a sentence. */
+import { z } from 'zod'
+import { listed } from '../lab/suggestions.ts'
+import { fault, fileName, knobs, labId, seed, sourceText, variantId } from '../protocol/schemas.ts'
+import { readLooseJson } from '../formats/lenient-json.ts'
+import { type Replay, replayCharacters, replayFormat } from './replay.ts'
+
+const name = z.string().min(1).max(100)
+const digest = (digits: number) => z.string().regex(new RegExp(`^[0-9a-f]{${digits}}$`))
+/** A file's lines; what lies between them may be long, what they make together may not. */
+const source = z.array(z.string()).transform((lines) => lines.join('\n'))
+
+const file = z.strictObject({
+  orrery: z.literal(replayFormat),
+  simulation: z.int().positive().default(1),
+  lab: labId,
+  variant: variantId,
+  scenario: name,
+  seed,
+  knobs: knobs.default({}),
+  faults: z.array(fault).max(1_000).default([]),
+  withoutScenarioFaults: z.boolean().default(false),
+  exercise: name.nullable().default(null),
+  shipped: digest(16),
+  fingerprint: digest(64),
+  events: z.int().nonnegative(),
+  code: z.record(fileName, source.pipe(sourceText)).default({}),
+  batches: z.array(digest(16)).max(100_000).default([]),
+  rows: z.array(z.string().regex(/^[A-Za-z0-9+/=]{1,100}$/)).default([]),
+})
+
+/** What a replay file says, or why it can't be read, as a sentence. */
+export function readReplay(text: string): Replay | string {
+  if (text.length > replayCharacters) {
+    const most = replayCharacters / 1_000_000
+    return `This file is too long for a replay: at most ${most} million characters are read.`
+  }
+  // Editors on Windows put a mark before the first letter.
+  const { value: data, lost } = readLooseJson(text.replace(/^\uFEFF/, ''))
+  if (data === undefined) {
+    return 'This is no replay file: a replay is one JSON object, and this is not JSON.'
+  }
+  if (typeof data !== 'object' || data === null || !('orrery' in data)) {
+    return 'This is no replay file: a replay is a JSON object that begins with its format, "orrery".'
+  }
+  if (typeof data.orrery !== 'number') {
+    const found = JSON.stringify(data.orrery).slice(0, 40)
+    return `The "orrery" field of this replay must be a format number without quotes, such as ${replayFormat}, but it is ${found}.`
+  }
+  if (data.orrery !== replayFormat) {
+    return `This replay is of format ${data.orrery}; this Orrery reads format ${replayFormat}.`
+  }
+  // Half of a run would be another one.
+  if (lost[0] !== undefined) return `This replay is damaged: ${lost[0]} can't be read.`
+  const read = file.safeParse(data, { reportInput: true })
+  if (!read.success) return whatIsWrong(read.error)
+  const { orrery: _, ...replay } = read.data
+  return replay
+}
+
+/** What each field that is checked with a regular expression must contain. */
+const expectedFormats = new Map([
+  ['lab', 'a lab\'s ID of up to 64 lowercase letters, digits, and hyphens, such as "pagination"'],
+  ['variant', 'a name of up to 64 lowercase letters, digits, and hyphens, such as "pattern"'],
+  ['shipped', '16 lowercase hexadecimal digits'],
+  ['fingerprint', '64 lowercase hexadecimal digits'],
+  ['batches', '16 lowercase hexadecimal digits'],
+  ['rows', 'a line of up to 100 Base64 characters'],
+  ['code', 'the name of a service file without a folder, such as "order.ts"'],
+])
+
+function whatIsWrong({ issues }: z.ZodError): string {
+  const issue = issues[0]!
+  const at = issue.path.map(String).join('.')
+  const place = at === '' ? '' : `${at}.`
+  if (issue.code === 'unrecognized_keys') {
+    const keys = issue.keys.map((key) => `"${place}${key}"`.slice(0, 60))
+    return `This replay says ${listed(keys.slice(0, 5))}, which format ${replayFormat} does not have.`
+  }
+  if (issue.message.endsWith('received undefined')) {
+    return `This replay lacks "${at}": the file is not whole.`
+  }
+  const expected = expectedFormats.get(String(issue.path[0]))
+  if (expected !== undefined && (issue.code === 'invalid_format' || issue.code === 'invalid_key')) {
+    const found = JSON.stringify(String(issue.input).slice(0, 80))
+    return `This replay is not right at "${at.slice(0, 100)}": expected ${expected}, but found ${found}.`
+  }
+  return `This replay is not right at "${at}": ${issue.message.slice(0, 200)}.`
+}

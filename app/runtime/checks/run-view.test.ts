@@ -1,0 +1,247 @@
+import { expect, test } from 'vitest'
+import { once, run, type Setup } from '../../../tests/engine/harness.ts'
+import { crash, delay, drop, partition } from '../../../tests/engine/lab-words.ts'
+import type { Fault } from '../../sdk/orrery.d.ts'
+import { percentile, viewRun } from './run-view.ts'
+
+/** A run as checks see it. */
+async function viewOf(setup: Setup, tables = {}) {
+  const { trace: reader, sim } = await run(setup)
+  const measures = { totals: sim.metrics.totals(1_000), series: sim.metrics.series() }
+  return viewRun({ reader, tables, knobs: {}, scenario: 'calm', endMs: 1_000, measures })
+}
+
+const shop: Setup['services'] = {
+  web: ({ handle, call }) => {
+    handle('page', ({ n }) => call('store', 'get', n, { timeoutMs: 50 }))
+  },
+  store: ({ handle, sleep }) => {
+    handle('get', async (n) => {
+      await sleep(10)
+      if (n === 2) throw new Error('sold out')
+      return n * 10
+    })
+  },
+}
+const links = [{ from: '*', to: '*', latencyMs: 1 }]
+
+test('run view: calls with their outcomes, times and answers', async () => {
+  const view = await viewOf({
+    links,
+    services: shop,
+    loads: [once('web', 'page', { size: 2, startMs: 5 })],
+  })
+  const rows = view
+    .calls('store', 'get')
+    .map((one) => [
+      ...[one.from, one.to, one.payload, one.outcome, one.result, one.error],
+      ...[one.sentMs, one.startedMs, one.endMs, one.latencyMs],
+    ])
+  expect(rows).toEqual([
+    ['web', 'store', 1, 'ok', 10, undefined, 6, 7, 18, 12],
+    ['web', 'store', 2, 'failed', undefined, 'sold out', 6, 7, 18, 12],
+  ])
+  expect(view.requests().map(({ outcome, latencyMs }) => [outcome, latencyMs])).toEqual([
+    ['ok', 14],
+    ['failed', 14],
+  ])
+  expect(view.calls().length).toBe(2)
+  expect(view.calls('web').length).toBe(2)
+})
+
+test('run view: refused, lost, timed out and unanswered calls', async () => {
+  const outcomes = async (faults: Setup['faults']) => {
+    const view = await viewOf({
+      links,
+      services: shop,
+      faults: faults!,
+      loads: [once('web', 'page')],
+    })
+    return view.calls('store').map(({ outcome, endMs }) => [outcome, endMs])
+  }
+  expect(await outcomes([crash('store').at(0)])).toEqual([['refused', 3]])
+  expect(await outcomes([crash('store').at(5)])).toEqual([['lost', 6]])
+  expect(await outcomes([drop('web', 'store', 1)])).toEqual([['timeout', 51]])
+  expect(await outcomes([crash('web').at(5)])).toEqual([['pending', undefined]])
+})
+
+test('run view: an answer to the load ends its request when it gets there', async () => {
+  const outcomes = async (fault: Fault) => {
+    const view = await viewOf({
+      services: shop,
+      loads: [once('web', 'page'), once('web', 'page', { timeoutMs: 40 })],
+      faults: [fault],
+    })
+    return view.requests().map(({ outcome, endMs }) => [outcome, endMs])
+  }
+  // The connection tries again after 0.2 s.
+  expect(await outcomes(partition('clients', 'web').from(5).until(100))).toEqual([
+    ['ok', 210],
+    ['timeout', 40],
+  ])
+  expect(await outcomes(delay('web', 'clients', 1, 7))).toEqual([
+    ['ok', 17],
+    ['ok', 10],
+  ])
+  expect(await outcomes(drop('web', 'clients', 1))).toEqual([
+    ['pending', undefined],
+    ['ok', 10],
+  ])
+})
+
+test('run view: messages taken by the broker, and each delivery', async () => {
+  const view = await viewOf({
+    services: {
+      web: ({ handle, publish }) => {
+        handle('page', ({ n }) => publish('seen', { n }, { id: `page-${n}`, key: 'home' }))
+      },
+      mail: ({ subscribe }) => {
+        subscribe('seen', { retryDelayMs: 5 }, (_, { attempt }) => {
+          if (attempt === 1) throw new Error('busy')
+        })
+      },
+    },
+    loads: [once('web', 'page')],
+  })
+  expect(view.published('seen')).toMatchObject([{ id: 'page-1', from: 'web', payload: { n: 1 } }])
+  expect(view.deliveries('seen').map(({ to, attempt, atMs }) => [to, attempt, atMs])).toEqual([
+    ['mail', 1, 0],
+    ['mail', 2, 5],
+  ])
+  const keys = [...view.published('seen'), ...view.deliveries('seen')].map(({ key }) => key)
+  expect(keys).toEqual(['home', 'home', 'home'])
+  expect(view.published('nothing')).toEqual([])
+})
+
+test('run view: whose a call is, also through stored work, and how large', async () => {
+  const view = await viewOf({
+    services: {
+      ...shop,
+      web: ({ handle, call, traceContext, resumeTrace, sleep }) => {
+        handle('page', ({ n }) => {
+          const trace = traceContext()
+          void sleep(50).then(() => resumeTrace(trace, () => call('store', 'get', 7)))
+          return call('store', 'get', n)
+        })
+        void call('store', 'get', 9)
+      },
+    },
+    loads: [once('web', 'page', { startMs: 5 })],
+  })
+  const [page] = view.requests()
+  const made = view.calls('store').map(({ payload, parent }) => [payload, parent?.method])
+  expect(made).toEqual([
+    [9, undefined],
+    [1, 'page'],
+    [7, 'page'],
+  ])
+  expect(page!.parent).toBe(undefined)
+  expect(view.calls('store')[1]!.parent).toBe(page)
+  // A number takes five bytes; an object five, its key three, and the number.
+  expect(page!.payloadBytes).toBe(13)
+  expect(view.calls('store').map(({ resultBytes }) => resultBytes)).toEqual([5, 5, 5])
+})
+
+test('run view: a call is of the handler that made it, whoever settled what that waited for', async () => {
+  const view = await viewOf({
+    services: {
+      ...shop,
+      web: (words) => {
+        const { handle, call } = words
+        // What the compiler writes around an await.
+        const { $g, $r } = words as unknown as {
+          $g: () => number
+          $r: (value: unknown, context: number) => unknown
+        }
+        let open = () => {}
+        const gate = new Promise<void>((resolve) => {
+          open = resolve
+        })
+        const afterGate = async (n: number) => {
+          const context = $g()
+          $r(await gate, context)
+          $r(await call('store', 'get', n), context)
+          await call('store', 'get', n + 1)
+        }
+        void afterGate(10)
+        handle('waits', () => afterGate(20))
+        handle('opens', () => {
+          open()
+          return call('store', 'get', 30)
+        })
+      },
+    },
+    loads: [once('web', 'waits', { size: 2, startMs: 5 }), once('web', 'opens', { startMs: 9 })],
+  })
+  const made = view
+    .calls('store')
+    .map(({ payload, parent }) => `${payload} ${parent?.method} ${parent?.payload.n}`)
+  expect(made.sort()).toEqual([
+    '10 undefined undefined',
+    '11 undefined undefined',
+    '20 waits 1',
+    '20 waits 2',
+    '21 waits 1',
+    '21 waits 2',
+    '30 opens 1',
+  ])
+})
+
+test('run view: state at an instant and at the end, and after a crash', async () => {
+  const view = await viewOf({
+    services: {
+      web: async ({ state, sleep }) => {
+        state.carts = { 'o.1': { paid: false }, o2: {} }
+        state.seen = [1, 2]
+        await sleep(10)
+        state.carts['o.1'].paid = true
+        delete state.carts.o2
+        state.seen.pop()
+      },
+      store: ({ state }) => {
+        state.stock = 3
+      },
+    },
+    faults: [crash('store').at(20)],
+  })
+  expect(view.state('web', 5)).toEqual({ carts: { 'o.1': { paid: false }, o2: {} }, seen: [1, 2] })
+  expect(view.state('web')).toEqual({ carts: { 'o.1': { paid: true } }, seen: [1] })
+  expect([view.state('store', 19), view.state('store')]).toEqual([{ stock: 3 }, {}])
+  expect(() => view.state('shop')).toThrow("There is no instance 'shop' (there are: web, store)")
+})
+
+test('run view: what was measured, by step and in all', async () => {
+  const view = await viewOf({
+    services: {
+      web: ({ handle, metric, work }) => {
+        handle('page', async ({ n }) => {
+          await work(20)
+          metric.count('sold', n)
+        })
+      },
+    },
+    loads: [once('web', 'page', { size: 2, startMs: 100 })],
+  })
+  const { count, points } = view.metric('web.sold')
+  expect([count, points.reduce((sum, { value }) => sum + value, 0)]).toEqual([3, 3])
+  expect(view.metric('web.page')).toMatchObject({ count: 2, max: 40 })
+  expect(Math.max(...view.metric('web.utilisation').points.map(({ value }) => value))).toBe(1)
+  expect(view.metric('web.returned')).toEqual({ count: 0, rate: 0, points: [] })
+})
+
+test('run view: events of a kind, and a table; what is not there is named', async () => {
+  const services = { web: ({ log }: { log: (text: string) => void }) => log('born') }
+  const view = await viewOf({ services }, { web: { orders: [{ id: 1 }] } })
+  expect(view.events('log')).toMatchObject([{ kind: 'log', instance: 'web', payload: 'born' }])
+  expect(() => view.events('logg')).toThrow("There is no kind of event 'logg'")
+  expect(view.table('web', 'orders')).toEqual([{ id: 1 }])
+  expect(() => view.table('web', 'order')).toThrow(
+    "Service 'web' has no table 'order' (it has: orders)",
+  )
+})
+
+test('run view: percentiles by nearest rank', () => {
+  const values = [15, 20, 35, 40, 50]
+  expect([0.05, 0.3, 0.4, 0.5, 1].map((p) => percentile(values, p))).toEqual([15, 20, 20, 35, 50])
+  expect(percentile([], 0.5)).toBe(0)
+})

@@ -1,0 +1,110 @@
+/** `TextEncoder`, `TextDecoder`, `atob` and `btoa`, over the host's tables. */
+import type { DecoderOptions, Platform } from './host-functions.ts'
+
+const letters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
+
+/** Makes them. */
+export function byteWords(platform: Platform): Record<string, unknown> {
+  class TextEncoder {
+    get encoding(): string {
+      return 'utf-8'
+    }
+    encode(text: unknown = ''): Uint8Array {
+      // At most three bytes for each half of a surrogate pair, and for all else.
+      const bytes = new Uint8Array(String(text).length * 3)
+      return bytes.slice(0, platform.encode(String(text), bytes))
+    }
+    encodeInto(text: string, into: Uint8Array): { read: number; written: number } {
+      let read = 0
+      let written = 0
+      for (const character of text) {
+        const size = platform.encode(character, into.subarray(written))
+        if (size === 0) break
+        read += character.length
+        written += size
+      }
+      return { read, written }
+    }
+  }
+
+  class TextDecoder {
+    readonly #decoder: NonNullable<ReturnType<Platform['decoder']>>
+    readonly #options: DecoderOptions
+
+    constructor(encoding: unknown = 'utf-8', options: DecoderOptions = {}) {
+      const decoder = platform.decoder(String(encoding), { ...options })
+      if (decoder === null) {
+        throw new RangeError(`The "${String(encoding)}" encoding is not supported`)
+      }
+      this.#decoder = decoder
+      this.#options = options
+    }
+    get encoding(): string {
+      return this.#decoder.encoding
+    }
+    get fatal(): boolean {
+      return this.#options.fatal === true
+    }
+    get ignoreBOM(): boolean {
+      return this.#options.ignoreBOM === true
+    }
+    decode(bytes?: ArrayBuffer | ArrayBufferView, options: { stream?: boolean } = {}): string {
+      const text = this.#decoder.decode(
+        bytes === undefined ? undefined : bytesOf(bytes),
+        options.stream === true,
+      )
+      if (text !== null) return text
+      const error = new TypeError(`The encoded data was not valid for encoding ${this.encoding}`)
+      throw Object.assign(error, { code: 'ERR_ENCODING_INVALID_ENCODED_DATA' })
+    }
+  }
+  return { TextEncoder, TextDecoder, atob, btoa }
+}
+
+/** The bytes that a buffer holds, or a view shows. */
+export function bytesOf(data: ArrayBuffer | ArrayBufferView): Uint8Array {
+  if (!ArrayBuffer.isView(data)) return new Uint8Array(data)
+  return new Uint8Array(data.buffer, data.byteOffset, data.byteLength)
+}
+
+function btoa(text: unknown): string {
+  const bytes = String(text)
+  let written = ''
+  for (let i = 0; i < bytes.length; i += 3) {
+    const [a, b, c] = [0, 1, 2].map((at) => bytes.charCodeAt(i + at))
+    if (a! > 255 || b! > 255 || c! > 255) {
+      const advice = 'btoa takes characters up to U+00FF: encode others with TextEncoder first'
+      throw new RangeError(advice)
+    }
+    const bits = (a! << 16) | (b! << 8) | c!
+    const group = [18, 12, 6, 0].map((shift) => letters[(bits >> shift) & 63]!)
+    const left = bytes.length - i
+    written +=
+      left >= 3
+        ? group.join('')
+        : group
+            .slice(0, left + 1)
+            .join('')
+            .padEnd(4, '=')
+  }
+  return written
+}
+
+function atob(text: unknown): string {
+  const kept = String(text).replace(/[\t\n\f\r ]/g, '')
+  const bare = kept.length % 4 === 0 ? kept.replace(/==?$/, '') : kept
+  if (/[^A-Za-z\d+/]/.test(bare) || bare.length % 4 === 1) {
+    throw new RangeError('atob takes base64: the text has other characters or a part is missing')
+  }
+  let bytes = ''
+  let bits = 0
+  let count = 0
+  for (const letter of bare) {
+    bits = (bits << 6) | letters.indexOf(letter)
+    count += 6
+    if (count < 8) continue
+    count -= 8
+    bytes += String.fromCharCode((bits >> count) & 255)
+  }
+  return bytes
+}

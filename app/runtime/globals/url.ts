@@ -1,0 +1,68 @@
+/** `URL`, as the web has it, over the host's parser. */
+import { type Platform, urlParts } from './host-functions.ts'
+import { queryOf, type URLSearchParams } from './url-search-params.ts'
+
+type Part = (typeof urlParts)[number]
+
+/** Makes the class. */
+export function urlClass(platform: Platform): unknown {
+  const partsOf = (text: unknown, base?: unknown) =>
+    platform.url(String(text), base === undefined ? undefined : String(base))?.split('\n')
+
+  class URL {
+    #parts: readonly string[]
+    #query: ReturnType<typeof queryOf> | null = null
+
+    constructor(text: unknown, base?: unknown) {
+      const parts = partsOf(text, base)
+      if (parts === undefined) {
+        const error = new TypeError('Invalid URL')
+        throw Object.assign(error, { code: 'ERR_INVALID_URL', input: String(text) })
+      }
+      this.#parts = parts
+    }
+    static canParse(text: unknown, base?: unknown): boolean {
+      return partsOf(text, base) !== undefined
+    }
+    static parse(text: unknown, base?: unknown): URL | null {
+      return URL.canParse(text, base) ? new URL(text, base) : null
+    }
+    static {
+      for (const part of urlParts) {
+        const get = function (this: URL) {
+          return this.#part(part)
+        }
+        const set = function (this: URL, value: unknown) {
+          this.#change(part, String(value))
+        }
+        const how = { get, enumerable: true, configurable: true }
+        Object.defineProperty(URL.prototype, part, part === 'origin' ? how : { ...how, set })
+      }
+    }
+
+    #part(part: Part): string {
+      return this.#parts[urlParts.indexOf(part)]!
+    }
+    /** A part that cannot be so stays as it is; a whole address can be wrong. */
+    #change(part: Part, value: string): void {
+      if (part === 'href') this.#parts = new URL(value).#parts
+      else this.#parts = platform.url(this.#part('href'), undefined, [part, value])!.split('\n')
+      if (part === 'href' || part === 'search') this.#query?.refill(this.#part('search'))
+    }
+
+    get searchParams(): URLSearchParams {
+      this.#query ??= queryOf(this.#part('search'), (text) => {
+        const href = this.#part('href')
+        this.#parts = platform.url(href, undefined, ['search', text])!.split('\n')
+      })
+      return this.#query.query
+    }
+    toString(): string {
+      return this.#part('href')
+    }
+    toJSON(): string {
+      return this.#part('href')
+    }
+  }
+  return URL
+}

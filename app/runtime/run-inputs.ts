@@ -1,0 +1,28 @@
+/** What a realm is given to make a run of. */
+import type { RecorderOptions, RecorderPorts } from '../engine/recording/recorder-types.ts'
+import type { Fault } from '../sdk/orrery.d.ts'
+import type { Compiled, MakeFunction } from '../protocol/compiled-module.ts'
+import type { Definition } from './lab-definition.ts'
+import type { Limits } from '../protocol/limits.ts'
+
+/** Everything a run is made of but its databases. */
+export interface RunParts {
+  readonly definition: Definition
+  /** Compiled service files by service name. */
+  readonly services: Readonly<Record<string, Compiled>>
+  readonly scenario: string
+  readonly knobs: Readonly<Record<string, number | string>>
+  readonly seed: number
+  readonly faults: readonly Fault[]
+  readonly withoutScenarioFaults: boolean
+  readonly limits: Limits
+  readonly makeFunction: MakeFunction
+}
+
+/** How a run is recorded. */
+export interface Recording {
+  readonly options: RecorderOptions
+  readonly ports: RecorderPorts
+  readonly header: Float64Array
+  readonly history: boolean
+}

@@ -1,0 +1,172 @@
+/** The words of `lab.ts`, `checks.ts` and `exercises.ts`: each returns plain data. */
+import type {
+  Check,
+  CheckOptions,
+  CheckTest,
+  Comparison,
+  Exercise,
+  Fault,
+  LabSpec,
+  Load,
+  LoadBase,
+  NamedComparison,
+  ScenarioSpec,
+  SqlQuery,
+  StartOptions,
+} from '../../sdk/orrery.d.ts'
+
+const same = <T>(value: T): T => value
+
+function load(shape: Load['shape'], needs: readonly string[]) {
+  return (spec: LoadBase & Record<string, unknown>): Load => {
+    for (const name of needs) {
+      const value = spec[name]
+      if (typeof value !== 'number' || !(value >= 0) || !Number.isFinite(value)) {
+        throw new TypeError(
+          `${shape} load of '${spec.method}': ${name} must be a number, not ${value}`,
+        )
+      }
+    }
+    if ('rate' in spec && !((spec.rate as number) > 0)) {
+      throw new TypeError(`${shape} load of '${spec.method}': rate must be above 0`)
+    }
+    return { shape, ...spec }
+  }
+}
+
+function check(kind: Check['kind']) {
+  return (name: string, test: CheckTest, options: CheckOptions = {}): Check => {
+    if (typeof test === 'function') return { kind, name, test, ...options }
+    const query = (test as SqlQuery | undefined)?.sql
+    if (typeof query !== 'string') {
+      throw new TypeError(`${kind}('${name}') needs a function or a query: sql\`select …\``)
+    }
+    return { kind, name, test: askedInSql, sql: query, ...options }
+  }
+}
+
+/** A claim over several runs. */
+function compare(name: string, spec: Comparison): NamedComparison {
+  const { runs, measure, holds } = spec ?? {}
+  const wrong = (what: string) => new TypeError(`compare('${name}') needs ${what}`)
+  if (runs === null || typeof runs !== 'object' || Object.keys(runs).length < 2) {
+    throw wrong("at least two runs: runs: { pattern: {}, naive: { variant: 'naive' } }")
+  }
+  if (typeof measure !== 'function') throw wrong('measure: (run) => the number that is compared')
+  if (typeof holds !== 'function') throw wrong('holds: (numbers) => whether the claim is true')
+  return { kind: 'compare', name, ...spec }
+}
+
+function askedInSql(): never {
+  throw new Error('this check is a query: it is put to Postgres, not called')
+}
+
+/** Values stand in the query as they would be written there: numbers bare, texts in quotes. */
+function sql(text: TemplateStringsArray, ...values: (string | number)[]): SqlQuery {
+  const written = values.map((value) =>
+    typeof value === 'number' ? String(value) : `'${String(value).replaceAll("'", "''")}'`,
+  )
+  return { sql: String.raw({ raw: text }, ...written) }
+}
+
+interface CrashOptions {
+  restartAfterMs?: number
+  losesDisk?: boolean
+}
+const crash = (target: string) => {
+  const bound =
+    (side: 'before' | 'after') =>
+    (point: string, nth = 1, options: CrashOptions = {}): Fault => ({
+      kind: 'crash',
+      target,
+      when: { side, point, nth },
+      ...options,
+    })
+  const counted =
+    (side: 'before' | 'after') =>
+    (call: number, options: CrashOptions = {}): Fault => ({
+      kind: 'crash',
+      target,
+      when: { side, call },
+      ...options,
+    })
+  return {
+    at: (atMs: number, options: CrashOptions = {}): Fault => ({
+      kind: 'crash',
+      target,
+      when: { atMs },
+      ...options,
+    }),
+    before: bound('before'),
+    after: bound('after'),
+    beforeCall: counted('before'),
+    afterCall: counted('after'),
+    afterEvent: (event: number, options: CrashOptions = {}): Fault => ({
+      kind: 'crash',
+      target,
+      when: { event },
+      ...options,
+    }),
+  }
+}
+
+/** Gives a fault its span: `.from(ms).until(ms)`. */
+function during(rest: Record<string, unknown>) {
+  return {
+    from: (fromMs: number) => ({
+      until: (untilMs: number): Fault => ({ fromMs, untilMs, ...rest }) as Fault,
+    }),
+  }
+}
+
+/** Everything a lab's own files may import from `orrery`. */
+export const labWords: Readonly<Record<string, unknown>> = Object.freeze({
+  lab: same<LabSpec>,
+  scenario: same<ScenarioSpec>,
+  exercise: same<Exercise>,
+  constant: load('constant', ['rate']),
+  poisson: load('poisson', ['rate']),
+  burst: load('burst', ['size']),
+  ramp: load('ramp', ['fromRate', 'toRate']),
+  closedLoop: load('closed', ['users', 'thinkMs']),
+  crash,
+  restart: (target: string) => ({
+    at: (atMs: number): Fault => ({ kind: 'restart', target, atMs }),
+  }),
+  start: (service: string, options: StartOptions = {}) => ({
+    at: (atMs: number): Fault => ({ kind: 'start', service, atMs, ...options }),
+  }),
+  stop: (target: string, options: { drainMs?: number } = {}) => ({
+    at: (atMs: number): Fault => ({ kind: 'stop', target, atMs, ...options }),
+  }),
+  pause: (target: string) => during({ kind: 'pause', target }),
+  slow: (target: string, factor: number) => during({ kind: 'slow', target, factor }),
+  partition: (a: string, b: string) => during({ kind: 'partition', a, b }),
+  drop: (from: string, to: string, nth: number): Fault => ({ kind: 'drop', from, to, nth }),
+  duplicate: (from: string, to: string, nth: number): Fault => ({
+    kind: 'duplicate',
+    from,
+    to,
+    nth,
+  }),
+  delay: (from: string, to: string, nth: number, byMs: number): Fault => ({
+    kind: 'delay',
+    from,
+    to,
+    nth,
+    byMs,
+  }),
+  deliver: (from: string, to: string, nth: number): Fault => ({ kind: 'deliver', from, to, nth }),
+  overtake: (to: string, nth: number, by: number, withinMs?: number): Fault => ({
+    kind: 'overtake',
+    to,
+    nth,
+    by,
+    ...(withinMs === undefined ? {} : { withinMs }),
+  }),
+  always: check('always'),
+  sometimes: check('sometimes'),
+  eventually: check('eventually'),
+  compare,
+  sql,
+})

@@ -1,0 +1,153 @@
+/** `call` and `handle`. */
+import type { CallFailure } from '../../engine/rpc/call-types.ts'
+import { send } from '../../engine/rpc/send-request.ts'
+import { copy } from '../../engine/network/clone-payload.ts'
+import { Deque } from '../../engine/scheduler/deque.ts'
+import type { Call, Handler, Instance, Waiter } from '../../engine/instances/instance.ts'
+import { placed } from '../../engine/error-location.ts'
+import type { Simulation } from '../../engine/simulation.ts'
+import { usOf } from '../../engine/instances/timers.ts'
+import { Kind } from '../../trace/format.ts'
+import { explainCopyError } from './validate-arguments.ts'
+import {
+  type CallSettings,
+  checkCall,
+  checkHandle,
+  type HandleSettings,
+  isValidCall,
+} from './validate-rpc-arguments.ts'
+import { CallError } from './errors.ts'
+import { at0 } from './source-line.ts'
+import { latest, promise } from './deferred.ts'
+
+/** More calls than a run can hold, and unlike Infinity no object of its own in memory. */
+const unlimited = 1_000_000_000
+
+/** What a failed call throws, with the line that sent it. */
+const callError = ({ from, line }: Call, failure: CallFailure) =>
+  placed(new CallError(failure), from!.program, line)
+
+/** Sends a call for whoever waits for its answer. */
+function ask(
+  sim: Simulation,
+  instance: Instance,
+  line: number,
+  target: string,
+  method: string,
+  payload: unknown,
+  options: CallSettings | undefined,
+  resolve: Waiter,
+  reject: Waiter,
+): void {
+  if (!instance.alive) return
+  if (!isValidCall(target, method, options)) {
+    ;({ method, options } = checkCall(
+      { sim, instance, name: 'call', line },
+      target,
+      method,
+      options,
+    ))
+  }
+  const side = sim.crashPoints.pass(instance, 'call', method, line)
+  if (side === 1) return
+  const to = sim.deployment.callee(target)
+  const call = sim.calls.take()
+  call.from = instance
+  call.fromLane = instance.lane
+  call.to = to
+  call.method = method
+  call.name = sim.recorder.nameOf(method)
+  try {
+    call.payload = copy(payload)
+  } catch (error) {
+    throw explainCopyError({ sim, instance, name: 'call', line }, 'payload', error)
+  }
+  call.sentAt = sim.now
+  call.request = sim.request
+  call.sentRow = sim.record(
+    Kind.send,
+    instance.lane,
+    to?.lane ?? 0,
+    call.name,
+    line,
+    sim.span,
+    sim.request,
+    0,
+  )
+  const bytes = sim.payload(call.payload)
+  call.resolve = resolve
+  call.reject = reject
+  call.errorOf = callError
+  call.line = line
+  send(sim, call, target, bytes, options?.timeoutMs === undefined ? -1 : usOf(options.timeoutMs))
+  if (side === 2) sim.crashPoints.die(instance)
+}
+
+type CallWord = (
+  line: number,
+  target: string,
+  method: string,
+  payload?: unknown,
+  options?: CallSettings,
+) => unknown
+
+/** `call` as all coroutines of a run have it. */
+export function yieldedCall(sim: Simulation): CallWord {
+  return (line, target, method, payload, options) => {
+    const handled = sim.handled!
+    ask(sim, handled.at!, line, target, method, payload, options, handled, handled)
+  }
+}
+
+/** These words, of one life. */
+export function callWords(sim: Simulation, instance: Instance): Record<string, unknown> {
+  const $call: CallWord = (line, target, method, payload, options) => {
+    const answer = promise()
+    ask(sim, instance, line, target, method, payload, options, latest.resolve, latest.reject)
+    return answer
+  }
+  const register = (
+    isCoroutine: boolean,
+    line: number,
+    name: string,
+    run: Handler['run'],
+    options?: HandleSettings,
+  ) => {
+    const site = { sim, instance, name: 'handle', line }
+    const { method, concurrency } = checkHandle(site, name, run, options)
+    const handler: Handler = {
+      method,
+      name: sim.recorder.nameOf(method),
+      line,
+      run,
+      isCoroutine,
+      asksWho: run.length > 1,
+      concurrency: concurrency ?? unlimited,
+      active: 0,
+      waiting: new Deque(),
+      latency: sim.metrics.distribution(`${instance.service.name}.${method}`, 'latency'),
+    }
+    tellSecond(sim, instance, instance.handlers.get(method), line)
+    instance.handlers.set(method, handler)
+    instance.lastHandler = null
+  }
+  const $handle = register.bind(null, false)
+  const $$handle = register.bind(null, true)
+  return { $call, call: at0($call), $$handle, $handle, handle: at0($handle) }
+}
+
+/**
+ * Says that a handler takes another's place before that was ever called: nearly always a copied
+ * line. Who changes handlers while the service runs means it.
+ */
+export function tellSecond(
+  sim: Simulation,
+  instance: Instance,
+  first: Pick<Handler, 'method' | 'line'> | undefined,
+  line: number,
+): void {
+  if (first === undefined || instance.ready) return
+  const { program } = instance
+  const message = `'${first.method}' is handled twice: the handler of line ${line} takes the place of that of line ${first.line}, which is never called`
+  sim.uncaught(placed(new TypeError(message), program, line), instance)
+}

@@ -1,0 +1,202 @@
+/** The SDK's `every` and the timers of Node.js, for one life of an instance. */
+import type { Instance } from '../../engine/instances/instance.ts'
+import type { Simulation } from '../../engine/simulation.ts'
+import { startTimer, type Timer, usOf } from '../../engine/instances/timers.ts'
+import { checkArgument, numberRule, rules } from './validate-arguments.ts'
+import { type CallSite, createArgumentError, describeValue, warn } from './call-site.ts'
+import { at0 } from './source-line.ts'
+import { toTimerDelay } from './timer-delay.ts'
+
+type Task = (...args: unknown[]) => unknown
+
+/** This many consecutive turns of the event loop take no virtual time. */
+const freeImmediateTurns = 1_000
+/** Each further turn takes this long, so that time passes in a loop that polls. */
+const immediateTurnUs = 10
+
+/** The state of a timer handle that service code cannot reach. */
+interface Schedule {
+  readonly isImmediate: boolean
+  /** Starts a new engine timer. */
+  readonly start: () => Timer
+  /** Returns the handle's numeric ID, which is assigned on first use. */
+  readonly identify: (handle: Timeout) => number
+}
+
+let scheduleOf: (handle: Timeout) => Schedule
+
+/**
+ * The object that `setTimeout`, `setInterval`, and `setImmediate` return. A service is a server and
+ * never exits for lack of work, so `ref` and `unref` affect only `hasRef`.
+ */
+class Timeout {
+  readonly #schedule: Schedule
+  #timer: Timer
+  #hasRef = true
+  #isCleared = false
+
+  constructor(schedule: Schedule) {
+    this.#schedule = schedule
+    this.#timer = schedule.start()
+  }
+  static {
+    scheduleOf = (handle) => handle.#schedule
+  }
+  ref(): this {
+    this.#hasRef = true
+    return this
+  }
+  unref(): this {
+    this.#hasRef = false
+    return this
+  }
+  hasRef(): boolean {
+    return this.#hasRef && !(this.#schedule.isImmediate && this.#timer.stopped)
+  }
+  /** Restarts the delay. This also reactivates a timer that has fired, but not a cleared one. */
+  refresh(): this {
+    if (this.#isCleared) return this
+    this.#timer.stopped = true
+    this.#timer = this.#schedule.start()
+    return this
+  }
+  close(): this {
+    this.#isCleared = true
+    this.#timer.stopped = true
+    return this
+  }
+  [Symbol.toPrimitive](): number {
+    return this.#schedule.identify(this)
+  }
+  /** A realm of Node.js 20 gets `Symbol.dispose` only after this module has loaded. */
+  static addDispose(): void {
+    const { dispose } = Symbol as unknown as { dispose: symbol }
+    if (dispose in Timeout.prototype) return
+    function value(this: Timeout): void {
+      this.close()
+    }
+    Object.defineProperty(Timeout.prototype, dispose, { value, writable: true, configurable: true })
+  }
+}
+
+const periodRule = numberRule(
+  'a non-negative number of milliseconds',
+  (ms) => ms >= 0,
+  (ms) => (Number(ms) < 0 ? 'The task runs only once.' : ''),
+)
+
+function checkCallback(site: CallSite, callback: unknown): void {
+  if (typeof callback === 'function') return
+  const problem = `callback must be a function, but received ${describeValue(callback)}.`
+  throw Object.assign(createArgumentError(site, problem), { code: 'ERR_INVALID_ARG_TYPE' })
+}
+
+/** The timers of one life. */
+export function timerWords(sim: Simulation, instance: Instance): Record<string, unknown> {
+  Timeout.addDispose()
+  const handlesById = new Map<string, Timeout>()
+  const idsByHandle = new WeakMap<Timeout, number>()
+  /** When the last immediate ran, and in which consecutive turn of the event loop. */
+  const lastImmediate = { atUs: -1, turn: 0 }
+
+  const siteOf = (name: string, line: number): CallSite => ({ sim, instance, name, line })
+  const start = (line: number, us: number, task: () => unknown, everyUs = 0, exclusive = false) => {
+    const timer: Timer = { task, args: [], everyUs, exclusive, running: false, stopped: false }
+    if (instance.alive) startTimer(sim, instance, timer, us, line)
+    return timer
+  }
+  const identify = (handle: Timeout): number => {
+    const id = idsByHandle.get(handle) ?? handlesById.size + 1
+    idsByHandle.set(handle, id)
+    handlesById.set(String(id), handle)
+    return id
+  }
+
+  const setter =
+    (name: 'setTimeout' | 'setInterval') =>
+    (line: number, callback: Task, delay?: unknown, ...args: unknown[]): Timeout => {
+      const site = siteOf(name, line)
+      checkCallback(site, callback)
+      const us = usOf(toTimerDelay(site, delay))
+      const task = () => Reflect.apply(callback, handle, args)
+      const handle: Timeout = new Timeout({
+        isImmediate: false,
+        start: () => start(line, us, task, name === 'setInterval' ? us : 0),
+        identify,
+      })
+      return handle
+    }
+
+  const $setImmediate = (line: number, callback: Task, ...args: unknown[]): Timeout => {
+    const site = siteOf('setImmediate', line)
+    checkCallback(site, callback)
+    const startImmediate = () => {
+      const turn = lastImmediate.atUs === sim.now ? lastImmediate.turn + 1 : 1
+      const isFree = turn <= freeImmediateTurns
+      if (!isFree) warn(site, 'polling', explainImmediateLoop)
+      const timer = start(line, isFree ? 0 : immediateTurnUs, () => {
+        timer.stopped = true
+        lastImmediate.atUs = sim.now
+        lastImmediate.turn = turn
+        return Reflect.apply(callback, handle, args)
+      })
+      return timer
+    }
+    const handle: Timeout = new Timeout({ isImmediate: true, start: startImmediate, identify })
+    return handle
+  }
+
+  const clearer =
+    (name: 'clearTimeout' | 'clearInterval' | 'clearImmediate') =>
+    (given?: unknown): void => {
+      const isId = typeof given === 'number' || typeof given === 'string'
+      const handle = isId ? handlesById.get(String(given)) : given
+      if (!(handle instanceof Timeout)) return
+      const { isImmediate } = scheduleOf(handle)
+      if (isImmediate === (name === 'clearImmediate')) {
+        handle.close()
+        return
+      }
+      const advice = `Use ${isImmediate ? 'clearImmediate' : 'clearTimeout'}() instead.`
+      const kind = isImmediate ? 'an immediate' : 'a timeout or an interval'
+      warn(siteOf(name, 0), 'timer', () => `as in Node.js, this does not cancel ${kind}. ${advice}`)
+    }
+
+  const $every = (line: number, period: number, task: Task) => {
+    const site = siteOf('every', line)
+    checkArgument(site, 'task', rules.function, task)
+    const ms = checkArgument(site, 'ms', periodRule, period)
+    // A period of 0 would stop the clock.
+    const everyUs = ms < 0 ? 0 : Math.max(1, usOf(ms))
+    const timer = start(line, usOf(Math.max(0.001, ms)), task, everyUs, true)
+    return {
+      stop: () => {
+        timer.stopped = true
+      },
+    }
+  }
+
+  const $setTimeout = setter('setTimeout')
+  const $setInterval = setter('setInterval')
+  return {
+    $every,
+    every: at0($every),
+    $setTimeout,
+    setTimeout: at0($setTimeout),
+    $setInterval,
+    setInterval: at0($setInterval),
+    $setImmediate,
+    setImmediate: at0($setImmediate),
+    clearTimeout: clearer('clearTimeout'),
+    clearInterval: clearer('clearInterval'),
+    clearImmediate: clearer('clearImmediate'),
+  }
+}
+
+function explainImmediateLoop(): string {
+  return (
+    `more than ${freeImmediateTurns} immediates ran one after another. The simulation cannot know ` +
+    `how long a turn of the event loop takes, so each further turn takes ${immediateTurnUs} µs. ` +
+    'To poll, use setTimeout() or sleep().'
+  )
+}

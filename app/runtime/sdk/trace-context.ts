@@ -1,0 +1,39 @@
+/** `traceContext` and `resumeTrace` of one life: what lets stored work stay its request's. */
+import type { Instance } from '../../engine/instances/instance.ts'
+import type { Simulation } from '../../engine/simulation.ts'
+import { contextOf, contextText } from '../../trace/traceparent.ts'
+import { Kind } from '../../trace/format.ts'
+import { checkArgument, type Rule, rules } from './validate-arguments.ts'
+import { at0 } from './source-line.ts'
+
+const contextRule: Rule = {
+  expected: 'a string from traceContext(), null, or undefined',
+  accepts: (value) => value === undefined || value === null || typeof value === 'string',
+  recover: (value) => value,
+  advise: () => 'The body runs without resuming a trace.',
+}
+
+/** These words. */
+export function contextWords(sim: Simulation, instance: Instance): Record<string, unknown> {
+  const traceContext = () =>
+    sim.request === 0 ? null : contextText({ request: sim.request, row: sim.span || sim.request })
+  const $resumeTrace = (line: number, stored: unknown, body: () => unknown) => {
+    const site = { sim, instance, name: 'resumeTrace', line }
+    checkArgument(site, 'body', rules.function, body)
+    const context = contextOf(checkArgument(site, 'context', contextRule, stored))
+    const { request, span } = sim
+    const isOfThisRun =
+      context !== null && Math.max(context.request, context.row) <= sim.recorder.count
+    if (!isOfThisRun || context.request === 0 || !instance.alive) return body()
+    const { lane } = instance
+    sim.request = context.request
+    sim.span = sim.record(Kind.rejoin, lane, 0, 0, line, span, context.request, context.row)
+    try {
+      return body()
+    } finally {
+      sim.request = request
+      sim.span = span
+    }
+  }
+  return { traceContext, $resumeTrace, resumeTrace: at0($resumeTrace) }
+}

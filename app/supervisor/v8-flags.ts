@@ -1,0 +1,13 @@
+/** The V8 flags that every lab process starts with, under Node.js and under Electron. */
+import { defaultLimits } from '../protocol/limits.ts'
+
+/**
+ * Disables `eval` and the `Function` constructors in every context and thread of a process. Without
+ * it, lab code that obtains any host object can compile code that has access to Node.js.
+ */
+export const noCodeGenerationFlag = '--disallow-code-generation-from-strings'
+
+export const labProcessFlags: readonly string[] = [
+  `--max-old-space-size=${defaultLimits.memoryMb}`,
+  noCodeGenerationFlag,
+]

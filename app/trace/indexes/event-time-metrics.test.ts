@@ -1,0 +1,38 @@
+import { expect, test } from 'vitest'
+import { run } from '../../../tests/engine/harness.ts'
+import { Happenings } from './event-time-metrics.ts'
+
+test('happenings: what was counted for the time at which it happened, and for no other', async () => {
+  const { trace, sim, logged } = await run({
+    services: {
+      board: async ({ metric, sleep, log }) => {
+        metric.count('votes', 2, { atMs: 3 })
+        metric.count('votes')
+        await sleep(10)
+        metric.count('votes', 1, { atMs: 4 })
+        metric.count('others', 1, { atMs: 5 })
+        try {
+          metric.count('votes', 1, { atMs: '4' as never })
+        } catch (error) {
+          log((error as Error).message)
+        }
+      },
+    },
+    endMs: 20,
+  })
+  const happened = new Happenings(trace)
+  happened.extend(trace.count)
+  const told = happened.of('board.votes').map(({ toldUs, atMs, by }) => [toldUs, atMs, by])
+  expect(told).toEqual([
+    [0, 3, 2],
+    [10_000, 4, 1],
+  ])
+  expect(happened.of('board.none')).toEqual([])
+  expect(happened.rows.length).toBe(3)
+  // The counter itself has them all, at the time at which they were told.
+  sim.metrics.advance(20_000)
+  expect(sim.metrics.totals(20)['board.votes']!.count).toBe(4)
+  expect(logged.join()).toContain(
+    "metric.count(): happened.atMs must be a number of milliseconds since the run began, but received '4'.",
+  )
+})

@@ -1,0 +1,19 @@
+import { expect, test } from 'vitest'
+import { drawn } from '../../../tests/fixtures/trace.ts'
+import { Outages } from './outages.ts'
+
+test('outages: a crash ends a pause, whose end nobody tells any more', () => {
+  const trace = drawn(`
+    100 order pause
+    200 stock pause
+    300 order crash
+    400 order restart
+    500 stock unpause
+  `)
+  const outages = new Outages(trace)
+  outages.extend(trace.count)
+  const told = outages.all.map(({ kind, lane, from, to }) => {
+    return `${trace.lane(lane).name} ${kind} ${from}–${to}`
+  })
+  expect(told).toEqual(['order pause 1–3', 'stock pause 2–5', 'order crash 3–4'])
+})

@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest'
+import { run } from '../../../tests/engine/harness.ts'
+import { crash } from '../../../tests/engine/lab-words.ts'
+import { StateValues } from './state-history.ts'
+
+test('state: what is deleted, or lost in a crash, is shown no longer', async () => {
+  const { trace } = await run({
+    services: {
+      web: async ({ state, sleep }) => {
+        Object.assign(state, { open: 2, breaker: 'closed' })
+        await sleep(10)
+        delete state.open
+      },
+    },
+    faults: [crash('web').at(20)],
+  })
+  const values = new StateValues(trace)
+  values.extend(trace.count)
+  const web = trace.lanes.findIndex(({ name }) => name === 'web')
+  const shownAt = (ms: number) =>
+    values.at(web, trace.rowAt(ms * 1000), 9).map(({ name, value }) => [name, value])
+  expect([shownAt(5), shownAt(15), shownAt(25)]).toEqual([
+    [
+      ['open', 2],
+      ['breaker', 'closed'],
+    ],
+    [['breaker', 'closed']],
+    [],
+  ])
+})
