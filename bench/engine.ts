@@ -1,7 +1,7 @@
 /** Rows about the engine: a queue as simjs models it, and as services over the SDK. */
 import { defaultLimits } from '../app/protocol/limits.ts'
 import type { LabFiles } from '../app/protocol/run.ts'
-import { sha256 } from '../workers/simulation/host.ts'
+import { sha256 } from '../workers/simulation/simulation-runner.ts'
 import { cpuMs, type Figure, hostOf, interleaved, runOf } from './measure.ts'
 import { arrivalMs, customers, facility, loadSimjs, messages, serviceMs } from './simjs.ts'
 

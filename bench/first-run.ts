@@ -1,7 +1,7 @@
 /** Rows about the first run a reader makes: how long it is waited for. */
 import path from 'node:path'
 import type { Report } from '../app/protocol/messages.ts'
-import { nodeFork } from '../workers/fork.ts'
+import { nodeFork } from '../workers/fork-lab-process.ts'
 import { createCostFigure, measureReferenceJob } from './baselines.ts'
 import { type Figure, median, patternFiles, root, rounds } from './measure.ts'
 

@@ -5,7 +5,7 @@
 import path from 'node:path'
 import type { Report } from '../app/protocol/messages.ts'
 import type { LabFiles } from '../app/protocol/run.ts'
-import { nodeFork } from '../workers/fork.ts'
+import { nodeFork } from '../workers/fork-lab-process.ts'
 import { createCostFigure, measureEmptyProcess, measureReferenceJob } from './baselines.ts'
 import { type Figure, root } from './measure.ts'
 

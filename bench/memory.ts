@@ -2,7 +2,7 @@
 import path from 'node:path'
 import type { Report } from '../app/protocol/messages.ts'
 import type { LabFiles } from '../app/protocol/run.ts'
-import { nodeFork } from '../workers/fork.ts'
+import { nodeFork } from '../workers/fork-lab-process.ts'
 import { createCostFigure, measureEmptyProcess } from './baselines.ts'
 import { type Figure, median, root } from './measure.ts'
 

@@ -1,6 +1,6 @@
 /** The baseline of rows with SQL: what a run sent its databases, sent again by a bare loop. */
-import type { PglitePort } from '../workers/postgres/port.ts'
-import type { Host, Prepared } from '../workers/simulation/host.ts'
+import type { PglitePort } from '../workers/postgres/embedded/port.ts'
+import type { Host, Prepared } from '../workers/simulation/simulation-runner.ts'
 import { cpuMs } from './measure.ts'
 
 /** Listens to one run of seed 1. The answer repeats its messages, and tells what they took, ms. */

@@ -6,8 +6,8 @@ import type { LabFiles, RunSpec } from '../app/protocol/run.ts'
 import { createSupervisor, type Supervisor } from '../app/supervisor/supervisor.ts'
 import { toHub } from '../app/threads/messages.ts'
 import { messagesIn, Outbox } from '../app/threads/message-batcher.ts'
-import { nodeFork, realClock } from '../workers/fork.ts'
-import { readLabFiles } from '../workers/patterns.ts'
+import { nodeFork, realClock } from '../workers/fork-lab-process.ts'
+import { readLabFiles } from '../workers/read-labs.ts'
 import { cpuMs, type Figure, interleaved, median, root } from './measure.ts'
 
 const batch = 100

@@ -5,7 +5,7 @@ import type { RunSpec } from '../app/protocol/run.ts'
 import type { Supervisor } from '../app/supervisor/supervisor.ts'
 import { Kind } from '../app/trace/format.ts'
 import { TraceReader } from '../app/trace/reader.ts'
-import { readLabFiles } from '../workers/patterns.ts'
+import { readLabFiles } from '../workers/read-labs.ts'
 import { build, realSupervisor } from './built.ts'
 import { root } from './sources.ts'
 

@@ -2,7 +2,7 @@
 import { execFile, execFileSync, spawn } from 'node:child_process'
 import path from 'node:path'
 import { createSupervisor, type Supervisor } from '../app/supervisor/supervisor.ts'
-import { nodeFork, realClock } from '../workers/fork.ts'
+import { nodeFork, realClock } from '../workers/fork-lab-process.ts'
 import { root } from './sources.ts'
 
 const cli = path.join(root, 'out', 'workers', 'cli.js')

@@ -2,7 +2,7 @@
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Supervisor } from '../app/supervisor/supervisor.ts'
-import { readLabFiles } from '../workers/patterns.ts'
+import { readLabFiles } from '../workers/read-labs.ts'
 import { build, realSupervisor } from './built.ts'
 import { root } from './sources.ts'
 

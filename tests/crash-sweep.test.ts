@@ -6,7 +6,7 @@ import type { SweepCoverage, SweepResult, SweepSpec } from '../app/protocol/swee
 import { search } from '../app/supervisor/sweep-and-shrink.ts'
 import type { Supervisor } from '../app/supervisor/supervisor.ts'
 import { sampleGroups } from '../app/sweep/sampling.ts'
-import { readLabFiles } from '../workers/patterns.ts'
+import { readLabFiles } from '../workers/read-labs.ts'
 import { build, orrery, realSupervisor } from './built.ts'
 import { root } from './sources.ts'
 

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { expect, test } from 'vitest'
 import { scripts } from '../package.json' with { type: 'json' }
-import { labIds } from '../workers/patterns.ts'
+import { labIds } from '../workers/read-labs.ts'
 import { filesEnding, root, textOf } from './sources.ts'
 
 const pages = filesEnding('.md').filter((file) => !/^patterns\/.+\/|^tests\//.test(file))

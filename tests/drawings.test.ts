@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { parseBlocks } from '../app/note/parse-blocks.ts'
 import { wordsOf } from '../app/note/questions.ts'
 import { parseGraph } from '../renderer/note/graph/parse.ts'
-import { labIds, readLabFiles } from '../workers/patterns.ts'
+import { labIds, readLabFiles } from '../workers/read-labs.ts'
 import { root } from './sources.ts'
 
 const folder = path.join(root, 'patterns')

@@ -8,7 +8,7 @@ import { editedFiles } from '../app/exercise/edits.ts'
 import type { Attempt } from '../app/protocol/exercise.ts'
 import type { Exercise } from '../app/sdk/orrery.d.ts'
 import type { Supervisor } from '../app/supervisor/supervisor.ts'
-import { readLabFiles } from '../workers/patterns.ts'
+import { readLabFiles } from '../workers/read-labs.ts'
 import { build, orrery, realSupervisor } from './built.ts'
 import { root } from './sources.ts'
 

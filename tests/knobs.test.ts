@@ -2,7 +2,7 @@
 import path from 'node:path'
 import { afterAll, beforeAll } from 'vitest'
 import type { Supervisor } from '../app/supervisor/supervisor.ts'
-import { labIds, readLabFiles } from '../workers/patterns.ts'
+import { labIds, readLabFiles } from '../workers/read-labs.ts'
 import { build, realSupervisor } from './built.ts'
 import { canRun } from './fixtures/server.ts'
 import { root } from './sources.ts'

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { LabFiles, RunSpec } from '../app/protocol/run.ts'
 import type { Fault } from '../app/sdk/orrery.d.ts'
 import type { Supervisor } from '../app/supervisor/supervisor.ts'
-import { readLabFiles } from '../workers/patterns.ts'
+import { readLabFiles } from '../workers/read-labs.ts'
 import { build, realSupervisor } from './built.ts'
 import { root } from './sources.ts'
 

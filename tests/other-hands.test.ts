@@ -8,7 +8,7 @@ import { servicesOf } from '../app/lab/lab-files.ts'
 import { editedFiles } from '../app/exercise/edits.ts'
 import type { Edit } from '../app/sdk/orrery.d.ts'
 import type { Supervisor } from '../app/supervisor/supervisor.ts'
-import { readLabFiles } from '../workers/patterns.ts'
+import { readLabFiles } from '../workers/read-labs.ts'
 import { build, realSupervisor } from './built.ts'
 import { root } from './sources.ts'
 

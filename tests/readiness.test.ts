@@ -1,8 +1,8 @@
 /** What a lab process does before it is asked, and gives back when nobody asks. */
 import path from 'node:path'
 import { beforeAll, expect, test, vi } from 'vitest'
-import { Host } from '../workers/simulation/host.ts'
-import { Readiness } from '../workers/simulation/readiness.ts'
+import { Host } from '../workers/simulation/simulation-runner.ts'
+import { Readiness } from '../workers/simulation/warm-up.ts'
 import { build, realSupervisor } from './built.ts'
 import { root } from './sources.ts'
 

@@ -11,7 +11,7 @@ import { reasonOf } from '../app/replay/version-changes.ts'
 import { unpackedRows } from '../app/replay/rows-codec.ts'
 import type { TraceReader } from '../app/trace/reader.ts'
 import { startApp } from '../main/app.ts'
-import { nodeFork } from '../workers/fork.ts'
+import { nodeFork } from '../workers/fork-lab-process.ts'
 import { build, orrery } from './built.ts'
 import { root } from './sources.ts'
 

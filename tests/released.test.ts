@@ -13,7 +13,7 @@ import { unpackedRows } from '../app/replay/rows-codec.ts'
 import type { TraceReader } from '../app/trace/reader.ts'
 import { UserFiles } from '../main/files.ts'
 import { Replays } from '../main/replays.ts'
-import { readLabFiles } from '../workers/patterns.ts'
+import { readLabFiles } from '../workers/read-labs.ts'
 import released from './released/data-folder.json' with { type: 'json' }
 import { root } from './sources.ts'
 

@@ -3,7 +3,7 @@ import path from 'node:path'
 import { expect, test } from 'vitest'
 import { parseNote } from '../app/lab/parse-note.ts'
 import { courses, type Section } from '../patterns/courses.ts'
-import { labIds, readLabFiles } from '../workers/patterns.ts'
+import { labIds, readLabFiles } from '../workers/read-labs.ts'
 import { root } from './sources.ts'
 
 const folder = path.join(root, 'patterns')

@@ -11,9 +11,9 @@ import {
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
-import { superuser } from '../workers/server/accounts.ts'
-import { launch, type Place } from '../workers/server/launch.ts'
-import { Line } from '../workers/server/line.ts'
+import { superuser } from '../workers/postgres/server/accounts.ts'
+import { launch, type Place } from '../workers/postgres/server/launch.ts'
+import { Line } from '../workers/postgres/server/connection.ts'
 import { programs } from './fixtures/server.ts'
 
 vi.setConfig({ testTimeout: 300_000, hookTimeout: 300_000 })

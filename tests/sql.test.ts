@@ -8,8 +8,8 @@ import type { SqlAnswer, SqlQuestion } from '../app/protocol/sql-query.ts'
 import type { Done, LabFiles, RunSpec } from '../app/protocol/run.ts'
 import { createSupervisor, type Supervisor } from '../app/supervisor/supervisor.ts'
 import { RowsAt } from '../app/trace/indexes/table-history.ts'
-import { nodeFork, realClock } from '../workers/fork.ts'
-import { readLabFiles } from '../workers/patterns.ts'
+import { nodeFork, realClock } from '../workers/fork-lab-process.ts'
+import { readLabFiles } from '../workers/read-labs.ts'
 import { build } from './built.ts'
 
 vi.setConfig({ testTimeout: 240_000 })

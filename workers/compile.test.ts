@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { type Seen, Stage } from './compile/stage.ts'
+import { type Seen, Stage } from './compile/test-harness.ts'
 import { compileService } from './compile.ts'
 
 /** Code of a service that must compile. */

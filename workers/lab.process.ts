@@ -8,9 +8,9 @@ import { Worker } from 'node:worker_threads'
 import type { Command, Report } from '../app/protocol/messages.ts'
 import { machineIn } from '../app/supervisor/machine-info.ts'
 import { requireNoCodeGeneration } from './code-generation.ts'
-import { Forwarder } from './simulation/forwarder.ts'
+import { Forwarder } from './simulation/trace-forwarder.ts'
 import type { ThreadData, ThreadMessage } from './simulation/messages.ts'
-import { SqlDesk } from './sql/desk.ts'
+import { SqlDesk } from './sql/query-service.ts'
 import { SharedForwarder } from './threads/forwarder.ts'
 
 /** Local time and language of the machine must not reach a run. */

@@ -3,10 +3,10 @@
  * sleeps until this one has an answer.
  */
 import { type MessagePort, workerData } from 'node:worker_threads'
-import type { Tenants } from './server/accounts.ts'
-import { Cluster } from './server/cluster.ts'
-import { launch, type Place, type Server } from './server/launch.ts'
-import { Signal } from './server/signal.ts'
+import type { Tenants } from './postgres/server/accounts.ts'
+import { Cluster } from './postgres/server/lockstep-connections.ts'
+import { launch, type Place, type Server } from './postgres/server/launch.ts'
+import { Signal } from './postgres/server/signal.ts'
 
 /** What the thread is started with. */
 export interface ServerData {

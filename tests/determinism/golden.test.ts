@@ -6,7 +6,7 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { beforeAll, expect, test } from 'vitest'
-import { labIds, readLabFiles } from '../../workers/patterns.ts'
+import { labIds, readLabFiles } from '../../workers/read-labs.ts'
 import { canRun } from '../fixtures/server.ts'
 import { root } from '../sources.ts'
 import { knownOf, programsOf } from '../verdicts.ts'

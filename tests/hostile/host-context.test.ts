@@ -6,7 +6,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi 
 import type { LabFiles, RunSpec } from '../../app/protocol/run.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { forkNode } from '../../main/lab-process.ts'
-import { nodeFork } from '../../workers/fork.ts'
+import { nodeFork } from '../../workers/fork-lab-process.ts'
 import { build, realSupervisor } from '../built.ts'
 import { root } from '../sources.ts'
 import { MarkerFolder, runWithLog } from './fixtures.ts'

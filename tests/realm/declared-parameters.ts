@@ -1,5 +1,5 @@
 /** Reads the parameters and options of the functions for services from `orrery.d.ts`. */
-import { serviceWords } from '../../workers/compile/words.ts'
+import { serviceWords } from '../../workers/compile/sdk-exports.ts'
 import { parsed, textOf } from '../sources.ts'
 
 /** The fields of the TypeScript syntax tree that this file reads. */

@@ -2,7 +2,7 @@
 import vm from 'node:vm'
 import { beforeAll, expect, test } from 'vitest'
 import { differences } from '../../app/runtime/globals/language-allowlist.ts'
-import { absentNames, partialGlobals } from '../../workers/compile/absent.ts'
+import { absentNames, partialGlobals } from '../../workers/compile/unavailable-globals.ts'
 import { openRealm } from '../../workers/simulation/realm.ts'
 import { build } from '../built.ts'
 import { root } from '../sources.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { Stage } from './stage.ts'
+import { Stage } from './test-harness.ts'
 
 /**
  * Each handler logs the number of its own request, `n`, wherever it gets to run. A log is right if

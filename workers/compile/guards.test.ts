@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { Stage } from './stage.ts'
+import { Stage } from './test-harness.ts'
 
 const head = "import { handle, log, sleep } from 'orrery'\n"
 

@@ -10,9 +10,9 @@ import type {
   Pattern,
 } from 'acorn'
 import type { Compiled } from '../../app/protocol/compiled-module.ts'
-import { absentModules } from './absent.ts'
-import type { Draft } from './draft.ts'
-import { labWords, sdkTypes, serviceWords } from './words.ts'
+import { absentModules } from './unavailable-globals.ts'
+import type { Draft } from './source-file.ts'
+import { labWords, sdkTypes, serviceWords } from './sdk-exports.ts'
 
 type Imports = { name: string; as: string }[]
 

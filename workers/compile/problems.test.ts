@@ -8,8 +8,8 @@ import {
   absentMembersInLabs,
   absentModules,
   absentNames,
-} from './absent.ts'
-import { reservedNames } from './names.ts'
+} from './unavailable-globals.ts'
+import { reservedNames } from './check-names.ts'
 
 function problem(result: CompileResult): Problem {
   if (result.ok) throw new Error(`compiled: ${result.module.code}`)

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { compileService } from '../compile.ts'
-import { Lines } from './draft.ts'
+import { Lines } from './source-file.ts'
 
 /**
  * Random programs. `~` marks where a line break or a comment may stand; what comes out of a program

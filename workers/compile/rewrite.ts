@@ -16,10 +16,10 @@ import {
   platformMethods,
 } from '../../app/protocol/compiled-module.ts'
 import { type Coroutines, findCoroutines, writeGenerator } from './coroutines.ts'
-import type { Draft } from './draft.ts'
-import type { Meaning } from './meaning.ts'
-import { eachChild, extent, type FunctionNode, isFunction } from './tree.ts'
-import { writtenObjects } from './writes.ts'
+import type { Draft } from './source-file.ts'
+import type { Meaning } from './sdk-bindings.ts'
+import { eachChild, extent, type FunctionNode, isFunction } from './ast.ts'
+import { writtenObjects } from './find-writes.ts'
 
 /** One function while the pass is inside it. */
 interface Activation {

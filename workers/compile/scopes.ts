@@ -1,6 +1,6 @@
 /** Which declaration each identifier of a file means: where compiling respects shadowing. */
 import type { AnyNode, CallExpression, Identifier, Pattern, Program } from 'acorn'
-import { eachChild, type FunctionNode, isFunction } from './tree.ts'
+import { eachChild, type FunctionNode, isFunction } from './ast.ts'
 
 /** One declared name. */
 export interface Binding {

@@ -3,10 +3,10 @@ import { createRequire } from 'node:module'
 import { type Program, parse } from 'acorn'
 import type { transformSync } from 'amaro'
 import type { Problem } from '../../app/protocol/run.ts'
-import { compileSparingly } from '../webassembly.ts'
-import { problemAt } from './draft.ts'
-import { fenceIn, fenceReason } from './pasted.ts'
-import { parserProblem, place, stripperProblem } from './syntax.ts'
+import { compileSparingly } from '../v8-flags.ts'
+import { problemAt } from './source-file.ts'
+import { fenceIn, fenceReason } from './paste-errors.ts'
+import { parserProblem, place, stripperProblem } from './syntax-errors.ts'
 
 /** The text without its types, and its tree; or why it has none. */
 export type Stripped = { ok: true; text: string; tree: Program } | { ok: false; problem: Problem }

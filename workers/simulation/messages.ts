@@ -3,7 +3,7 @@ import type { Command, Report } from '../../app/protocol/messages.ts'
 import type { Machine } from '../../app/supervisor/machine-info.ts'
 import type { TraceMemory } from '../../app/threads/trace-memory.ts'
 import type { Lane } from '../../app/trace/format.ts'
-import type { Sealed, SealedResult } from '../sql/sealed.ts'
+import type { Sealed, SealedResult } from '../sql/archived-run.ts'
 
 /** From the simulation thread to its process. */
 export type ThreadMessage =

@@ -5,7 +5,7 @@ import type { Compiled, MakeFunction } from '../../app/protocol/compiled-module.
 import type * as api from '../../app/runtime/realm-api.ts'
 import type * as threads from '../../app/threads/realm-api.ts'
 import { aroundFile } from '../../app/runtime/globals/stack.ts'
-import { nodePlatform } from './platform.ts'
+import { nodePlatform } from './host-functions.ts'
 
 /** Functions kept, by their code: a sweep makes each once. */
 const keptFunctions = 200

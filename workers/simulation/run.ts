@@ -7,8 +7,8 @@ import type { Outcome } from '../../app/runtime/run-outcome.ts'
 import type { Doing, Done, Problem, Progress, RunResult, RunSpec } from '../../app/protocol/run.ts'
 import type { Recording } from '../../app/runtime/run-inputs.ts'
 import type { TableShape } from '../../app/trace/format.ts'
-import { type Host, sha256 } from './host.ts'
-import { isProblem } from './lab.ts'
+import { type Host, sha256 } from './simulation-runner.ts'
+import { isProblem } from './compile-lab.ts'
 import type { ThreadMessage } from './messages.ts'
 
 /** Numbers in the header shared with the process. */

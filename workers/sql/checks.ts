@@ -1,10 +1,10 @@
 /** Puts the queries of a lab's checks to the run that has just ended, in its own thread. */
 import type { Session } from '../../app/runtime/run-session.ts'
 import type { AskSql } from '../../app/runtime/checks/sql-check.ts'
-import type { Database } from '../postgres/boot.ts'
+import type { Database } from '../postgres/embedded/database.ts'
 import { CheckDatabase } from './check-database.ts'
-import type { CopiedTable } from './copied.ts'
-import { namesIn } from './run-database.ts'
+import type { CopiedTable } from '../postgres/copy-tables.ts'
+import { namesIn } from './trace-database.ts'
 
 const queriesOf = (session: Session, exercise?: string): string[] =>
   session.sim.problem === null ? session.asked(exercise).flatMap(({ sql }) => sql ?? []) : []

@@ -1,8 +1,8 @@
 /** Drives a hub by the clock on the wall, and watches the threads around it. */
 import type { Hub } from '../../app/threads/coordinator.ts'
 import type { SharedTrace } from '../../app/threads/trace-memory.ts'
-import type { Host } from '../simulation/host.ts'
-import type { Park } from './park.ts'
+import type { Host } from '../simulation/simulation-runner.ts'
+import type { Park } from './thread-manager.ts'
 
 /** Messages are heard at least this often, ms. */
 const sliceMs = 10

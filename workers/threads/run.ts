@@ -8,14 +8,14 @@ import { Levers } from '../../app/threads/control-flags.ts'
 import type { ThreadsRun } from '../../app/threads/realm-api.ts'
 import { allocateTrace, SharedTrace } from '../../app/threads/trace-memory.ts'
 import type { Lane } from '../../app/trace/format.ts'
-import type { Host } from '../simulation/host.ts'
-import { isProblem, partsOf } from '../simulation/lab.ts'
+import type { Host } from '../simulation/simulation-runner.ts'
+import { isProblem, partsOf } from '../simulation/compile-lab.ts'
 import type { ThreadMessage } from '../simulation/messages.ts'
 import { failed, recordingFor, resultOf, tellPhase } from '../simulation/run.ts'
 import { namesAsked } from '../sql/checks.ts'
 import { originMemory, startClock, wallClock } from './clock.ts'
 import { Driver } from './driver.ts'
-import { Park } from './park.ts'
+import { Park } from './thread-manager.ts'
 
 type Tell = (message: ThreadMessage) => void
 type Ending = Omit<Done, 'type' | 'run'>

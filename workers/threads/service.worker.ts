@@ -1,6 +1,6 @@
 /** The thread of one instance: a realm of its own, with nothing but its code and the words. */
 import { parentPort, workerData } from 'node:worker_threads'
-import { withDrain } from '../simulation/drain.ts'
+import { withDrain } from '../simulation/drain-microtasks.ts'
 import { openRealm } from '../simulation/realm.ts'
 import { wallClock } from './clock.ts'
 import type { ServiceData } from './thread-data.ts'

@@ -7,7 +7,7 @@ import type { DeskResult } from '../../app/threads/database-runtime.ts'
 import type { LifeSpec } from '../../app/threads/coordinator.ts'
 import type { LeverMemory } from '../../app/threads/control-flags.ts'
 import type { TraceMemory } from '../../app/threads/trace-memory.ts'
-import type { CopiedTable } from '../sql/copied.ts'
+import type { CopiedTable } from '../postgres/copy-tables.ts'
 
 /** What all threads of a run share. */
 export interface SharedData {

@@ -1,0 +1,24 @@
+/** A fault on the command line: JSON, as a sweep prints it. */
+import { instead, listed } from '../../../app/lab/suggestions.ts'
+import { fault as faultSchema } from '../../../app/protocol/schemas.ts'
+import { faultKinds } from '../../../app/sdk/fault-kinds.ts'
+import type { Fault } from '../../../app/sdk/orrery.d.ts'
+import { UsageError } from './usage-error.ts'
+
+/** Reads one. Throws a {@link UsageError} that says what it lacks. */
+export function readFault(text: string): Fault {
+  let data: unknown
+  try {
+    data = JSON.parse(text)
+  } catch {
+    throw new UsageError(`--fault takes a fault as JSON, as sweep prints it, found "${text}".`)
+  }
+  const read = faultSchema.safeParse(data)
+  if (read.success) return read.data
+  const { kind } = (data ?? {}) as { kind?: unknown }
+  if (typeof kind !== 'string' || !(faultKinds as readonly string[]).includes(kind)) {
+    throw new UsageError(`A fault has a kind: ${instead(String(kind ?? ''), faultKinds)}`)
+  }
+  const where = read.error.issues.map((issue) => issue.path.join('.') || issue.message)
+  throw new UsageError(`This ${kind} is not complete or not right; look at ${listed(where)}.`)
+}

@@ -1,0 +1,46 @@
+/** Which flags each command takes. */
+import { traceFormats } from '../../../app/formats/trace-files.ts'
+import type { Flag } from './flag-type.ts'
+import type { Request } from './request.ts'
+import { sweepFlags } from './sweep.ts'
+
+const runFlags: Record<string, Flag> = {
+  variant: { value: 'v' },
+  scenario: { value: 's' },
+  seed: { value: 'n' },
+  set: { value: 'knob=value', repeats: true },
+  fault: { value: 'JSON', repeats: true },
+  'no-scenario-faults': {},
+  code: { value: 'DIR' },
+  host: { value: 'simulation|threads' },
+}
+/** Every command's flags, by their long names. */
+export const flags: Record<Exclude<Request['command'], 'help'>, Record<string, Flag>> = {
+  list: { json: {} },
+  run: {
+    ...runFlags,
+    exercise: { value: 'id' },
+    comparisons: {},
+    json: {},
+    watch: {},
+    csv: { value: 'FOLDER' },
+    save: { value: 'FILE' },
+  },
+  sweep: { ...runFlags, ...sweepFlags, json: {} },
+  trace: {
+    ...runFlags,
+    format: { value: traceFormats.join('|') },
+    output: { value: 'FILE', short: 'o' },
+  },
+  compare: {
+    ...runFlags,
+    'with-variant': { value: 'v' },
+    'with-code': { value: 'DIR' },
+    'with-set': { value: 'knob=value', repeats: true },
+    json: {},
+  },
+  replay: { json: {} },
+  sql: { ...runFlags, service: { value: 's' }, at: { value: 'event|ms' }, json: {}, csv: {} },
+  exercise: { code: { value: 'DIR' }, hint: {}, solution: {}, json: {} },
+  note: { write: {}, seeds: { value: 'n' }, json: {} },
+}

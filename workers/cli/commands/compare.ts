@@ -1,0 +1,164 @@
+/** `compare`: two runs of one schedule, where they part and what each cost. */
+
+import path from 'node:path'
+import { instead } from '../../../app/lab/suggestions.ts'
+import { aligned } from '../../../app/compare/alignment.ts'
+import { costTable } from '../../../app/compare/cost-table.ts'
+import { costsOf } from '../../../app/compare/costs.ts'
+import { firstDivergence } from '../../../app/compare/divergence.ts'
+import { toJson } from '../../../app/formats/json.ts'
+import type { Report } from '../../../app/protocol/messages.ts'
+import type { Progress, RunSpec, TracePart } from '../../../app/protocol/run.ts'
+import { labHasChanged, type Replay, specOf } from '../../../app/replay/replay.ts'
+import { TraceReader } from '../../../app/trace/reader.ts'
+import { rowText } from '../../../app/trace/text/format-trace.ts'
+import { UsageError } from '../args/parse.ts'
+import { orrery } from '../program-name.ts'
+import { type Compared, type ComparedRun, comparison } from '../output/diff-report.ts'
+import { readReplayFile, tellAboutCode, told } from './replay.ts'
+import { problemLine, quoted, replayCommand } from '../output/run-report.ts'
+import type { Request, RunWords } from '../args/request.ts'
+import { type Bench, defaultScenario, findLab, prepare } from '../resolve-run.ts'
+import { grouped, span } from '../output/table.ts'
+
+type CompareRequest = Extract<Request, { command: 'compare' }>
+
+/** Runs both, prints, and answers the exit code: 1 if one of them did not complete. */
+export async function compare(bench: Bench, request: CompareRequest): Promise<number> {
+  const { terminal } = bench
+  const {
+    title,
+    a: sideA,
+    b: sideB,
+  } = await ('files' in request ? keptSides(bench, request.files) : preparedSides(bench, request))
+  const a = await finish(bench, sideA, request.json)
+  const b = await finish(bench, sideB, request.json)
+  const compared: Compared = {
+    title,
+    a,
+    b,
+    divergence: firstDivergence(a.trace, b.trace),
+    alignment: aligned(a.trace, b.trace),
+    costs: costTable(costsOf(a.trace, a.done.result), costsOf(b.trace, b.done.result)),
+  }
+  if (request.json) await terminal.print(toJson(asJson(compared)))
+  else await terminal.print(...comparison(terminal, compared))
+  let code = 0
+  for (const { name, done } of [a, b]) {
+    const { error } = done.result
+    if (error === null) continue
+    terminal.tell(terminal.style('red', `${name}: ${problemLine(error)}`))
+    code = 1
+  }
+  return code
+}
+
+/** One of the two runs, to be made. */
+type Side = Pick<ComparedRun, 'spec' | 'name' | 'code' | 'again'>
+interface Sides {
+  readonly title: string
+  readonly a: Side
+  readonly b: Side
+}
+
+/** Both runs: what is not said to differ is common, the schedule always. */
+async function preparedSides(
+  bench: Bench,
+  { run, with: other }: Extract<CompareRequest, { run: RunWords }>,
+): Promise<Sides> {
+  const variantA = run.variant || 'pattern'
+  // Other code lies over the same variant; without any the pattern is what one compares with.
+  const isOther = other.code !== null || other.knobs.size > 0
+  const variantB = other.variant ?? (isOther ? variantA : 'pattern')
+  const first = await prepare(bench, run)
+  // Knobs alone: the same code, also the reader's own.
+  const codeB = other.code ?? (other.variant === null && other.knobs.size > 0 ? run.code : null)
+  if (variantA === variantB && run.code === codeB && other.knobs.size === 0) {
+    const others = first.description.variants.filter((variant) => variant !== variantA)
+    const hint = instead('', others)
+    throw new UsageError(
+      `Both runs would be the same. Say --with-code DIR, --with-set knob=value or --with-variant: ${hint}`,
+    )
+  }
+  const lead = variantA === 'pattern' ? variantB : variantA
+  const scenario = run.scenario ?? defaultScenario(first.description, lead)
+  const knobs = new Map([...run.knobs, ...other.knobs])
+  const words: RunWords = { ...run, variant: variantB, code: codeB, scenario, knobs }
+  const { spec } = await prepare(bench, words)
+  return {
+    title: first.title,
+    a: sideOf({ ...first.spec, scenario }, run.code, new Map()),
+    b: sideOf(spec, codeB, other.knobs),
+  }
+}
+
+function sideOf(spec: RunSpec, code: string | null, knobs: ReadonlyMap<string, string>): Side {
+  const settings = [...knobs].map(([id, value]) => `, ${id}=${value}`).join('')
+  const name = (code === null ? spec.variant : `${spec.variant} with ${code}`) + settings
+  return { spec, name, code, again: replayCommand(spec, { code }) }
+}
+
+/** Both runs as two replay files keep them. */
+function keptSides(bench: Bench, files: readonly [string, string]): Sides {
+  const replays = files.map(readReplayFile) as [Replay, Replay]
+  const [one, other] = replays
+  if (one.lab !== other.lab) {
+    throw new UsageError(
+      `compare takes two runs of one lab; these are of ${one.lab} and of ${other.lab}.`,
+    )
+  }
+  const lab = findLab(bench.folder, one.lab)
+  const [a, b] = replays.map((replay, i): Side => {
+    const file = files[i]!
+    const spec = told(file, specOf(replay, lab))
+    tellAboutCode(bench.terminal, file, replay)
+    const changed = labHasChanged(replay, lab) ? ', of a lab that has changed since' : ''
+    const { variant, scenario, seed } = replay
+    const name = `${path.basename(file)} (${variant}, ${scenario}, seed ${seed}${changed})`
+    return { spec, name, code: null, again: `${orrery} replay ${quoted(file)}` }
+  }) as [Side, Side]
+  return { title: one.lab, a, b }
+}
+
+/** Runs one side with its trace. */
+async function finish(bench: Bench, side: Side, isForScript: boolean): Promise<ComparedRun> {
+  const { spec, name } = side
+  const trace = new TraceReader()
+  const startedMs = performance.now()
+  let latest: Progress | null = null
+  const line = () => {
+    const passed = span(performance.now() - startedMs)
+    return `running ${name} … ${passed}${latest === null ? '' : `, ${grouped(latest.events)} events`}`
+  }
+  const end = bench.terminal.progress(line, isForScript ? 'never' : 'once')
+  const work = bench.supervisor.run(spec, (report: Report) => {
+    if (report.type === 'progress') latest = report
+    if (report.type === 'trace') trace.append(report satisfies TracePart)
+  })
+  bench.working(work)
+  const done = await work.done
+  end()
+  return { ...side, trace, done }
+}
+
+function asJson({ a, b, divergence, alignment, costs }: Compared) {
+  const { lab, scenario, seed, knobs } = a.done.result
+  const text = ({ trace }: ComparedRun) =>
+    divergence === null || divergence.row > trace.count
+      ? null
+      : rowText(trace, divergence.row).trim()
+  return {
+    lab,
+    scenario,
+    seed,
+    knobs,
+    divergence:
+      divergence === null
+        ? null
+        : { event: divergence.row, fields: divergence.fields, a: text(a), b: text(b) },
+    rows: alignment.counts,
+    costs,
+    a: { ...a.done.result, code: a.code },
+    b: { ...b.done.result, code: b.code },
+  }
+}

@@ -1,0 +1,205 @@
+/** What a person is told of two runs, as lines. */
+import { type Alignment, Match } from '../../../app/compare/alignment.ts'
+import type { CostLine } from '../../../app/compare/cost-table.ts'
+import { costText, differenceText, shareText } from '../../../app/compare/format-cost.ts'
+import type { Divergence } from '../../../app/compare/divergence.ts'
+import {
+  countsText,
+  differenceWordsOf,
+  firstRequestParting,
+  partingText,
+  signs,
+} from '../../../app/compare/format-diff.ts'
+import { type Done, isViolated, type RunSpec } from '../../../app/protocol/run.ts'
+import { durationText } from '../../../app/trace/text/format-value.ts'
+import type { TraceReader } from '../../../app/trace/reader.ts'
+import { laneWidthOf, rowText } from '../../../app/trace/text/format-trace.ts'
+import { verdict as verdictOf, verdictWidth } from './run-report.ts'
+import { grouped, table, wrapped } from './table.ts'
+import type { Terminal } from './terminal.ts'
+
+/** Lines of the aligned trace before a parting, and from it on. */
+const linesBefore = 4
+const linesAfter = 16
+const names = { a: 'A', b: 'B' } as const
+/** Where a check's name begins: after both verdicts and its kind. */
+const nameColumn = 27 + 2 * verdictWidth
+
+/** Everything there is to say of a comparison. */
+export function comparison(terminal: Terminal, compared: Compared): string[] {
+  return [
+    ...head(terminal, compared),
+    ...parting(terminal, compared),
+    ...costs(terminal, compared.costs),
+    ...checks(terminal, compared),
+    '',
+    `again  A  ${compared.a.again}`,
+    `       B  ${compared.b.again}`,
+  ]
+}
+
+function head(terminal: Terminal, { title, a, b }: Compared): string[] {
+  const { scenario, seed } = a.spec
+  const side = (letter: string, { name, trace, done }: ComparedRun) => [
+    `  ${letter}  ${name}`,
+    `${grouped(trace.count)} events`,
+    done.result.truncated ? 'cut short' : done.result.fingerprint.slice(0, 16),
+  ]
+  return [
+    `${terminal.style('bold', title)}${terminal.style('dim', ` · ${scenario} · seed ${seed}`)}`,
+    ...table([side('A', a), side('B', b)]),
+  ]
+}
+
+function parting(terminal: Terminal, { alignment, divergence }: Compared): string[] {
+  const text = partingText(alignment, divergence, names)
+  const lines = ['', terminal.style('bold', text)]
+  if (divergence === null) return lines
+  const { a, b } = alignment
+  const { row } = divergence
+  const width = Math.max(laneWidthOf(a), laneWidthOf(b))
+  const sides = [
+    { letter: 'A', trace: a, lineOf: () => alignment.lineOfA(row) },
+    { letter: 'B', trace: b, lineOf: () => alignment.lineOfB(row) },
+  ].filter(({ trace }) => row <= trace.count)
+  for (const { letter, trace } of sides) {
+    const room = Math.max(20, terminal.width - width - 50)
+    lines.push(`  ${letter}  ${rowText(trace, row, width, room)}`)
+  }
+  const first = Math.min(...sides.map(({ lineOf }) => lineOf()))
+  lines.push('', terminal.style('bold', 'Around it, both runs aligned'))
+  lines.push(...excerpt(terminal, alignment, first))
+  const request = firstRequestParting(alignment)
+  if (request >= first + linesAfter) {
+    lines.push('', terminal.style('bold', 'In the work for a request they part first here:'))
+    lines.push(...excerpt(terminal, alignment, request))
+  }
+  lines.push('', ...wrapped(countsText(alignment, names), terminal.width))
+  return lines
+}
+
+function excerpt(terminal: Terminal, alignment: Alignment, centre: number): string[] {
+  const lines: string[] = []
+  const to = Math.min(alignment.length, centre + linesAfter)
+  for (let line = Math.max(0, centre - linesBefore); line < to; line++) {
+    lines.push(...lineText(terminal, alignment, line))
+  }
+  return lines
+}
+
+/** One line of text where both rows say the same, else one for each. */
+function lineText(terminal: Terminal, alignment: Alignment, line: number): string[] {
+  const { a, b } = alignment
+  const rowA = alignment.rowA(line)
+  const rowB = alignment.rowB(line)
+  const match = alignment.match(line)
+  const width = Math.max(laneWidthOf(a), laneWidthOf(b))
+  const sign = signs[match]
+  const text = (side: string, trace: TraceReader, row: number, note = '') => {
+    const room = Math.max(20, terminal.width - width - 54 - note.length)
+    return `  ${sign} ${side}  ${rowText(trace, row, width, room)}${note}`
+  }
+  switch (match) {
+    case Match.onlyA:
+    case Match.apartA:
+      return [text('A ', a, rowA, elsewhere(alignment.mateOfA(rowA), names.b))]
+    case Match.onlyB:
+    case Match.apartB:
+      return [text(' B', b, rowB, elsewhere(alignment.mateOfB(rowB), names.a))]
+    case Match.same:
+      return [terminal.style('dim', text('AB', a, rowA))]
+    case Match.moved: {
+      const us = b.time(rowB) - a.time(rowA)
+      const note = `  (B ${durationText(Math.abs(us))} ${us > 0 ? 'later' : 'earlier'})`
+      return [terminal.style('dim', text('AB', a, rowA, note))]
+    }
+    default: {
+      const note = `  (${differenceWordsOf(alignment.differences(line))})`
+      return [text('A ', a, rowA), text(' B', b, rowB, note)]
+    }
+  }
+}
+
+function elsewhere(mate: number, name: string): string {
+  return mate === 0 ? '' : `  (in ${name} in another order, event ${grouped(mate)})`
+}
+
+function costs(terminal: Terminal, lines: readonly CostLine[]): string[] {
+  const cells: string[][] = [['Costs', 'A', 'B', 'B − A', '']]
+  const heads = new Set<number>()
+  let group = ''
+  for (const line of lines) {
+    if (line.group !== group) {
+      heads.add(cells.length)
+      cells.push([`  ${line.group}`, '', '', '', ''])
+      group = line.group
+    }
+    const unit = line.unit === '' ? '' : `, ${line.unit}`
+    const label = line.of === '' ? `${line.label}${unit}` : `${ownLabel(line)}${unit}`
+    cells.push([
+      `    ${label}`,
+      costText(line.a),
+      costText(line.b),
+      differenceText(line),
+      shareText(line),
+    ])
+  }
+  const [title, ...rest] = table(cells)
+  return ['', terminal.style('bold', title!), ...rest]
+}
+
+/** What is of a service stands under its total; the rest says whose it is. */
+function ownLabel({ group, label, of }: CostLine): string {
+  if (group === 'Seen by loads' || label === 'Sent') return `${label} ${of}`
+  return `  ${of}`
+}
+
+function checks(terminal: Terminal, { a, b }: Compared): string[] {
+  const all = new Map(
+    [...a.done.result.checks, ...b.done.result.checks].map((check) => [check.name, check.kind]),
+  )
+  if (all.size === 0) return []
+  const lines = ['', terminal.style('bold', 'Checks      A             B')]
+  for (const [name, kind] of all) {
+    const [left, right] = [a, b].map((side) => verdict(terminal, side, name))
+    lines.push(`            ${left}  ${right}  ${kind.padEnd(10)} ${name}`)
+    for (const [letter, side] of [['A', a] as const, ['B', b] as const]) {
+      const check = side.done.result.checks.find((one) => one.name === name)
+      if (check === undefined || !isViolated(check) || check.witness === null) continue
+      for (const line of wrapped(
+        `${letter}: ${check.witness.because}`,
+        terminal.width - nameColumn,
+      )) {
+        lines.push(`${' '.repeat(nameColumn)}${terminal.style('dim', line)}`)
+      }
+    }
+  }
+  return lines
+}
+
+function verdict(terminal: Terminal, { done }: ComparedRun, name: string): string {
+  const check = done.result.checks.find((one) => one.name === name)
+  return check === undefined ? '–'.padEnd(verdictWidth) : verdictOf(terminal, check)
+}
+
+/** One of the two runs, done. */
+export interface ComparedRun {
+  readonly spec: RunSpec
+  /** What it is called beside the other: its variant, and the folder of its code. */
+  readonly name: string
+  readonly code: string | null
+  /** The command that makes it alone. */
+  readonly again: string
+  readonly trace: TraceReader
+  readonly done: Done
+}
+
+/** Two runs and what their comparison found. */
+export interface Compared {
+  readonly title: string
+  readonly a: ComparedRun
+  readonly b: ComparedRun
+  readonly divergence: Divergence | null
+  readonly alignment: Alignment
+  readonly costs: readonly CostLine[]
+}

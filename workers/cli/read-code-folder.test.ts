@@ -1,0 +1,92 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { afterEach, beforeEach, expect, test } from 'vitest'
+import { readCode } from './read-code-folder.ts'
+
+const lab = { id: 'shop', files: { 'services/order.ts': 'old', 'services/shipping.ts': 'old' } }
+let folder = ''
+beforeEach(() => {
+  folder = mkdtempSync(path.join(tmpdir(), 'orrery-code-'))
+})
+afterEach(() => rmSync(folder, { recursive: true, force: true }))
+
+/** What is read of a folder with these files, and what is said about it. */
+function read(files: Readonly<Record<string, string | Uint8Array>>) {
+  for (const [name, data] of Object.entries(files)) writeFileSync(path.join(folder, name), data)
+  const told: string[] = []
+  return { code: readCode(folder, lab, 'pattern', (line) => told.push(line)), told }
+}
+
+test('code: types, declarations and tests lie beside the services', () => {
+  const order = "import type { Order } from './types'"
+  const others = { 'types.ts': '', 'env.d.ts': '', 'order.test.ts': '', 'notes.md': '' }
+  expect(read({ 'order.ts': order, ...others })).toEqual({ code: { 'order.ts': order }, told: [] })
+})
+
+test('code: what might have been meant to run is told of', () => {
+  const copies = { 'order.ts': 'new', 'order2.ts': 'old', 'payments.ts': '' }
+  expect(read(copies)).toEqual({
+    code: { 'order.ts': 'new' },
+    told: [
+      'order2.ts is left out: it is no service of shop (order.ts and shipping.ts).',
+      'payments.ts is left out: it is no service of shop (order.ts and shipping.ts).',
+    ],
+  })
+})
+
+test('code: a misspelt service is no other file', () => {
+  expect(() => read({ 'order.ts': '', 'shiping.ts': '' })).toThrow(/Did you mean shipping\.ts\?/)
+})
+
+test('code: UTF-16 is read, an old code page is named with its line', () => {
+  const text = "// Prüft\nlog('für Köln')"
+  expect(read({ 'order.ts': Buffer.from(`\uFEFF${text}`, 'utf16le') }).code['order.ts']).toBe(text)
+  expect(() => read({ 'order.ts': Buffer.from(`log(1)\n${text}`, 'latin1') })).toThrow(
+    'order.ts is not saved as UTF-8: its line 2 would read “// Pr\uFFFDft”. Save it again with that encoding.',
+  )
+})
+
+test('code: a file that names several services supplies each of them', () => {
+  expect(read({ 'order,shipping.ts': 'both' })).toEqual({
+    code: { 'order.ts': 'both', 'shipping.ts': 'both' },
+    told: [],
+  })
+})
+
+test("code: a service's own file overrides a shared one, with a notice", () => {
+  expect(read({ 'shipping,order.ts': 'both', 'order.ts': 'own' })).toEqual({
+    code: { 'order.ts': 'own', 'shipping.ts': 'both' },
+    told: ['order.ts overrides shipping,order.ts for that service.'],
+  })
+})
+
+test('code: two shared files cannot supply the same service', () => {
+  expect(() => read({ 'order,shipping.ts': '', 'shipping,order.ts': '' })).toThrow(
+    'order,shipping.ts and shipping,order.ts each supply order.ts.',
+  )
+})
+
+test('code: an unknown or misspelled service in a shared name is reported', () => {
+  expect(read({ 'order,payments.ts': '' }).told).toEqual([
+    expect.stringMatching(/^payments\.ts \(named in order,payments\.ts\) is left out/),
+  ])
+  rmSync(path.join(folder, 'order,payments.ts'))
+  expect(() => read({ 'order,shiping.ts': '' })).toThrow(/Did you mean shipping\.ts\?/)
+})
+
+test.each(['shipping.js', 'shipping.TS', 'shipping.ts.txt', 'shipping.final.ts', 'type.ts'])(
+  'code: %s is not ignored silently',
+  (name) => {
+    const { told } = read({ 'order.ts': "import type { A } from './types'", [name]: '' })
+    expect(told).toEqual([expect.stringContaining(`${name} is left out`)])
+  },
+)
+
+test('code: a file beside services/ is not ignored silently', () => {
+  mkdirSync(path.join(folder, 'services'))
+  expect(read({ 'services/order.ts': 'new', 'shipping.ts': 'new' })).toEqual({
+    code: { 'order.ts': 'new' },
+    told: [expect.stringMatching(/^shipping\.ts is left out: only the files in .*services are/)],
+  })
+})

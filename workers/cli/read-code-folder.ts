@@ -1,0 +1,108 @@
+/** Reads the folder of `--code`: service files, as people save and keep them. */
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
+import path from 'node:path'
+import { expandFileName, servicesOf } from '../../app/lab/lab-files.ts'
+import { instead, listed, nearest } from '../../app/lab/suggestions.ts'
+import { lostAt, textOfFile } from '../../app/formats/decode-text.ts'
+import type { LabFiles } from '../../app/protocol/run.ts'
+import { UsageError } from './args/usage-error.ts'
+
+/** Names that look like source code, including `order.js`, `order.TS`, and `order.ts.txt`. */
+const sourceName = /\.[cm]?[jt]sx?(?:\.|$)/i
+
+type Tell = (line: string) => void
+
+/**
+ * Reads the edited service files in a folder, or in its `services/`. A name such as `a,b.ts`
+ * supplies several services. `tell` reports all other code except types and tests. Throws a
+ * {@link UsageError}.
+ */
+export function readCode(
+  folder: string,
+  lab: LabFiles,
+  variant: string,
+  tell: Tell,
+): Record<string, string> {
+  const services = Object.keys(servicesOf(lab.files, variant) ?? {})
+  if (!existsSync(folder) || !statSync(folder).isDirectory()) {
+    throw new UsageError(`--code takes a folder; there is none at ${folder}.`)
+  }
+  const inner = path.join(folder, 'services')
+  const hasInner = existsSync(inner) && statSync(inner).isDirectory()
+  const place = hasInner ? inner : folder
+  const files = listSources(place)
+  const sources = chooseSources(files, services, tell)
+  const unmatched = files.flatMap((file) =>
+    expandFileName(file)
+      .filter((name) => !services.includes(name))
+      .map((name) => ({ name, label: name === file ? name : `${name} (named in ${file})` })),
+  )
+  for (const { name, label } of unmatched) {
+    const meant = name.endsWith('.ts') ? nearest(name, services) : undefined
+    if (meant === undefined || sources.has(meant)) continue
+    throw new UsageError(`${lab.id} has no service file ${label}: ${instead(name, services)}`)
+  }
+  if (sources.size === 0) {
+    throw new UsageError(
+      `${place} holds no service file of ${lab.id}: there are ${listed(services)}.`,
+    )
+  }
+  const code: Record<string, string> = {}
+  for (const [name, file] of sources) code[name] = readText(path.join(place, file))
+  const isReported = (file: string) => !isSupportFile(file, Object.values(code))
+  for (const { name, label } of unmatched) {
+    if (!isReported(name)) continue
+    tell(`${label} is left out: it is no service of ${lab.id} (${listed(services)}).`)
+  }
+  for (const file of hasInner ? listSources(folder).filter(isReported) : []) {
+    tell(`${file} is left out: only the files in ${inner} are used.`)
+  }
+  return code
+}
+
+/** Hidden files are skipped because editors and operating systems create them. */
+function listSources(folder: string): string[] {
+  const names = readdirSync(folder).filter((name) => sourceName.test(name) && name[0] !== '.')
+  return names.sort()
+}
+
+/** Maps each service to the file that supplies it. Its own file overrides a shared one. */
+function chooseSources(
+  files: readonly string[],
+  services: readonly string[],
+  tell: Tell,
+): Map<string, string> {
+  const sources = new Map<string, string>()
+  for (const service of services) {
+    const shared = files.filter(
+      (file) => file !== service && expandFileName(file).includes(service),
+    )
+    if (files.includes(service)) {
+      sources.set(service, service)
+      for (const file of shared) tell(`${service} overrides ${file} for that service.`)
+    } else if (shared.length > 1) {
+      throw new UsageError(
+        `${listed(shared)} each supply ${service}. Keep that service in only one file name.`,
+      )
+    } else if (shared.length === 1) sources.set(service, shared[0]!)
+  }
+  return sources
+}
+
+/** Whether a file is clearly not meant to run: declarations, tests, or types that are imported. */
+function isSupportFile(name: string, code: readonly string[]): boolean {
+  if (/\.(?:d|test|spec)\.[cm]?[jt]s$/.test(name)) return true
+  const imported = code.flatMap((text) => [...text.matchAll(/['"]\.\.?\/([^'"]+)['"]/g)])
+  return imported.some(([, target]) => `${target!.replace(/\.[jt]s$/, '')}.ts` === name)
+}
+
+function readText(file: string): string {
+  const bytes = readFileSync(file)
+  const text = textOfFile(bytes)
+  if (text !== null) return text
+  const { line, words } = lostAt(bytes)
+  throw new UsageError(
+    `${path.basename(file)} is not saved as UTF-8: its line ${line} would read “${words}”. ` +
+      'Save it again with that encoding.',
+  )
+}

@@ -1,0 +1,20 @@
+/** Statements of our own to a database that is only looked at. */
+import { errorAt } from '../../app/postgres/wire/response-parser.ts'
+import { message, Wire } from '../../app/postgres/wire/message-writer.ts'
+import type { PglitePort } from './embedded/port.ts'
+
+/** Executes a statement whose rows don't matter. Throws when Postgres refuses it. */
+export function command(port: PglitePort, sql: string): void {
+  const wire = new Wire(port)
+  wire.query(sql)
+  const length = wire.send()
+  const { answer } = port
+  for (let at = 0; at < length; at += 1 + answer.readInt32BE(at + 1)) {
+    if (answer[at] !== message.error) continue
+    const { message: text, code } = errorAt(port, at + 5)
+    throw new Error(`Postgres refused "${sql.slice(0, 200)}": ${text} (${code})`)
+  }
+}
+
+/** ReadyForQuery's state at the end of an answer: its last byte. */
+export const lastStatus = (port: PglitePort, length: number): number => port.answer[length - 1]!

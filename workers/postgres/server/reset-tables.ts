@@ -1,0 +1,80 @@
+/** Takes a database back to where its runs begin, in milliseconds: all tables are filled anew. */
+import { Answer, undescribed } from '../../../app/postgres/wire/response-parser.ts'
+import { ownSchema } from '../../../app/postgres/sql/bootstrap-sql.ts'
+import type { PostgresPort } from '../../../app/postgres/wire/port.ts'
+import { executeText } from '../../../app/postgres/wire/text-result.ts'
+import { Wire } from '../../../app/postgres/wire/message-writer.ts'
+
+const limits = { rows: 100_000, bytes: 64 << 20, cellBytes: 1 << 20 }
+
+/** Rows of a statement of ours, as text. */
+export function rowsOf(port: PostgresPort, sql: string): (string | null)[][] {
+  const { rows, error } = executeText(port, new Wire(port), sql, limits)
+  if (error !== null) throw new Error(`PostgreSQL refused “${sql}”: ${error.message}`)
+  return rows
+}
+
+/** Runs several statements as one transaction, and returns the error message or null. */
+export function tryAll(port: PostgresPort, sql: string): string | null {
+  const wire = new Wire(port)
+  const answer = new Answer(port, Date)
+  wire.query(sql)
+  answer.read(wire.send(), undescribed())
+  return answer.error?.message ?? null
+}
+
+/** Runs several statements as one transaction, and throws if one fails. */
+export function executeAll(port: PostgresPort, sql: string): void {
+  const failure = tryAll(port, sql)
+  if (failure !== null) throw new Error(`PostgreSQL refused “${sql}”: ${failure}`)
+}
+
+const isTheirs = (schema: string) =>
+  `${schema} !~ '^pg_' and ${schema} not in ('information_schema', '${ownSchema}')`
+
+const tablesSql = `
+select format('%I.%I', s.nspname, t.relname), t.oid::text,
+  (select string_agg(quote_ident(attname), ', ' order by attnum) from pg_attribute
+    where attrelid = t.oid and attnum > 0 and not attisdropped and attgenerated = '')
+from pg_class t join pg_namespace s on s.oid = t.relnamespace
+where t.relkind = 'r' and t.relpersistence <> 't' and ${isTheirs('s.nspname')} order by t.oid`
+
+const sequencesSql = `
+select format('select setval(%L, %s, %L)', format('%I.%I', schemaname, sequencename),
+  coalesce(last_value, start_value), last_value is not null)
+from pg_sequences where ${isTheirs('schemaname')} order by 1`
+
+const viewsSql = `
+select 1 from pg_class t join pg_namespace s on s.oid = t.relnamespace
+where t.relkind = 'm' and ${isTheirs('s.nspname')}`
+
+/**
+ * Keeps a copy of all rows in tables of ours; answers the statements that put them back, in the
+ * order in which they lay. Null where that would leave something out.
+ */
+export function keepRows(port: PostgresPort): string | null {
+  if (rowsOf(port, viewsSql).length > 0) return null
+  const tables = rowsOf(port, tablesSql)
+  const fill: string[] = []
+  for (const [place, number, columns] of tables) {
+    if (rowsOf(port, `select 1 from only ${place} limit 1`).length === 0) continue
+    if (columns === null) return null
+    const kept = `${ownSchema}.kept_${number}`
+    rowsOf(port, `create table ${kept} as select ${columns} from only ${place}`)
+    fill.push(`insert into ${place} (${columns}) overriding system value select * from ${kept}`)
+  }
+  const places = tables.map(([place]) => place)
+  return [
+    // Neither triggers nor references are asked: the rows are as they were.
+    'set session_replication_role = replica',
+    ...(places.length > 0 ? [`truncate only ${places.join(', only ')}`] : []),
+    ...fill,
+    ...rowsOf(port, sequencesSql).map(([sql]) => sql!),
+    'reset session_replication_role',
+    'deallocate all',
+  ].join(';\n')
+}
+
+/** How often tables, functions and the like have changed. */
+export const changesOf = (port: PostgresPort): string =>
+  rowsOf(port, `select last_value::text from ${ownSchema}.changes`)[0]![0]!

@@ -1,0 +1,57 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import type { PostgresPort } from '../../app/postgres/wire/port.ts'
+import type { PreparedDatabase } from '../../app/postgres/prepared-database.ts'
+import { executeText } from '../../app/postgres/wire/text-result.ts'
+import { Wire } from '../../app/postgres/wire/message-writer.ts'
+import * as realm from '../../app/runtime/realm-api.ts'
+import { testImage } from '../postgres/embedded/test-fixtures.ts'
+import { DatabasePool } from './database-pool.ts'
+import { isProblem } from './compile-lab.ts'
+
+const folder = mkdtempSync(path.join(tmpdir(), 'orrery-pool-'))
+const image = path.join(folder, 'image.bin')
+beforeAll(async () => writeFileSync(image, await testImage()))
+afterAll(() => rmSync(folder, { recursive: true }))
+
+test('databases: a run has all of its own, those kept from before and however many', async () => {
+  // Whatever this process took to build its image: none is let go for want of memory.
+  const rss = vi.spyOn(process.memoryUsage, 'rss').mockReturnValue(0)
+  const pool = new DatabasePool(image)
+  const run = async (...names: string[]) => {
+    const plans = names.map((name) => ({ name, services: [name], isShared: false, extensions: [] }))
+    const prepared = await pool.prepare(realm, plans, { migrations: [] })
+    if (isProblem(prepared)) throw new Error(prepared.message)
+    await pool.restore(prepared, 1)
+    return prepared
+  }
+  const [order] = await run('order', 'shipping')
+  await run('a', 'b', 'c', 'd')
+  // The oldest is asked for again, beside one more than are kept.
+  expect((await run('order', 'parcels'))[0]).toBe(order)
+  expect(await run('1', '2', '3', '4', '5', '6', '7')).toHaveLength(7)
+  rss.mockRestore()
+})
+
+test('databases: one that is given away holds nothing, and the next run has another', async () => {
+  const pool = new DatabasePool(image)
+  const plan = { name: 'order', services: ['order'], isShared: false, extensions: [] }
+  const migrations = [{ service: 'order', sql: 'create table orders (id int)', line: 1 }]
+  const limits = { rows: 9, bytes: 999, cellBytes: 99 }
+  const hasTable = (port: PostgresPort) =>
+    executeText(port, new Wire(port), 'select * from public.orders', limits).error === null
+  const prepare = async () =>
+    (await pool.prepare(realm, [plan], { migrations })) as PreparedDatabase[]
+  // However long it takes here, it counts as quickly prepared.
+  const clock = vi.spyOn(performance, 'now').mockReturnValue(0)
+  const ended = await prepare()
+  clock.mockRestore()
+  const { port } = await pool.giveAway(ended)
+  expect(port).toBe(ended[0]!.port)
+  expect(hasTable(port)).toBe(false)
+  const [next] = await prepare()
+  expect(next!.port).not.toBe(port)
+  expect(hasTable(next!.port)).toBe(true)
+})

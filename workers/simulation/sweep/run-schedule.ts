@@ -1,0 +1,74 @@
+/** One schedule of many, run over restored databases. */
+import type { Outcome } from '../../../app/runtime/run-outcome.ts'
+import type { ReadyRun } from '../../../app/runtime/realm-api.ts'
+import type { Problem, RunSpec } from '../../../app/protocol/run.ts'
+import type { Recording, RunParts } from '../../../app/runtime/run-inputs.ts'
+import type { Session } from '../../../app/runtime/run-session.ts'
+import type { Schedule } from '../../../app/sweep/schedule.ts'
+import { type Host, type Prepared, sha256 } from '../simulation-runner.ts'
+import { isProblem } from '../compile-lab.ts'
+import { traceLimitsFor } from '../run.ts'
+import type { SweepMemory } from './trace-buffer-pool.ts'
+
+/** Why a run has no verdict; an error of the learner's that nobody caught leaves it one. */
+export function brokeOff({ error }: Outcome): Problem | null {
+  return error === null || error.code === 'uncaught' ? null : error
+}
+
+const recordingIn = (memory: SweepMemory, parts: RunParts): Recording => ({
+  options: { ...traceLimitsFor(parts.limits), hash: null },
+  ports: { allocate: (_kind, size) => memory.take(size), ...memory.ports },
+  header: memory.header,
+  history: false,
+})
+
+const stopped: Problem = { code: 'stopped', message: 'The search was stopped.' }
+
+/** Makes one run with its fingerprint, as if it were made by itself. */
+export async function printed(
+  host: Host,
+  spec: RunSpec,
+  memory: SweepMemory,
+): Promise<ReadyRun | Problem> {
+  const prepared = await host.prepare(spec)
+  if (isProblem(prepared)) return prepared
+  memory.reuse()
+  const recording = recordingIn(memory, prepared.parts)
+  const options = { ...recording.options, hash: sha256() }
+  const ready = await host.begin(prepared, { ...recording, options })
+  if (isProblem(ready)) return ready
+  await host.advance(ready.session)
+  return host.stopping ? stopped : ready
+}
+
+/** What one run is asked for besides the lab's checks. */
+export interface Asked {
+  /** Called before its first event. */
+  readonly watch?: (session: Session) => void
+  /** Id of an exercise to judge too. */
+  readonly exercise?: string
+}
+
+/** A run that is over, and judged. */
+export interface Ran {
+  readonly session: Session
+  readonly outcome: Outcome
+}
+
+/** Runs one schedule. */
+export async function one(
+  host: Host,
+  prepared: Prepared,
+  { seed, faults }: Pick<Schedule, 'seed' | 'faults'>,
+  memory: SweepMemory,
+  { watch, exercise }: Asked = {},
+): Promise<Ran | Problem> {
+  memory.reuse()
+  const parts = { ...prepared.parts, seed, faults: [...prepared.parts.faults, ...faults] }
+  const ready = await host.begin({ ...prepared, parts }, recordingIn(memory, parts))
+  if (isProblem(ready)) return ready
+  const { session } = ready
+  watch?.(session)
+  await host.advance(session)
+  return { session, outcome: await host.judge(prepared, ready, exercise) }
+}

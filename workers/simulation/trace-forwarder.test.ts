@@ -1,0 +1,84 @@
+import { expect, test } from 'vitest'
+import { headerFields } from '../../app/engine/simulation-config.ts'
+import { chunkBytes, chunkOf, Kind, payloadChunkBytes } from '../../app/trace/format.ts'
+import { PayloadWriter } from '../../app/trace/payload.ts'
+import { TraceReader } from '../../app/trace/reader.ts'
+import { Forwarder } from './trace-forwarder.ts'
+
+/** A simulation thread that may be held up between a row and its payload. */
+function heldUp() {
+  const reader = new TraceReader()
+  const forwarder = new Forwarder((part) => reader.append(part))
+  const shared = (bytes: number) => new SharedArrayBuffer(bytes)
+  const header = new Float64Array(shared(8 * 8))
+  const rows = shared(chunkBytes)
+  const payloads = shared(payloadChunkBytes)
+  forwarder.hear({ type: 'begin', run: 1, header: header.buffer as SharedArrayBuffer })
+  forwarder.hear({ type: 'chunk', kind: 'rows', bytes: rows })
+  forwarder.hear({ type: 'chunk', kind: 'payloads', bytes: payloads })
+  const chunk = chunkOf(rows)
+  let end = 0
+  return {
+    reader,
+    forwarder,
+    row(row: number, lane = 0, name = 0) {
+      chunk.kind[row - 1] = Kind.log
+      chunk.instance[row - 1] = lane
+      chunk.name[row - 1] = name
+      header[headerFields.rows] = row
+    },
+    /** The payload lies there; how much of them there is, is not said yet. */
+    put(row: number, value: unknown) {
+      const start = end
+      end = new PayloadWriter(new Uint8Array(payloads)).put(value, start)
+      chunk.payload[row - 1] = start + 1
+    },
+    say() {
+      header[headerFields.payloads] = end
+    },
+  }
+}
+
+test('forwarder: a row that got its payload after it was sent has it in the end', () => {
+  const thread = heldUp()
+  const { reader, forwarder } = thread
+  thread.row(1)
+  // Once it may still get one; twice the thread seems to stand still, and its last row is shown.
+  forwarder.flush()
+  expect(reader.count).toBe(0)
+  forwarder.flush()
+  expect([reader.count, reader.payload(1)]).toEqual([1, undefined])
+  thread.put(1, { id: 'o-1' })
+  forwarder.flush()
+  expect(reader.payload(1)).toBeUndefined()
+  thread.say()
+  thread.row(2)
+  forwarder.flush()
+  expect([reader.count, reader.payload(1)]).toEqual([1, { id: 'o-1' }])
+  thread.put(2, 'second')
+  thread.say()
+  forwarder.flush(true)
+  expect([reader.count, reader.payload(1), reader.payload(2)]).toEqual([2, { id: 'o-1' }, 'second'])
+})
+
+test('forwarder: a row waits until it is told what its lane and its name are called', () => {
+  const { reader, forwarder, row } = heldUp()
+  const lane = (name: string) =>
+    forwarder.hear({ type: 'lane', lane: { name, service: name, kind: 'service' } })
+  lane('')
+  lane('order')
+  forwarder.hear({ type: 'name', name: '' })
+  row(1, 1)
+  // A replica joins while this thread is busy: its rows are in sight before its name.
+  row(2, 2)
+  row(3, 1, 1)
+  row(4)
+  forwarder.flush()
+  expect(reader.count).toBe(1)
+  lane('order#2')
+  forwarder.flush()
+  expect([reader.count, reader.lane(reader.instance(2)).name]).toEqual([2, 'order#2'])
+  forwarder.hear({ type: 'name', name: 'placed' })
+  forwarder.flush()
+  expect([reader.count, reader.name(3)]).toEqual([4, 'placed'])
+})
