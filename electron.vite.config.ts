@@ -36,9 +36,9 @@ export default defineConfig({
       target: 'node20',
       rolldownOptions: {
         input: {
-          electron: at('main/electron.ts'),
-          node: at('main/node.ts'),
-          describe: at('main/describe.ts'),
+          electron: at('main/electron/electron.ts'),
+          node: at('main/web/node.ts'),
+          describe: at('main/labs/describe-labs.ts'),
         },
       },
     },
@@ -49,7 +49,7 @@ export default defineConfig({
       outDir: at('out/preload'),
       externalizeDeps: false,
       rolldownOptions: {
-        input: { preload: at('main/preload.ts') },
+        input: { preload: at('main/electron/preload.ts') },
         // A sandboxed page's preload is CommonJS.
         output: { format: 'cjs', entryFileNames: '[name].cjs' },
       },

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /** `orrery`: opens the app; with a command (`orrery run retry`) it is the command line. */
-import { build } from './build.mjs'
-import { start } from './start.mjs'
+import { build } from './launcher/build-if-stale.mjs'
+import { start } from './launcher/start.mjs'
 
 const program = new URL('../out/workers/cli.js', import.meta.url).href
 const parameters = process.argv.slice(2)

@@ -7,7 +7,7 @@ import { type Event, events, type LabSummary, methodNames, methods } from '../ap
 import { type Client, createClient } from '../app/contract/client.ts'
 import { connectInMemory } from '../app/contract/memory-transport.ts'
 import { reference } from '../app/contract/reference.ts'
-import { serveLoopback } from '../main/loopback.ts'
+import { serveLoopback } from '../main/web/http-server.ts'
 import { socketTransport } from '../renderer/transport.ts'
 import { startTestOrrery, type TestOrrery, tracePart } from './fixtures/orrery.ts'
 

@@ -5,7 +5,7 @@ import net from 'node:net'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { WebSocket } from 'ws'
 import { pack, unpack } from '../app/contract/codec.ts'
-import { type Loopback, serveLoopback } from '../main/loopback.ts'
+import { type Loopback, serveLoopback } from '../main/web/http-server.ts'
 import { unseal } from '../renderer/app/letter.ts'
 import { startTestOrrery, type TestOrrery } from './fixtures/orrery.ts'
 

@@ -13,7 +13,7 @@ let data: string
 const started: ChildProcess[] = []
 
 beforeAll(async () => {
-  program = await bundled('main/node.ts')
+  program = await bundled('main/web/node.ts')
   data = path.join(program.root, 'data')
   mkdirSync(path.join(program.root, 'out/renderer'), { recursive: true })
   writeFileSync(path.join(program.root, 'out/renderer/index.html'), '<!doctype html>')

@@ -6,7 +6,7 @@ import type { Params } from '../../app/contract/api.ts'
 import { type Client, createClient } from '../../app/contract/client.ts'
 import { connectInMemory } from '../../app/contract/memory-transport.ts'
 import { actedProcess, startTestOrrery, type TestOrrery } from '../../tests/fixtures/orrery.ts'
-import { type App, startApp } from '../app.ts'
+import { type App, startApp } from '../create-app.ts'
 import { recordsFile } from './records.ts'
 
 const foreign = "console.log('FOREIGN')"

@@ -7,8 +7,8 @@ import type { Files } from '../../app/lab/lab-files.ts'
 import { fail } from '../../app/contract/errors.ts'
 import type { Emit } from '../../app/contract/dispatcher.ts'
 import type { LabFiles } from '../../app/protocol/run.ts'
-import type { ImportedFile } from '../import-hook.ts'
-import { reasonOf } from '../refusal.ts'
+import type { ImportedFile } from '../transfer/import-hook.ts'
+import { reasonOf } from '../storage/fs-errors.ts'
 import {
   backUpRecords,
   type ConsentRecords,

@@ -17,7 +17,7 @@ import {
 } from 'node:fs'
 import path from 'node:path'
 import { z } from 'zod'
-import { temporaryEnd } from '../durable.ts'
+import { temporaryEnd } from '../storage/atomic-writer.ts'
 
 export interface ConsentRecords {
   /** Hashes of code that the user wrote or approved. */

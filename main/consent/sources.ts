@@ -4,7 +4,7 @@ import path from 'node:path'
 import type { Files } from '../../app/lab/lab-files.ts'
 import { parseNote } from '../../app/lab/parse-note.ts'
 import { readReplay } from '../../app/replay/parse-replay.ts'
-import { decodeLikeTheApp } from '../data-import.ts'
+import { decodeLikeTheApp } from '../transfer/data-import.ts'
 
 /** One piece of code. */
 export interface Source {

@@ -1,4 +1,4 @@
-/** Opens letters of `main/letter.ts`. */
+/** Opens letters of `main/web/encrypt-message.ts`. */
 
 /** What a letter says; null where it is not from who has the key, or answers another question. */
 export async function unseal(

@@ -1,6 +1,6 @@
 /**
  * A stand-in for the `electron` module, over Node and the Chromium that the tests have. It runs
- * `main/electron.ts` as it was built, preload and window included.
+ * `main/electron/electron.ts` as it was built, preload and window included.
  *
  * It proves that the shell starts, serves `app://`, talks, closes and saves in the order in which
  * Electron tells of these things, and that its utility processes are started and heard in

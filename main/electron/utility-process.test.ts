@@ -1,0 +1,40 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import type { Exit } from '../../app/supervisor/ports.ts'
+import { forkUtility } from './utility-process.ts'
+
+vi.mock('electron', () => import('../../tests/shell/utility-process.ts'))
+
+let folder: string
+beforeAll(() => {
+  folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-utility-'))
+  vi.stubEnv('ORRERY_PARENT_PORT', path.resolve('tests/shell/parent-port.cjs'))
+  vi.stubEnv('ORRERY_SECRET', 'ours')
+})
+afterAll(() => {
+  vi.unstubAllEnvs()
+  rmSync(folder, { recursive: true, force: true })
+})
+
+function endOf(program: string): Promise<Exit> {
+  const file = path.join(folder, 'program.cjs')
+  writeFileSync(file, program)
+  return new Promise((resolve) => forkUtility(file)().onExit(resolve))
+}
+
+test('utility process: one that aborts is told by its signal, with its last words', async () => {
+  const words = 'x'.repeat(3_000)
+  const exit = await endOf(`process.stderr.write('${words} last', () => process.abort())`)
+  expect(exit).toMatchObject({ code: null, signal: 'SIGABRT' })
+  expect(exit.said).toContain(`${words} last`)
+})
+
+test('utility process: its code, its memory, and nothing of our environment', async () => {
+  const exit = await endOf(`
+    const heap = require('node:v8').getHeapStatistics().heap_size_limit >> 20
+    const words = [heap < 1_000, process.env.ORRERY_SECRET].join(' ')
+    process.stderr.write(words, () => process.exit(70))`)
+  expect(exit).toEqual({ code: 70, signal: null, said: 'true ' })
+})

@@ -1,0 +1,133 @@
+/** The handlers that export and import the user's data. */
+import { readFileSync } from 'node:fs'
+import path from 'node:path'
+import type { belongingsMethods, SkippedFile } from '../../app/contract/import-export.ts'
+import { fail } from '../../app/contract/errors.ts'
+import type { Caller, Handlers } from '../../app/contract/dispatcher.ts'
+import { createExport, listDataFiles } from '../transfer/data-export.ts'
+import { DataImport, type ImportContext } from '../transfer/data-import.ts'
+import type { Writer } from '../storage/atomic-writer.ts'
+import { decodeDataFile, decodeExport, exportTooLarge, maxExportBytes } from '../transfer/export-format.ts'
+import type { ImportHook } from '../transfer/import-hook.ts'
+
+const chunkBytes = 2 << 20
+
+/** `flush` writes the app's unsaved changes, and `afterBatch` runs after files were imported. */
+export function belongingsHandlers(
+  folder: string,
+  writer: Writer,
+  flush: () => Promise<unknown>,
+  beforeImport: ImportHook = () => {},
+  afterBatch: () => void = () => {},
+): Pick<Handlers, keyof typeof belongingsMethods> {
+  const context = { folder, writer, flush, beforeImport, afterBatch }
+  return { ...singleFileHandlers(context), ...exportHandlers(context), ...importHandlers(context) }
+}
+
+function singleFileHandlers(
+  context: ImportContext,
+): Pick<Handlers, 'dataFiles' | 'readDataFile' | 'restoreDataFile'> {
+  const { folder, flush } = context
+  return {
+    dataFiles: async () => {
+      await flush()
+      return { files: listDataFiles(folder).files }
+    },
+    readDataFile: ({ file }) => {
+      try {
+        return { text: decodeDataFile(file, readFileSync(path.join(folder, file))) }
+      } catch {
+        return { text: null }
+      }
+    },
+    restoreDataFile: async ({ file, text }) => {
+      await flush()
+      const single = new DataImport(context, new Map([[file, Buffer.from(text)]]), 'next-to-file')
+      const { files, rejected } =
+        single.preview.rejected.length > 0 ? single.preview : await single.writeBatch()
+      if (rejected[0] !== undefined) throw toFailure(rejected[0])
+      const action = files[0]?.action ?? 'unchanged'
+      return { did: action === 'unchanged' ? 'same' : action }
+    },
+  }
+}
+
+function toFailure({ file, reason, detail }: SkippedFile): Error {
+  const explanation = {
+    'unknown-file': 'Orrery does not use a file with this name',
+    'unsafe-name': 'its name is not valid on every system',
+    'name-collision': `on Windows and macOS, its name collides with ${detail}`,
+    malformed: 'it does not contain a JSON object',
+    'too-large': 'it is larger than 256 MiB',
+    unreadable: `the existing file could not be read (${detail})`,
+    'write-failed': `it could not be written (${detail})`,
+  }[reason]
+  const code = reason === 'unreadable' || reason === 'write-failed' ? 'storage' : 'invalid'
+  return fail(code, `${file} was not imported: ${explanation}.`)
+}
+
+function exportHandlers(context: ImportContext): Pick<Handlers, 'startExport' | 'readExport'> {
+  // A weak map releases the export of a window that closes during the download.
+  const downloads = new WeakMap<Caller, Buffer>()
+  return {
+    startExport: async (_, caller) => {
+      await context.flush()
+      const { bytes, omitted } = createExport(context.folder)
+      downloads.set(caller, bytes)
+      return { sizeBytes: bytes.length, omitted }
+    },
+    readExport: ({ offset }, caller) => {
+      const bytes = downloads.get(caller)
+      if (bytes === undefined)
+        throw fail('not-found', 'The export was interrupted. Start it again.')
+      if (offset + chunkBytes >= bytes.length) downloads.delete(caller)
+      // Electron would send the whole underlying buffer of a view, so the chunk is a copy.
+      return { bytes: new Uint8Array(bytes.subarray(offset, offset + chunkBytes)) }
+    },
+  }
+}
+
+interface Upload {
+  readonly chunks: Uint8Array[]
+  sizeBytes: number
+}
+
+function importHandlers(
+  context: ImportContext,
+): Pick<Handlers, 'uploadImport' | 'previewImport' | 'applyImport' | 'closeImport'> {
+  const imports = new WeakMap<Caller, Upload | DataImport>()
+  const interrupted = () => fail('not-found', 'The import was interrupted. Choose the file again.')
+  const getUpload = (caller: Caller): Upload => {
+    const upload = imports.get(caller)
+    if (upload === undefined || upload instanceof DataImport) throw interrupted()
+    return upload
+  }
+  return {
+    uploadImport: ({ offset, bytes }, caller) => {
+      if (offset === 0) imports.set(caller, { chunks: [], sizeBytes: 0 })
+      const upload = getUpload(caller)
+      if (offset !== upload.sizeBytes) throw interrupted()
+      if (offset + bytes.length > maxExportBytes) throw exportTooLarge()
+      upload.chunks.push(bytes)
+      upload.sizeBytes += bytes.length
+      return {}
+    },
+    previewImport: async (_, caller) => {
+      await context.flush()
+      const { chunks } = getUpload(caller)
+      imports.delete(caller)
+      const previewed = new DataImport(context, decodeExport(Buffer.concat(chunks)), 'in-folder')
+      imports.set(caller, previewed)
+      return previewed.preview
+    },
+    applyImport: (_, caller) => {
+      const previewed = imports.get(caller)
+      if (!(previewed instanceof DataImport)) throw interrupted()
+      return previewed.writeBatch()
+    },
+    closeImport: (_, caller) => {
+      imports.delete(caller)
+      return {}
+    },
+  }
+}

@@ -1,0 +1,38 @@
+/** Names and copies that preserve a file before the app overwrites it. */
+import { isUtf8 } from 'node:buffer'
+import { constants, copyFileSync, existsSync, readFileSync } from 'node:fs'
+import path from 'node:path'
+import { fail } from '../../app/contract/errors.ts'
+import { isMissing, reasonOf } from './fs-errors.ts'
+
+/** Formats a time for use in a file name on every platform. */
+export const formatTimestamp = (date: Date): string => date.toISOString().replace(/[:.]/g, '-')
+
+/** Appends the current time to a path, and a counter if that path is already taken. */
+export function findUnusedPath(prefix: string): string {
+  const first = `${prefix}${formatTimestamp(new Date())}`
+  let candidate = first
+  for (let count = 2; existsSync(candidate); count++) candidate = `${first}-${count}`
+  return candidate
+}
+
+/** Returns an unused path for a copy next to a file. */
+export const findBackupPath = (file: string): string => findUnusedPath(`${file}.as-it-was-`)
+
+/** Copies a file's bytes next to it and returns the path of the copy. */
+export function backUpFile(file: string): string {
+  const copy = findBackupPath(file)
+  copyFileSync(file, copy, constants.COPYFILE_EXCL)
+  return copy
+}
+
+/** Copies a file that is not valid UTF-8, or throws `storage` if that is not possible. */
+export function backUpUnlessUtf8(file: string): void {
+  try {
+    if (!isUtf8(readFileSync(file))) backUpFile(file)
+  } catch (error) {
+    if (isMissing(error)) return
+    const reason = `the existing file could not be backed up (${reasonOf(error)})`
+    throw fail('storage', `${path.basename(file)} could not be saved: ${reason}.`, file)
+  }
+}

@@ -1,0 +1,68 @@
+/** Decodes files of which only a part is valid text, so that the damage stays in its line. */
+import { isUtf8 } from 'node:buffer'
+import type { Json } from '../../app/protocol/schemas.ts'
+import { encodingOf, textOfFile } from '../../app/formats/decode-text.ts'
+import { type LooseJson, readLooseJson } from '../../app/formats/lenient-json.ts'
+
+export interface Line {
+  /** The first line of a file is line 1. */
+  readonly number: number
+  /** A damaged line has one character per byte, so writing it as Latin-1 keeps it as it is. */
+  readonly text: string
+  readonly isDamaged: boolean
+}
+
+/** A power failure can leave NUL bytes in a file, and JSON never contains them. */
+const isIntact = (bytes: Buffer): boolean => isUtf8(bytes) && !bytes.includes(0)
+
+/** Returns the lines that are not blank. */
+export function decodeLines(content: Buffer): Line[] {
+  const bytes = toUtf8(content)
+  const lines: Line[] = []
+  for (let start = 0, number = 1; start < bytes.length; number++) {
+    const newline = bytes.indexOf(0x0a, start)
+    const line = bytes.subarray(start, newline < 0 ? bytes.length : newline)
+    start += line.length + 1
+    const isDamaged = !isIntact(line)
+    const text = isDamaged ? line.toString('latin1') : line.toString().replace(/^\uFEFF|\r$/g, '')
+    if (isDamaged || text.trim() !== '') lines.push({ number, text, isDamaged })
+  }
+  return lines
+}
+
+/** Converts UTF-16 to UTF-8. A character that cannot be decoded becomes NUL and stays damaged. */
+function toUtf8(bytes: Buffer): Buffer {
+  const encoding = encodingOf(bytes)
+  // A NUL among the first bytes suggests UTF-16, but it can also be damage to a UTF-8 file.
+  if (encoding === 'utf-8' || bytes.includes('":"')) return bytes
+  const text = textOfFile(bytes)
+  return Buffer.from(text ?? new TextDecoder(encoding).decode(bytes).replaceAll('\uFFFD', '\0'))
+}
+
+/** Returns the lines of a JSON Lines file that the app reads, each followed by a line feed. */
+export function decodeIntactLines(bytes: Buffer): string {
+  const intact = decodeLines(bytes).filter(({ isDamaged }) => !isDamaged)
+  return intact.map(({ text }) => `${text}\n`).join('')
+}
+
+export type JsonObject = Record<string, Json>
+
+export const isJsonObject = (value: unknown): value is JsonObject =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)
+
+/** A UTF-8 sequence of two to four bytes, in text that was decoded as Latin-1. */
+const utf8Sequence = /[\xC2-\xDF][\x80-\xBF]|[\xE0-\xEF][\x80-\xBF]{2}|[\xF0-\xF4][\x80-\xBF]{3}/g
+
+/** Reads as much of a JSON file as possible. Bytes that are not valid UTF-8 count as Latin-1. */
+export function decodeLooseJson(bytes: Buffer): LooseJson & { readonly isText: boolean } {
+  const text = textOfFile(bytes)
+  return { ...readLooseJson(text ?? decodeMixedText(bytes)), isText: text !== null }
+}
+
+function decodeMixedText(bytes: Buffer): string {
+  const encoding = encodingOf(bytes)
+  if (encoding !== 'utf-8') return new TextDecoder(encoding).decode(bytes)
+  return bytes
+    .toString('latin1')
+    .replace(utf8Sequence, (sequence) => Buffer.from(sequence, 'latin1').toString())
+}

@@ -1,0 +1,90 @@
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { afterEach, beforeEach, expect, test } from 'vitest'
+import type { Review } from '../../app/study/schedule.ts'
+import { Study } from './study.ts'
+
+let folder: string
+let file: string
+beforeEach(() => {
+  folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-reviews-'))
+  file = path.join(folder, 'reviews.jsonl')
+})
+afterEach(() => rmSync(folder, { recursive: true, force: true }))
+
+const reviewsNow = () => new Study(folder).reviews
+const said = (question: string): Review => ({
+  ...{ lab: 'retry', question, grade: 3, at: '2026-05-04T12:00:00.000Z' },
+})
+
+test('reviews: each is a line, the last can be taken back', async () => {
+  const reviews = reviewsNow()
+  expect(reviews.all()).toEqual([])
+  expect(await reviews.remove()).toBeNull()
+  await reviews.add(said('Why?'))
+  await reviews.add(said('When “not”?\nNever?'))
+  expect(readFileSync(file, 'utf8').trim().split('\n')).toHaveLength(2)
+  expect(reviewsNow().all()).toEqual([said('Why?'), said('When “not”?\nNever?')])
+  expect(await reviews.remove()).toEqual(said('When “not”?\nNever?'))
+  expect(reviewsNow().all()).toEqual([said('Why?')])
+})
+
+test('reviews: what another hand wrote stays, and counts if it can', async () => {
+  const later =
+    '{"lab":"retry","question":"Why?","grade":3,"at":"2027-01-01T00:00:00Z","mood":"ok"}'
+  const lines = ['{"half a li', later, '{"lab":"retry","question":"Why?","grade":9}']
+  writeFileSync(file, `${lines.join('\r\n')}`)
+  const reviews = reviewsNow()
+  expect(reviews.all()).toHaveLength(1)
+  await reviews.add(said('How?'))
+  expect(readFileSync(file, 'utf8').split('\n').slice(0, 3)).toEqual(lines)
+})
+
+const toLine = (question: string) => `${JSON.stringify(said(question))}\n`
+const readBackups = () =>
+  readdirSync(folder)
+    .filter((name) => name.startsWith('reviews.jsonl.as-it-was-'))
+    .map((name) => readFileSync(path.join(folder, name)))
+
+const first = Buffer.from(toLine('Größe?'))
+test.each([
+  ['a truncated character', [first, first.subarray(0, first.indexOf('ö') + 1)], 2],
+  ['a line in Latin-1', [Buffer.from(toLine('Höhe?'), 'latin1'), first], 1],
+  ['a leading NUL byte', [Buffer.from(`\0${toLine('Why?')}`), first], 1],
+  ['truncated UTF-16', [Buffer.from(`\uFEFF${first}{"lab`, 'utf16le').subarray(0, -1)], 2],
+])('reviews: %s affects only its line, and the bytes are backed up', async (_, parts, line) => {
+  const original = Buffer.concat(parts)
+  writeFileSync(file, original)
+  const notices: string[] = []
+  const { reviews } = new Study(folder, undefined, (message) => notices.push(message))
+  expect(reviews.all()).toEqual([said('Größe?')])
+  expect(readFileSync(file)).toEqual(original)
+  await reviews.add(said('How?'))
+  await reviews.add(said('When?'))
+  expect(reviewsNow().all()).toEqual([said('Größe?'), said('How?'), said('When?')])
+  expect(readBackups()).toEqual([original])
+  expect(notices).toEqual([
+    `Orrery skipped line ${line} of reviews.jsonl because it is not valid text.`,
+    expect.stringContaining('was backed up as reviews.jsonl.as-it-was-'),
+  ])
+})
+
+test('reviews: a file that cannot be opened is not overwritten', () => {
+  mkdirSync(file)
+  expect(() => reviewsNow().add(said('Why?'))).toThrow('can’t be read: it is a folder.')
+})
+
+test('cards of one’s own: one of the same question takes the place of the other', async () => {
+  const { cards } = new Study(folder)
+  const card = (question: string, answer: string) => ({ lab: 'retry', question, answer })
+  await cards.add(card('Why?', 'So.'))
+  await cards.add(card('How?', 'Thus.'))
+  await cards.put(card('Why?', 'Because.'), ({ question }) => question === 'Why?')
+  expect(new Study(folder).cards.all()).toEqual([card('Why?', 'Because.'), card('How?', 'Thus.')])
+  expect(await cards.remove(({ question }) => question === 'Who?')).toBeNull()
+  expect(await cards.remove(({ question }) => question === 'Why?')).toEqual(
+    card('Why?', 'Because.'),
+  )
+  expect(new Study(folder).cards.all()).toEqual([card('How?', 'Thus.')])
+})

@@ -1,0 +1,95 @@
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { afterEach, beforeEach, expect, test } from 'vitest'
+import { type Replay, writeReplay } from '../../app/replay/replay.ts'
+import { Writer } from './atomic-writer.ts'
+import { Replays } from './replays.ts'
+
+const replay: Replay = {
+  lab: 'outbox',
+  variant: 'naive',
+  scenario: 'crash',
+  seed: 7,
+  knobs: {},
+  faults: [],
+  withoutScenarioFaults: false,
+  exercise: null,
+  code: {},
+  simulation: 2,
+  shipped: '0'.repeat(16),
+  fingerprint: 'ab'.repeat(32),
+  events: 12,
+  batches: [],
+  rows: [],
+}
+const text = writeReplay(replay)
+const file = `${replay.fingerprint}.orrery`
+
+let folder: string
+let replays: Replays
+beforeEach(() => {
+  folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-runs-'))
+  // What is saved is written at once: nobody types here.
+  const after = (_ms: number, task: () => void) => {
+    queueMicrotask(task)
+    return () => {}
+  }
+  replays = new Replays(folder, new Writer({ now: () => 0, after }))
+})
+afterEach(() => rmSync(folder, { recursive: true, force: true }))
+const onDisk = () => readdirSync(path.join(folder, 'runs')).sort()
+
+test('replays: kept by its fingerprint, read, removed, and kept again', async () => {
+  expect(await replays.keep(text)).toBe(file)
+  expect(await replays.keep(text)).toBe(file)
+  expect(onDisk()).toEqual([file])
+  expect(readFileSync(path.join(folder, 'runs', file), 'utf8')).toBe(text)
+  expect(await replays.read({ file })).toEqual(replay)
+  const { replays: listed, unread } = await replays.list()
+  expect(listed).toMatchObject([{ file, lab: 'outbox', seed: 7, edited: false, faults: 0 }])
+  expect(unread).toEqual([])
+  const removed = await replays.remove(file)
+  expect(onDisk()).toEqual([])
+  expect(await replays.keep(removed)).toBe(file)
+})
+
+test('replays: another run of the same fingerprint takes no place', async () => {
+  await replays.keep(text)
+  const edited = { ...replay, code: { 'order.ts': '// mine' } }
+  const twin = await replays.keep(writeReplay(edited))
+  expect(twin).toBe(`${replay.fingerprint}-2.orrery`)
+  expect(await replays.read({ file })).toEqual(replay)
+  expect(await replays.read({ file: twin })).toEqual(edited)
+  // Rows and batches are for comfort: the same run with them takes its own place.
+  const whole = { ...replay, rows: ['AAAA'] }
+  expect(await replays.keep(writeReplay(whole))).toBe(file)
+  expect(await replays.read({ file })).toEqual(whole)
+})
+
+test('replays: a file that can not be read is told of and left alone', async () => {
+  expect(await replays.list()).toEqual({ replays: [], unread: [] })
+  mkdirSync(path.join(folder, 'runs'))
+  writeFileSync(path.join(folder, 'runs', file), 'half a f')
+  writeFileSync(path.join(folder, 'runs', 'cut.orrery'), text.slice(0, -10))
+  writeFileSync(path.join(folder, 'runs', 'notes.txt'), 'x')
+  expect(await replays.list()).toEqual({ replays: [], unread: [file, 'cut.orrery'].sort() })
+  await expect(replays.read({ file })).rejects.toThrow('This is no replay file')
+  expect(await replays.keep(text)).toBe(`${replay.fingerprint}-2.orrery`)
+  expect(readFileSync(path.join(folder, 'runs', file), 'utf8')).toBe('half a f')
+  await expect(replays.keep('{}')).rejects.toThrow('This is no replay file')
+  await expect(replays.remove(`${'0'.repeat(64)}.orrery`)).rejects.toThrow('is no longer among')
+})
+
+test('replays: a file the reader put there is read, whatever its name and form', async () => {
+  const edited = { ...replay, code: { 'order.ts': '// für “dich”' } }
+  const windows = `\uFEFF${writeReplay(edited).replaceAll('\n', '\r\n')}`
+  mkdirSync(path.join(folder, 'runs'))
+  writeFileSync(path.join(folder, 'runs', 'Für Ada (2).orrery'), Buffer.from(windows, 'utf16le'))
+  const { replays: listed, unread } = await replays.list()
+  expect(unread).toEqual([])
+  expect(listed.map((one) => one.file)).toEqual(['Für Ada (2).orrery'])
+  expect(await replays.read({ file: 'Für Ada (2).orrery' })).toEqual(edited)
+  await replays.remove('Für Ada (2).orrery')
+  expect(onDisk()).toEqual([])
+})

@@ -1,0 +1,32 @@
+import { setTimeout } from 'node:timers/promises'
+import { expect, test, vi } from 'vitest'
+import { createClient } from '../../app/contract/client.ts'
+import { connectInMemory } from '../../app/contract/memory-transport.ts'
+import { startTestOrrery } from '../../tests/fixtures/orrery.ts'
+import { Catalogue } from '../labs/catalogue.ts'
+
+test('study: of two answers given at once the later one stays, also if it is looked up sooner', async () => {
+  const orrery = startTestOrrery()
+  const client = createClient(connectInMemory(orrery.app.host))
+  const { lab } = Catalogue.prototype
+  const slowly = vi.spyOn(Catalogue.prototype, 'lab').mockImplementationOnce(async function (
+    this: Catalogue,
+    id,
+  ) {
+    await setTimeout(50)
+    return lab.call(this, id)
+  })
+  try {
+    const question = 'Who hears of it?'
+    const answers = [null, 'Nobody'].map((shown) => ({ said: 'Everybody', shown }))
+    await Promise.all(
+      answers.map((answer) => client.saveAnswer({ lab: 'outbox', question, answer })),
+    )
+    expect(slowly).toHaveBeenCalledTimes(2)
+    const { answers: kept } = await client.openLab({ lab: 'outbox' })
+    expect(kept).toEqual({ [question]: answers[1] })
+  } finally {
+    slowly.mockRestore()
+    await orrery.close()
+  }
+})

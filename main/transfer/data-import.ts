@@ -1,0 +1,160 @@
+/** One import: its preview, and then its writes in batches. */
+import { readFileSync } from 'node:fs'
+import path from 'node:path'
+import type { FileChange, ImportSummary, SkippedFile } from '../../app/contract/import-export.ts'
+import { findPathProblem, jsonLinesFiles } from '../../app/contract/data-paths.ts'
+import { textOfFile } from '../../app/formats/decode-text.ts'
+import { findBackupPath, findUnusedPath } from '../storage/backup-copies.ts'
+import { decodeIntactLines } from '../storage/damaged-text.ts'
+import { hasUnsavedChanges, type Writer } from '../storage/atomic-writer.ts'
+import { type DataFiles, maxFileBytes } from './export-format.ts'
+import type { ImportedFile, ImportHook } from './import-hook.ts'
+import { type FilePlan, planFile } from './import-plan.ts'
+import { findCollisions } from './name-collisions.ts'
+import { isMissing, reasonOf } from '../storage/fs-errors.ts'
+
+export interface ImportContext {
+  readonly folder: string
+  readonly writer: Writer
+  /** Writes the app's unsaved changes to the disk. */
+  readonly flush: () => Promise<unknown>
+  readonly beforeImport: ImportHook
+  /** Runs after each batch, so that the app can refresh what it has cached. */
+  readonly afterBatch: () => void
+}
+
+export interface BatchResult extends ImportSummary {
+  readonly remaining: number
+  readonly backupFolder: string | null
+}
+
+/** A batch is written synchronously, so its size bounds how long other calls have to wait. */
+const batchSize = 25
+/** Another window can save a file again while its earlier changes are being flushed. */
+const maxFlushes = 3
+
+export class DataImport {
+  readonly preview: ImportSummary = { files: [], rejected: [] }
+  readonly #context: ImportContext
+  readonly #files: DataFiles
+  readonly #backups: 'in-folder' | 'next-to-file'
+  /** The files that the preview showed as changing and that are not written yet. */
+  readonly #queue: string[]
+  #hookResult: Promise<void> | null = null
+  #backupFolder: string | null = null
+
+  /** Creates the preview. The caller flushes unsaved changes first. */
+  constructor(context: ImportContext, files: DataFiles, backups: 'in-folder' | 'next-to-file') {
+    this.#context = context
+    this.#files = files
+    this.#backups = backups
+    const paths = [...files.keys()].sort()
+    const known = paths.filter((file) => findPathProblem(file) === null)
+    const collisions = findCollisions(known, context.folder)
+    for (const file of paths) {
+      const detail = collisions.get(file)
+      const reason = detail === undefined ? findPathProblem(file) : 'name-collision'
+      const outcome: FilePlan | SkippedFile =
+        reason === null ? this.#plan(file) : { file, reason, detail: detail ?? '' }
+      if ('reason' in outcome) this.preview.rejected.push(outcome)
+      else this.preview.files.push(outcome.change)
+    }
+    const changing = this.preview.files.filter(({ action }) => action !== 'unchanged')
+    this.#queue = changing.map(({ file }) => file)
+  }
+
+  /** A file that cannot be written is reported, and the import continues with the next one. */
+  async writeBatch(): Promise<BatchResult> {
+    const { flush, afterBatch, folder } = this.#context
+    this.#hookResult ??= this.#callHook()
+    await this.#hookResult
+    const batch = this.#takeBatch()
+    for (let count = 0; count < maxFlushes; count++) {
+      if (batch.some((file) => hasUnsavedChanges(path.join(folder, file)))) await flush()
+    }
+    // Nothing is awaited from here on, so no save can come between reading and replacing a file.
+    const summary: ImportSummary = { files: [], rejected: [] }
+    for (const file of batch) {
+      const outcome = this.#write(file)
+      if ('reason' in outcome) summary.rejected.push(outcome)
+      else summary.files.push(outcome)
+    }
+    afterBatch()
+    return { ...summary, remaining: this.#queue.length, backupFolder: this.#backupFolder }
+  }
+
+  async #callHook(): Promise<void> {
+    await this.#context.flush()
+    const files = this.preview.files.map(({ file }): ImportedFile => {
+      const outcome = this.#plan(file)
+      const existing = 'reason' in outcome ? null : outcome.existing
+      return {
+        file,
+        text: decodeLikeTheApp(file, this.#files.get(file)!),
+        existingText: existing === null ? null : decodeLikeTheApp(file, existing),
+      }
+    })
+    await this.#context.beforeImport(files)
+  }
+
+  /** A batch never ends inside a lab, so stopping an import does not leave half a lab. */
+  #takeBatch(): string[] {
+    const queue = this.#queue
+    const getLab = (file = '') => /^(?:labs|bin|workspace)\/[^/]+/.exec(file)?.[0]
+    const lastLab = getLab(queue[batchSize - 1])
+    let end = batchSize
+    while (lastLab !== undefined && getLab(queue[end]) === lastLab) end++
+    return queue.splice(0, end)
+  }
+
+  #plan(file: string): (FilePlan & { readonly existing: Buffer | null }) | SkippedFile {
+    const imported = this.#files.get(file)!
+    if (imported.length > maxFileBytes) return { file, reason: 'too-large', detail: '' }
+    let existing: Buffer | null = null
+    try {
+      existing = readFileSync(path.join(this.#context.folder, file))
+    } catch (error) {
+      // A file that cannot be read cannot be backed up, so it must stay.
+      if (!isMissing(error)) return { file, reason: 'unreadable', detail: reasonOf(error) }
+    }
+    const plan = planFile(file, imported, existing)
+    return plan === null ? { file, reason: 'malformed', detail: '' } : { ...plan, existing }
+  }
+
+  /** Plans the file again, because it can have changed since the preview. */
+  #write(file: string): FileChange | SkippedFile {
+    const target = path.join(this.#context.folder, file)
+    if (hasUnsavedChanges(target)) {
+      return { file, reason: 'write-failed', detail: 'it has changes that are not saved yet' }
+    }
+    const outcome = this.#plan(file)
+    if ('reason' in outcome) return outcome
+    const { change, content, existing } = outcome
+    if (content === null) return change
+    try {
+      if (existing !== null) this.#backUp(file, existing)
+      this.#context.writer.writeNow(target, content)
+      return change
+    } catch (error) {
+      return { file, reason: 'write-failed', detail: reasonOf(error) }
+    }
+  }
+
+  #backUp(file: string, bytes: Buffer): void {
+    const { folder, writer } = this.#context
+    if (this.#backups === 'next-to-file') {
+      writer.writeNow(findBackupPath(path.join(folder, file)), bytes)
+      return
+    }
+    const backupFolder = this.#backupFolder ?? findUnusedPath(path.join(folder, 'backups/import-'))
+    writer.writeNow(path.join(backupFolder, file), bytes)
+    this.#backupFolder = backupFolder
+  }
+}
+
+/** The files of a lab are always read as UTF-8, and all other files in their own encoding. */
+export function decodeLikeTheApp(file: string, bytes: Buffer): string {
+  if (jsonLinesFiles.includes(file)) return decodeIntactLines(bytes)
+  const text = /^(?:labs|bin)\//.test(file) ? null : textOfFile(bytes)
+  return text ?? bytes.toString()
+}

@@ -1,0 +1,56 @@
+/** Decides what an import does with one file, without touching the disk. */
+import { parseNote } from '../../app/lab/parse-note.ts'
+import type { FileChange } from '../../app/contract/import-export.ts'
+import { jsonLinesFiles, jsonObjectFiles } from '../../app/contract/data-paths.ts'
+import type { Json } from '../../app/protocol/schemas.ts'
+import { isJsonObject } from '../storage/damaged-text.ts'
+import { findNewLines, mergeLines, mergeObjects, parseLine, readJsonObject } from '../storage/merge-files.ts'
+
+export interface FilePlan {
+  readonly change: FileChange
+  /** The bytes to write, or null if the file stays as it is. */
+  readonly content: Buffer | null
+}
+
+/** `existing` is null if there is no such file. Returns null if the imported file is malformed. */
+export function planFile(file: string, imported: Buffer, existing: Buffer | null): FilePlan | null {
+  const plan = (action: FileChange['action'], content: Buffer | null, hasCode = false) => ({
+    change: { file, action, hasCode },
+    content,
+  })
+  const unchanged = plan('unchanged', null)
+  if (existing?.equals(imported)) return unchanged
+  if (jsonLinesFiles.includes(file)) {
+    const lines = findNewLines(existing, imported)
+    const hasCode = lines.some((line) => runHasCode(parseLine(line).run))
+    if (existing === null) return plan('added', imported, hasCode)
+    if (lines.length === 0) return unchanged
+    return plan('merged', mergeLines(file, existing, lines), hasCode)
+  }
+  if (jsonObjectFiles.includes(file)) {
+    const importedObject = readJsonObject(imported)
+    if (importedObject === null) return null
+    const existingObject = existing === null ? null : readJsonObject(existing)
+    if (existingObject !== null) {
+      const merged = mergeObjects(file, existingObject, importedObject)
+      return merged === null ? unchanged : plan('merged', merged)
+    }
+  }
+  return plan(existing === null ? 'added' : 'replaced', imported, fileHasCode(file, imported))
+}
+
+function fileHasCode(file: string, bytes: Buffer): boolean {
+  if (/\.orrery$/i.test(file)) return runHasCode(readJsonObject(bytes))
+  if (!/^(?:labs|bin)\/[^/]+\/note\.md$/.test(file)) return /\.ts$/i.test(file)
+  // The front matter of a lesson can contain SQL queries, which the app runs.
+  const note = parseNote(bytes.toString())
+  return note.ok && Object.keys(note.value.figures).length > 0
+}
+
+/** Replays, history entries, and cards store a run's code in the same way. */
+function runHasCode(run: Json | undefined): boolean {
+  if (!isJsonObject(run)) return false
+  return [run.code, run.definition].some((files) => {
+    return isJsonObject(files) && Object.keys(files).length > 0
+  })
+}

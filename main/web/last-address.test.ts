@@ -1,0 +1,35 @@
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { afterEach, beforeEach, expect, test } from 'vitest'
+import { addressBefore, keepAddress } from './last-address.ts'
+
+let folder: string
+beforeEach(() => {
+  folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-address-'))
+})
+afterEach(() => rmSync(folder, { recursive: true, force: true }))
+
+test('address: kept from one start to the next, for its owner alone', () => {
+  const first = addressBefore(folder)
+  expect(first).toEqual({ port: 0, key: expect.stringMatching(/^[0-9a-f]{64}$/) })
+  keepAddress(folder, { ...first, port: 4_711 })
+  expect(addressBefore(folder)).toEqual({ ...first, port: 4_711 })
+  const file = path.join(folder, 'cache', 'address.json')
+  if (process.platform !== 'win32') expect(statSync(file).mode & 0o077).toBe(0)
+  expect(readFileSync(file, 'utf8')).toContain(first.key)
+})
+
+test.each(['', '{', 'null', '{"port":0,"key":"ab"}', '{"port":80}'])(
+  'address: %j is no address, and hinders no start',
+  (text) => {
+    mkdirSync(path.join(folder, 'cache'))
+    writeFileSync(path.join(folder, 'cache', 'address.json'), text)
+    expect(addressBefore(folder).port).toBe(0)
+  },
+)
+
+test('address: a folder that takes nothing hinders no start', () => {
+  writeFileSync(path.join(folder, 'file'), '')
+  keepAddress(path.join(folder, 'file', 'below'), { port: 1, key: '' })
+})
