@@ -1,4 +1,4 @@
-import { startWindow } from './app/start.tsx'
+import { startWindow } from './shell/start.tsx'
 import { connect } from './transport.ts'
 
 startWindow(connect())

@@ -2,7 +2,7 @@
 import type { Event } from '../app/contract/api.ts'
 import { type Answer, type Client, createClient, type Transport } from '../app/contract/client.ts'
 import { pack, unpack } from '../app/contract/codec.ts'
-import { t } from './words/words.ts'
+import { t } from './i18n/translate.ts'
 
 declare global {
   interface Window {

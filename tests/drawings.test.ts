@@ -3,7 +3,7 @@ import path from 'node:path'
 import { expect, test } from 'vitest'
 import { parseBlocks } from '../app/note/parse-blocks.ts'
 import { wordsOf } from '../app/note/questions.ts'
-import { parseGraph } from '../renderer/note/graph/parse.ts'
+import { parseGraph } from '../renderer/note/diagram/parse.ts'
 import { labIds, readLabFiles } from '../workers/read-labs.ts'
 import { root } from './sources.ts'
 

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { fault as faultSchema } from '../app/protocol/schemas.ts'
 import { labWords } from '../app/runtime/sdk/lab-builders.ts'
 import type { Fault } from '../app/sdk/orrery.d.ts'
-import { faultCode, faultsCode } from '../renderer/run/fault-code.ts'
+import { faultCode, faultsCode } from '../renderer/run-settings/fault-code.ts'
 
 const name = fc.oneof(
   fc.constantFrom('order', 'server#2', '*', 'broker', "o'brien", 'a\\b', 'a"b', 'a\nb', '$x'),

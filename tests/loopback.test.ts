@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { WebSocket } from 'ws'
 import { pack, unpack } from '../app/contract/codec.ts'
 import { type Loopback, serveLoopback } from '../main/web/http-server.ts'
-import { unseal } from '../renderer/app/letter.ts'
+import { unseal } from '../renderer/shell/decrypt-message.ts'
 import { startTestOrrery, type TestOrrery } from './fixtures/orrery.ts'
 
 const randomHex = (bytes: number) => randomBytes(bytes).toString('hex')

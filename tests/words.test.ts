@@ -38,7 +38,7 @@ function textsOf(file: string): ReadonlyMap<string, string> {
   return new Map(texts.flat())
 }
 
-const english = textsOf('renderer/words/en.json')
+const english = textsOf('renderer/i18n/en.json')
 const others = filesEnding('.json').filter((file) => /^renderer\/words\/(?!en\.)/.test(file))
 
 type Piece = ReturnType<IntlMessageFormat['getAst']>[number]
@@ -74,7 +74,7 @@ test.each(others)('words: %s says what English says, with the same values', (fil
 })
 
 test('words: what German lacks, and says in English', () => {
-  const german = textsOf('renderer/words/de.json')
+  const german = textsOf('renderer/i18n/de.json')
   expect([...english.keys()].filter((key) => !german.has(key))).toEqual([])
 })
 

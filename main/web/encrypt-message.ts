@@ -1,6 +1,6 @@
 /**
  * A letter that only who has a key can read, or can have written, and that answers one question:
- * sent again to another it is worth nothing. Its reader is `renderer/app/letter.ts`.
+ * sent again to another it is worth nothing. Its reader is `renderer/shell/decrypt-message.ts`.
  */
 import { createCipheriv, randomBytes } from 'node:crypto'
 

@@ -1,6 +1,6 @@
 import { catalogueStore } from '../store/lab.ts'
-import { useStore } from '../store/store.ts'
-import { t } from '../words/words.ts'
+import { useStore } from '../create-store.ts'
+import { t } from '../i18n/translate.ts'
 import { chaptersOf } from './chapters.ts'
 import { LabGrid, LabLinks } from './LabGrid.tsx'
 

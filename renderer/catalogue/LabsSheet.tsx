@@ -1,5 +1,5 @@
 import { Dialog } from '../controls/Dialog.tsx'
-import { t } from '../words/words.ts'
+import { t } from '../i18n/translate.ts'
 import { LabGrid } from './LabGrid.tsx'
 
 /** The labs over the window, to go on to another. */

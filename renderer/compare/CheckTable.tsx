@@ -1,9 +1,9 @@
 import { type CheckResult, isViolated, verdictWord } from '../../app/protocol/run.ts'
 import { Icon } from '../controls/Icon.tsx'
-import { signOf } from '../instrument/checks/verdict.ts'
-import { t } from '../words/words.ts'
-import type { Comparable, Found } from './comparing.ts'
-import type { Names } from './names.ts'
+import { signOf } from '../current-run/check-labels.ts'
+import { t } from '../i18n/translate.ts'
+import type { Comparable, Found } from './compute-comparison.ts'
+import type { Names } from './run-labels.ts'
 
 /** The checks of both runs: those whose outcome differs first. */
 export function CheckTable(props: {

@@ -1,9 +1,9 @@
 import { Fragment } from 'react'
 import type { CostLine } from '../../app/compare/cost-table.ts'
 import { costText, differenceText, shareText } from '../../app/compare/format-cost.ts'
-import { t } from '../words/words.ts'
-import type { Found } from './comparing.ts'
-import type { Names } from './names.ts'
+import { t } from '../i18n/translate.ts'
+import type { Found } from './compute-comparison.ts'
+import type { Names } from './run-labels.ts'
 
 /** What each run cost, side by side. */
 export function CostTable({ found, names }: { found: Found; names: Names }) {

@@ -1,9 +1,9 @@
 import type { Count } from '../../app/compare/costs.ts'
 import { isViolated } from '../../app/protocol/run.ts'
 import { Icon } from '../controls/Icon.tsx'
-import { t } from '../words/words.ts'
-import type { Found } from './comparing.ts'
-import { namesOf } from './names.ts'
+import { t } from '../i18n/translate.ts'
+import type { Found } from './compute-comparison.ts'
+import { namesOf } from './run-labels.ts'
 
 /** Above the lanes of one of two runs: whose they are, what its checks said, what it cost. */
 export function RunHead({ found, of }: { found: Found; of: 'a' | 'b' }) {

@@ -1,7 +1,7 @@
-import { useRun } from '../instrument/use-run.ts'
-import { useStore } from '../store/store.ts'
-import type { Found } from './comparing.ts'
-import { comparison } from './comparison.ts'
+import { useRun } from '../current-run/use-run.ts'
+import { useStore } from '../create-store.ts'
+import type { Found } from './compute-comparison.ts'
+import { comparison } from './comparison-store.ts'
 
 /** What the shown run is compared with, if it is. */
 export function useCompared(): Found | null {

@@ -1,5 +1,5 @@
 import type { PendingFile } from '../../app/contract/consent.ts'
-import { t } from '../words/words.ts'
+import { t } from '../i18n/translate.ts'
 import { toBlocks } from './diff-blocks.ts'
 
 const classNames = { '+': 'added', '-': 'removed', ' ': 'same' } as const

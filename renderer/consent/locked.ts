@@ -3,7 +3,7 @@
  * take an edited copy of a replay's code for the user's own.
  */
 import type { LabContents } from '../../app/contract/api.ts'
-import { createStore } from '../store/store.ts'
+import { createStore } from '../create-store.ts'
 
 /** The variant that shows the unapproved code of a replay, if there is one. */
 export const lockedStore = createStore<{ variant: string | null }>({ variant: null })

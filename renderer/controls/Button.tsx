@@ -2,7 +2,7 @@ import { Button as Base } from '@base-ui/react/button'
 import { Toolbar } from '@base-ui/react/toolbar'
 import type { ComponentProps, ReactNode } from 'react'
 import { Icon, type IconName } from './Icon.tsx'
-import { Tip } from './Tip.tsx'
+import { Tip } from './Tooltip.tsx'
 
 /** How much a button asks for: `primary` is Run alone, `bad` tells of a failure. */
 export type Weight = 'plain' | 'quiet' | 'primary' | 'bad'

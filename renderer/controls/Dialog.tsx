@@ -1,6 +1,6 @@
 import { Dialog as Base } from '@base-ui/react/dialog'
 import { type ReactNode, useRef } from 'react'
-import { t } from '../words/words.ts'
+import { t } from '../i18n/translate.ts'
 import { Icon } from './Icon.tsx'
 
 /**

@@ -1,7 +1,7 @@
 import { Toggle } from '@base-ui/react/toggle'
 import { ToggleGroup } from '@base-ui/react/toggle-group'
 import type { ReactNode } from 'react'
-import { Tip } from './Tip.tsx'
+import { Tip } from './Tooltip.tsx'
 
 /** One of a few, all in sight. */
 export function Segments<Value extends string>(props: {

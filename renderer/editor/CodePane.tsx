@@ -2,12 +2,12 @@ import { useMemo } from 'react'
 import type { LabContents } from '../../app/contract/api.ts'
 import { isLocked } from '../consent/locked.ts'
 import { Empty } from '../controls/Empty.tsx'
-import { later } from '../controls/later.tsx'
-import { useActions } from '../keys/actions.ts'
+import { later } from '../controls/lazy-component.tsx'
+import { useActions } from '../commands/command-registry.ts'
 import { footnoteAt } from '../note/footnotes.ts'
-import { showFootnote } from '../note/place.ts'
+import { showFootnote } from '../note/note-navigation.ts'
 import { tell, tellFailure } from '../store/client.ts'
-import { filesOf, mine, textOf } from '../store/code.ts'
+import { filesOf, mine, textOf } from '../store/variant-files.ts'
 import {
   editFile,
   flushEdits,
@@ -18,8 +18,8 @@ import {
   showNextVariant,
   undoReset,
 } from '../store/lab.ts'
-import { useStore } from '../store/store.ts'
-import { t } from '../words/words.ts'
+import { useStore } from '../create-store.ts'
+import { t } from '../i18n/translate.ts'
 import { isCompared, toggleComparison, useRunsOf } from './compared-code.ts'
 import { marksOf } from './decorations.ts'
 import { useExecuting } from './executing.ts'
@@ -29,7 +29,7 @@ import { useRunProblems } from './problems.ts'
 import './editor.css'
 
 const Editor = later(async () => (await import('./Editor.tsx')).Editor)
-const Merged = later(async () => (await import('./Merged.tsx')).Merged)
+const Merged = later(async () => (await import('./InlineDiff.tsx')).Merged)
 
 /** The shown file of the lab: the editor, a comparison, and what is wrong with it. */
 export function CodePane() {

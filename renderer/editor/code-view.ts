@@ -1,6 +1,6 @@
 /** The editor behind its React component: models in, edits and positions out. */
 import { meantCode } from '../../app/formats/pasted-code.ts'
-import { t } from '../words/words.ts'
+import { t } from '../i18n/translate.ts'
 import { executingNote, type Mark, type PlacedProblem } from './decorations.ts'
 import { LineNote } from './line-note.ts'
 import { keepView, modelOf, replace, setRevision, type Text, viewOf } from './models.ts'

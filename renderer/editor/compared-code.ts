@@ -1,8 +1,8 @@
 /** Comparing code: one text of two variants, and the runs of both. */
 import { useEffect } from 'react'
-import { comparison } from '../compare/comparison.ts'
-import { useRun } from '../instrument/use-run.ts'
-import { differingFiles, oppositeOf } from '../store/code.ts'
+import { comparison } from '../compare/comparison-store.ts'
+import { useRun } from '../current-run/use-run.ts'
+import { differingFiles, oppositeOf } from '../store/variant-files.ts'
 import { compareWith, type LabState, labStore, showFile } from '../store/lab.ts'
 
 /** Compares the shown code with its opposite, in a file that differs; or ends the comparison. */

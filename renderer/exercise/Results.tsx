@@ -4,8 +4,8 @@ import { bestOf, isReached } from '../../app/exercise/targets.ts'
 import type { Measured } from '../../app/protocol/exercise.ts'
 import { Button } from '../controls/Button.tsx'
 import { client, tellFailure } from '../store/client.ts'
-import { t } from '../words/words.ts'
-import type { Verdict } from './judging.ts'
+import { t } from '../i18n/translate.ts'
+import type { Verdict } from './grading-store.ts'
 
 /** Seeds on which an answer has to hold for each star. */
 const stars = [1, 50, 500] as const

@@ -2,10 +2,10 @@ import { useEffect, useMemo, useState } from 'react'
 import type { Result } from '../../app/contract/api.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { parseBlocks } from '../../app/note/parse-blocks.ts'
-import { showPlace } from '../editor/place.ts'
+import { showPlace } from '../store/editor-position.ts'
 import { Prose, type ProseWorld } from '../note/Prose.tsx'
 import { client, tellFailure } from '../store/client.ts'
-import { t } from '../words/words.ts'
+import { t } from '../i18n/translate.ts'
 
 type Shown = Result<'exerciseSolution'>
 type Change = Shown['changes'][number]

@@ -1,11 +1,11 @@
 import { Icon } from '../controls/Icon.tsx'
-import { showPlace } from '../editor/place.ts'
-import { faultText } from '../run/fault-text.ts'
-import { mine } from '../store/code.ts'
+import { showPlace } from '../store/editor-position.ts'
+import { faultText } from '../run-settings/fault-text.ts'
+import { mine } from '../store/variant-files.ts'
 import { labStore } from '../store/lab.ts'
-import { useStore } from '../store/store.ts'
-import { t } from '../words/words.ts'
-import { type Answer, isTried, type Verdict as Said, showFailure } from './judging.ts'
+import { useStore } from '../create-store.ts'
+import { t } from '../i18n/translate.ts'
+import { type Answer, isTried, type Verdict as Said, showFailure } from './grading-store.ts'
 
 type Failed = NonNullable<Said['failed']>
 

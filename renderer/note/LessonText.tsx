@@ -1,11 +1,11 @@
 import { useMemo } from 'react'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import type { Block } from '../../app/note/parse-blocks.ts'
-import { useStore } from '../store/store.ts'
+import { useStore } from '../create-store.ts'
 import { Prose, type ProseWorld } from './Prose.tsx'
 import { useIsDeciding } from './QuestionBox.tsx'
-import { questionKey, saidStore } from './said.ts'
-import { type TextPart, textParts } from './withheld.ts'
+import { questionKey, saidStore } from './quiz-answers.ts'
+import { type TextPart, textParts } from './spoilers.ts'
 
 /** A lesson. What would answer a question is not there before something was said to that. */
 export function LessonText(props: {

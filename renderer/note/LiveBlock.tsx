@@ -2,7 +2,7 @@ import type { LabContents } from '../../app/contract/api.ts'
 import { meantRun } from '../../app/note/resolve-run.ts'
 import type { Live } from '../../app/note/run-context.ts'
 import { Icon } from '../controls/Icon.tsx'
-import { t } from '../words/words.ts'
+import { t } from '../i18n/translate.ts'
 import { InstantLink } from './InstantLink.tsx'
 
 interface Props {

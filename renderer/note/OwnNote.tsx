@@ -3,8 +3,8 @@ import { parseBlocks } from '../../app/note/parse-blocks.ts'
 import { Button } from '../controls/Button.tsx'
 import { keepOwnNote } from '../store/lab.ts'
 import { editNote, flushNotes, noteDrafts } from '../store/own-note.ts'
-import { useSavedOnLeaving } from '../store/unsaved.ts'
-import { t } from '../words/words.ts'
+import { useSavedOnLeaving } from '../store/flush-on-leave.ts'
+import { t } from '../i18n/translate.ts'
 import { Prose, plainWorld } from './Prose.tsx'
 
 /** The reader's own note on a lab, in Markdown; kept while it is typed. */

@@ -3,9 +3,9 @@ import type { Block, Question } from '../../app/note/parse-blocks.ts'
 import type { Inline } from '../../app/note/inline-types.ts'
 import type { Instant } from '../../app/note/resolve-instant.ts'
 import type { Live } from '../../app/note/run-context.ts'
-import { Tip } from '../controls/Tip.tsx'
-import { t } from '../words/words.ts'
-import { Drawing } from './Drawing.tsx'
+import { Tip } from '../controls/Tooltip.tsx'
+import { t } from '../i18n/translate.ts'
+import { Drawing } from './Diagram.tsx'
 
 /** What a note's text needs to know of its lab. */
 export interface ProseWorld {

@@ -5,12 +5,12 @@ import { writtenAs } from '../../app/note/number-format.ts'
 import type { Inline } from '../../app/note/inline-types.ts'
 import { type MeantRun, runInWords } from '../../app/note/resolve-run.ts'
 import { numberOf } from '../../app/note/resolve-number.ts'
-import { Tip } from '../controls/Tip.tsx'
+import { Tip } from '../controls/Tooltip.tsx'
 import { tellFailure } from '../store/client.ts'
 import { type KnobOf, knobValue } from '../store/settings.ts'
-import { t } from '../words/words.ts'
+import { t } from '../i18n/translate.ts'
 import { KnobNumber } from './KnobNumber.tsx'
-import { differenceOf, isAsMeant, type StageRun, useMeantRun, useStageRun } from './stage.ts'
+import { differenceOf, isAsMeant, type StageRun, useMeantRun, useStageRun } from './current-run.ts'
 
 type NumberLink = Inline & { kind: 'number' }
 

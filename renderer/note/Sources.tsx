@@ -1,7 +1,7 @@
 import type { LabContents } from '../../app/contract/api.ts'
 import { courseName } from '../catalogue/outline.ts'
-import { act } from '../keys/actions.ts'
-import { t } from '../words/words.ts'
+import { act } from '../commands/command-registry.ts'
+import { t } from '../i18n/translate.ts'
 
 /** What the lab models, what it doesn't, and the sections of the courses it covers. */
 export function Sources({ contents }: { contents: LabContents }) {

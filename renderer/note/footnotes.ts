@@ -1,6 +1,6 @@
 /** Footnotes link both ways: `[1]` in the note and `// [1]` in the code. */
 import type { LabContents } from '../../app/contract/api.ts'
-import { type Files, filesOf, pattern, textOf, variantsOf } from '../store/code.ts'
+import { type Files, filesOf, pattern, textOf, variantsOf } from '../store/variant-files.ts'
 
 /** A footnote in a file; lines count from 1. */
 export interface CodeFootnote {

@@ -2,10 +2,10 @@
 import type { LabContents } from '../../app/contract/api.ts'
 import type { Findable } from '../../app/search/search-index.ts'
 import type { Place } from '../../app/search/lab-documents.ts'
-import { type ActionId, actions } from '../keys/table.ts'
-import { variantsOf } from '../store/code.ts'
-import { languages, nameOf } from '../words/languages.ts'
-import { t } from '../words/words.ts'
+import { type ActionId, actions } from '../commands/command-table.ts'
+import { variantsOf } from '../store/variant-files.ts'
+import { languages, nameOf } from '../i18n/languages.ts'
+import { t } from '../i18n/translate.ts'
 
 /** Where a hit leads: into a lab, or to something that is done at once. */
 export type Goal =

@@ -1,7 +1,7 @@
 /** A replay file dropped on the window. */
 import { tell } from '../store/client.ts'
-import { t } from '../words/words.ts'
-import { openFile } from './replaying.ts'
+import { t } from '../i18n/translate.ts'
+import { openFile } from './replay-store.ts'
 
 const holdsFiles = ({ dataTransfer }: DragEvent) => dataTransfer?.types.includes('Files') === true
 

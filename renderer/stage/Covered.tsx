@@ -1,8 +1,8 @@
 import { Button } from '../controls/Button.tsx'
 import { Empty } from '../controls/Empty.tsx'
-import { useRun } from '../instrument/use-run.ts'
-import { act } from '../keys/actions.ts'
-import { t } from '../words/words.ts'
+import { useRun } from '../current-run/use-run.ts'
+import { act } from '../commands/command-registry.ts'
+import { t } from '../i18n/translate.ts'
 
 /** In place of what would answer the question of the text. */
 export function Covered() {

@@ -1,8 +1,8 @@
 /** Keeps the open lab up to date with changes made in other windows and in external editors. */
 import type { FileSaved, LabContents } from '../../app/contract/api.ts'
-import { t } from '../words/words.ts'
+import { t } from '../i18n/translate.ts'
 import { client, tell } from './client.ts'
-import { type Files, filesOf } from './code.ts'
+import { type Files, filesOf } from './variant-files.ts'
 import { codeDrafts, draftKey, labStore, nextRevision } from './lab.ts'
 import { noteDrafts } from './own-note.ts'
 import { definitionStore } from './settings.ts'

@@ -10,7 +10,7 @@ import {
   originOf,
   textOf,
   variantsOf,
-} from './code.ts'
+} from './variant-files.ts'
 import {
   editFile,
   flushEdits,

@@ -1,5 +1,5 @@
 /** What the stage shows under the map. */
-import { createStore } from './store.ts'
+import { createStore } from '../create-store.ts'
 
 /** Views of the run and its code, in the order of their tabs. */
 export const views = [

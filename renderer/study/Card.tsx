@@ -6,7 +6,7 @@ import { type Grade, intervalText } from '../../app/study/schedule.ts'
 import { Button } from '../controls/Button.tsx'
 import { openCard, turnCard } from '../note/card.ts'
 import { Prose, type ProseWorld, Text } from '../note/Prose.tsx'
-import { t } from '../words/words.ts'
+import { t } from '../i18n/translate.ts'
 import { grade, nextFor, undoGrade } from './study.ts'
 
 const grades = (): readonly (readonly [Grade, string])[] => [

@@ -1,5 +1,5 @@
 import type { CSSProperties } from 'react'
-import { t } from '../words/words.ts'
+import { t } from '../i18n/translate.ts'
 
 /** More cards than these make one unbroken bar. */
 const mostApart = 30

@@ -1,14 +1,14 @@
 /** Cards that a reader makes of a run in which something broke, with the schedule that broke it. */
 import type { BrokenRun, StudyCard } from '../../app/contract/study.ts'
 import type { CheckResult } from '../../app/protocol/run.ts'
-import { failuresOf } from '../instrument/failures.ts'
-import { runStore } from '../instrument/run-store.ts'
-import { measuredReason } from '../run/measured.ts'
+import { failuresOf } from '../current-run/failures.ts'
+import { runStore } from '../current-run/run-store.ts'
+import { measuredReason } from '../run-settings/threads-notice.ts'
 import { client, tell, tellFailure } from '../store/client.ts'
-import { mine, pattern } from '../store/code.ts'
+import { mine, pattern } from '../store/variant-files.ts'
 import { scenarioNamed } from '../store/lab.ts'
 import { viewStore } from '../store/view.ts'
-import { t } from '../words/words.ts'
+import { t } from '../i18n/translate.ts'
 import { loadStudy, studyStore } from './study.ts'
 
 /** Begins a card of the check that failed, or of the first that did; says so if none can be. */

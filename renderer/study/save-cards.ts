@@ -1,7 +1,7 @@
 /** Cards for a reader who learns in Anki. */
 import { ankiText } from '../../app/study/anki.ts'
 import { titleOf } from '../catalogue/chapters.ts'
-import { download } from '../save/download.ts'
+import { download } from '../controls/download.ts'
 import { catalogueStore } from '../store/lab.ts'
 import { loadStudy, studyStore } from './study.ts'
 

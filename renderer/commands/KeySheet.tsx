@@ -1,0 +1,43 @@
+import { Dialog } from '../controls/Dialog.tsx'
+import { Switch } from '../controls/Switch.tsx'
+import { prefer, usePreference } from '../store/preferences.ts'
+import { t } from '../i18n/translate.ts'
+import { onMac } from './command-registry.ts'
+import { printChord } from './chord.ts'
+import { actions } from './command-table.ts'
+
+const groups = ['Run', 'Time', 'Code', 'Window', 'Help'] as const
+
+/** Every action that has a key, printed from the table that starts them. */
+export function KeySheet({ open, onClose }: { open: boolean; onClose: () => void }) {
+  const singleKeys = usePreference('singleKeys')
+  return (
+    <Dialog open={open} onClose={onClose} title={t('keys.keys')} className="key-sheet">
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, by key too */}
+      <section className="key-groups" tabIndex={0} aria-label={t('keys.actionsAndTheirKeys')}>
+        {groups.map((group) => (
+          <section key={group}>
+            <h3>{t(`groups.${group}`)}</h3>
+            <dl>
+              {actions.map((action) =>
+                action.group === group && action.keys.length > 0 ? (
+                  <div key={action.id}>
+                    <dt>{t(`actions.${action.id}`)}</dt>
+                    <dd>
+                      {action.keys.map((chord) => (
+                        <kbd key={chord}>{printChord(chord, onMac)}</kbd>
+                      ))}
+                    </dd>
+                  </div>
+                ) : null,
+              )}
+            </dl>
+          </section>
+        ))}
+      </section>
+      <Switch checked={singleKeys} onChange={(on) => prefer({ singleKeys: on })}>
+        {t('keys.singleKeysActOutside')}
+      </Switch>
+    </Dialog>
+  )
+}

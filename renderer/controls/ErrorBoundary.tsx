@@ -1,0 +1,32 @@
+import { Component, type ReactNode } from 'react'
+import { t } from '../i18n/translate.ts'
+import { Button } from './Button.tsx'
+import { Empty } from './Empty.tsx'
+
+/** Keeps a pane's failure to the pane: the others go on, and it can be tried again. */
+export class Boundary extends Component<
+  { name: string; children: ReactNode },
+  { error: Error | null }
+> {
+  override state: { error: Error | null } = { error: null }
+
+  static getDerivedStateFromError(error: unknown): { error: Error } {
+    return { error: error instanceof Error ? error : new Error(String(error)) }
+  }
+
+  override render(): ReactNode {
+    const { error } = this.state
+    if (!error) return this.props.children
+    return (
+      <Empty>
+        <p>{t('controls.failedWhichIsA', { name: this.props.name })}</p>
+        <p>
+          <code>{error.message}</code>
+        </p>
+        <p>
+          <Button onClick={() => this.setState({ error: null })}>{t('controls.tryAgain')}</Button>
+        </p>
+      </Empty>
+    )
+  }
+}

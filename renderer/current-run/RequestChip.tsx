@@ -1,0 +1,20 @@
+import { Button } from '../controls/Button.tsx'
+import { t } from '../i18n/translate.ts'
+import { useRun, useRunStore } from './use-run.ts'
+
+/** Says that only one request is shown, and lets all be shown again. */
+export function RequestChip() {
+  const store = useRunStore()
+  const request = useRun((run) => run.filter.request)
+  if (request === 0) return null
+  return (
+    <Button
+      icon="cross"
+      tip={t('instrument.showAllRequests')}
+      aria-label={t('instrument.onlyRequestIsShown', { request })}
+      onClick={() => store.setFilter({ request: 0 })}
+    >
+      <span className="num">{t('instrument.request', { request })}</span>
+    </Button>
+  )
+}

@@ -1,0 +1,129 @@
+import { useState } from 'react'
+import type { LabContents } from '../../app/contract/api.ts'
+import { Button, IconButton } from '../controls/Button.tsx'
+import { Dialog } from '../controls/Dialog.tsx'
+import { filesOf } from '../store/variant-files.ts'
+import { labStore } from '../store/lab.ts'
+import { useStore } from '../create-store.ts'
+import { t } from '../i18n/translate.ts'
+import { addService, removeOwn, removeService, renameOwn } from './own-lab.ts'
+import './own-lab.css'
+
+/** Title, services and end of a lab that the reader made. */
+export function OwnLab({ open, onClose }: { open: boolean; onClose: () => void }) {
+  const contents = useStore(labStore, (state) => state.contents)
+  return (
+    <Dialog open={open} onClose={onClose} title={t('own.yourLab')} className="own-lab">
+      {contents?.summary.own && <Parts contents={contents} onClose={onClose} />}
+    </Dialog>
+  )
+}
+
+function Parts({ contents, onClose }: { contents: LabContents; onClose: () => void }) {
+  const { id, title } = contents.summary
+  return (
+    <>
+      <Field
+        label={t('own.title')}
+        begun={title}
+        button="Rename"
+        isFirst
+        isRight={(name) => name.trim() !== '' && name !== title}
+        onDone={(name) => void renameOwn(id, name)}
+      />
+      <Services contents={contents} onClose={onClose} />
+      <Removal title={title} onRemove={() => void removeOwn(id, title).then(onClose)} />
+    </>
+  )
+}
+
+/** A line of text with the button that takes it. */
+function Field(props: {
+  label: string
+  begun: string
+  button: string
+  isFirst?: boolean
+  isRight: (text: string) => boolean
+  onDone: (text: string) => void
+}) {
+  const { label, button, isRight, onDone } = props
+  const [text, setText] = useState(props.begun)
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault()
+        if (isRight(text)) onDone(text.trim())
+      }}
+    >
+      <label>
+        {label}
+        <input
+          className="field"
+          value={text}
+          maxLength={120}
+          onChange={({ target }) => setText(target.value)}
+          {...(props.isFirst ? { 'data-first-focus': true } : {})}
+        />
+      </label>
+      <Button type="submit" disabled={!isRight(text)}>
+        {button}
+      </Button>
+    </form>
+  )
+}
+
+const isServiceName = (name: string) => /^[a-z][a-z0-9-]{0,62}$/.test(name)
+
+function Services({ contents, onClose }: { contents: LabContents; onClose: () => void }) {
+  const files = filesOf(contents)
+  return (
+    <section aria-label={t('own.services')}>
+      <ul>
+        {files.map((file) => (
+          <li key={file}>
+            {file}
+            <IconButton
+              icon="cross"
+              size={12}
+              label={t('own.takeOutOfThe', { file })}
+              disabled={files.length === 1}
+              onClick={() => void removeService(file)}
+            />
+          </li>
+        ))}
+      </ul>
+      <Field
+        label={t('own.anotherServiceSmallLetters')}
+        begun=""
+        button={t('own.addIt')}
+        isRight={(name) => isServiceName(name) && !files.includes(`${name}.ts`)}
+        onDone={(name) => void addService(name).then(onClose)}
+      />
+    </section>
+  )
+}
+
+/** Asks once. */
+function Removal({ title, onRemove }: { title: string; onRemove: () => void }) {
+  const [asked, setAsked] = useState(false)
+  if (!asked) {
+    return (
+      <footer>
+        <Button weight="quiet" onClick={() => setAsked(true)}>
+          {t('own.removeThisLab')}
+        </Button>
+      </footer>
+    )
+  }
+  return (
+    <footer>
+      <span>{t('own.removeItsFolderGoes', { title })}</span>
+      <Button weight="bad" autoFocus onClick={onRemove}>
+        {t('own.removeIt')}
+      </Button>
+      <Button weight="quiet" onClick={() => setAsked(false)}>
+        {t('own.keepIt')}
+      </Button>
+    </footer>
+  )
+}

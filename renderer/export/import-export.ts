@@ -1,0 +1,142 @@
+/** Exports the user's data as one file, and imports such a file. */
+import type { ImportSummary, SkippedFile } from '../../app/contract/import-export.ts'
+import { failureOf } from '../../app/contract/errors.ts'
+import { client, tellFailure } from '../store/client.ts'
+import { flushEdits } from '../store/lab.ts'
+import { createStore } from '../create-store.ts'
+import { saveAll } from '../store/flush-on-leave.ts'
+import { viewStore } from '../store/view.ts'
+import { chooseFile } from '../controls/choose-file.ts'
+import { download } from '../controls/download.ts'
+
+export interface ImportResult extends ImportSummary {
+  readonly step: 'result'
+  readonly backupFolder: string | null
+  /** The number of files that were not attempted, because the import stopped early. */
+  readonly remaining: number
+  /** The error that stopped the import. */
+  readonly error: string | null
+}
+
+/** What the data dialog shows. */
+export type Transfer =
+  | { readonly step: 'reading' | 'writing'; readonly done: number; readonly total: number }
+  | { readonly step: 'invalid'; readonly message: string }
+  | ({ readonly step: 'preview' } & ImportSummary)
+  | ImportResult
+  | { readonly step: 'exported'; readonly omitted: readonly SkippedFile[] }
+
+export const transferStore = createStore<{ fileName: string; transfer: Transfer | null }>({
+  fileName: '',
+  transfer: null,
+})
+
+/** A message to the main process can have at most 4 MiB. */
+const chunkBytes = 2 << 20
+
+/** Cancels the upload or the writes that are in progress. */
+let cancellation = new AbortController()
+
+const show = (transfer: Transfer | null) => transferStore.set({ transfer })
+
+function openDialog(fileName: string, transfer: Transfer): void {
+  viewStore.set({ dialog: null })
+  transferStore.set({ fileName, transfer })
+}
+
+/** Sends what the user has typed, so that an export contains it and an import backs it up. */
+async function saveTypedText(): Promise<void> {
+  await Promise.all([flushEdits(), saveAll()])
+}
+
+/** Downloads the export, and names any files that it leaves out. */
+export async function saveBelongings(): Promise<void> {
+  try {
+    await saveTypedText()
+    const { sizeBytes, omitted } = await client().startExport({})
+    const chunks: Blob[] = []
+    for (let offset = 0; offset < sizeBytes; ) {
+      const { bytes } = await client().readExport({ offset })
+      chunks.push(new Blob([bytes as Uint8Array<ArrayBuffer>]))
+      offset += bytes.length
+    }
+    const fileName = `orrery-data-${new Date().toISOString().slice(0, 10)}.json`
+    download(fileName, chunks)
+    if (omitted.length > 0) openDialog(fileName, { step: 'exported', omitted })
+  } catch (error) {
+    tellFailure(error)
+  }
+}
+
+/** Asks for an export file and shows its preview. Nothing is written until the user confirms. */
+export function restoreBelongings(): void {
+  chooseFile('.json,application/json', (file) => void previewImport(file))
+}
+
+async function previewImport(file: File): Promise<void> {
+  cancellation.abort()
+  cancellation = new AbortController()
+  const { signal } = cancellation
+  openDialog(file.name, { step: 'reading', done: 0, total: file.size })
+  try {
+    await saveTypedText()
+    let offset = 0
+    do {
+      const bytes = new Uint8Array(await file.slice(offset, offset + chunkBytes).arrayBuffer())
+      signal.throwIfAborted()
+      await client().uploadImport({ offset, bytes })
+      signal.throwIfAborted()
+      offset = Math.min(offset + chunkBytes, file.size)
+      show({ step: 'reading', done: offset, total: file.size })
+    } while (offset < file.size)
+    const preview = await client().previewImport({})
+    signal.throwIfAborted()
+    show({ step: 'preview', ...preview })
+  } catch (error) {
+    if (signal.aborted) return
+    // The browser throws this if the file was moved or changed after the user chose it.
+    const { message } = error instanceof DOMException ? error : failureOf(error)
+    show({ step: 'invalid', message })
+  }
+}
+
+/** Writes the previewed import batch by batch, until it is complete or the user stops it. */
+export async function applyImport(preview: ImportSummary): Promise<void> {
+  const { signal } = cancellation
+  const files = preview.files.filter(({ action }) => action === 'unchanged')
+  const rejected = [...preview.rejected]
+  const total = preview.files.length - files.length
+  let remaining = total
+  let backupFolder: string | null = null
+  let error: string | null = null
+  try {
+    while (remaining > 0 && !signal.aborted) {
+      show({ step: 'writing', done: total - remaining, total })
+      const batch = await client().applyImport({})
+      files.push(...batch.files)
+      rejected.push(...batch.rejected)
+      remaining = batch.remaining
+      backupFolder = batch.backupFolder
+    }
+  } catch (thrown) {
+    error = failureOf(thrown).message
+  }
+  show({ step: 'result', files, rejected, remaining, backupFolder, error })
+}
+
+/** Closes the dialog. During the writes, it stops the import and leaves the result to be shown. */
+export function closeTransfer(): void {
+  const { transfer } = transferStore.get()
+  cancellation.abort()
+  if (transfer?.step === 'writing') return
+  if (transfer?.step === 'result') {
+    // The window's stores still hold the data from before the import.
+    location.reload()
+    return
+  }
+  show(null)
+  // If the connection is lost, the main process has already discarded the upload.
+  client()
+    .closeImport({})
+    .catch(() => {})
+}

@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest'
+import { Readings } from '../../app/trace/indexes/indexed-trace.ts'
+import { drawnBy } from '../../tests/fixtures/trace.ts'
+import { isSketch } from '../store/timeline-thumbnail.ts'
+import { sketchOf } from './create-thumbnail.ts'
+
+const whole = new Readings()
+const run = drawnBy(`
+  load shop · service order · service stock
+  100   shop   arrive  →order place
+  300   order  crash   'at 300'
+  600   order  restart <2
+  900   order  send    →stock take
+  1000  stock  receive →order take <4
+`)
+for (const part of run.parts()) whole.trace.append(part)
+whole.fold(() => false)
+
+/** A column is 10 µs. */
+const span = { fromUs: 0, toUs: 1_200 }
+const marked = (marks: string) =>
+  [...marks.matchAll(/\|+|x+/g)].map(({ 0: run, index }) => `${run[0]} ${index}+${run.length}`)
+
+test('sketch: says who did something, who was down, and where the stage stood', () => {
+  const sketch = sketchOf(whole, span, 300)
+  expect(sketch.lanes.map(({ name, service, marks }) => [name, service, marked(marks)])).toEqual([
+    ['shop', -1, ['| 10+1']],
+    ['order', 0, ['| 10+1', 'x 30+31', '| 90+1', '| 100+1']],
+    ['stock', 1, ['| 90+1', '| 100+1']],
+  ])
+  expect(sketch.now).toBe(0.25)
+  expect(isSketch(JSON.parse(JSON.stringify(sketch)))).toBe(true)
+})
+
+test('sketch: of a run that a question covers it tells no more than is shown', () => {
+  const covered = new Readings(whole.trace, 2)
+  covered.fold(() => false)
+  const { lanes } = sketchOf(covered, span, 300)
+  expect(lanes.flatMap(({ marks }) => marked(marks))).toEqual(['| 10+1', '| 10+1', 'x 30+1'])
+})

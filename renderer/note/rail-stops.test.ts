@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest'
+import type { LabDescription } from '../../app/protocol/lab-description.ts'
+import { parseBlocks } from '../../app/note/parse-blocks.ts'
+import { momentsIn } from './moments.ts'
+import { type Stop, stopFor, stopsIn } from './rail-stops.ts'
+
+const scenarios = [{ id: 'crash', title: '', about: '', variant: 'naive', seed: 1, knobs: {} }]
+const lab = { scenarios, variants: ['naive'], knobs: [], checks: [] } as unknown as LabDescription
+
+const lesson = parseBlocks(`
+> The service [dies](@crash/naive/crash:order). **Who learns of it?**
+> 1. Shipping
+> 2. [Nobody](@check:announced)
+
+Nobody does, [in the end](@crash/naive/end).
+
+## The idea
+
+A paragraph without a moment.
+
+- It is [back](@crash/naive/restart:order).
+- It [ends](@crash/naive/end).
+
+## Costs
+
+It [dies](@crash/naive/crash:order) again.
+`)
+const stops = stopsIn(lesson, lab)
+
+test('stops: one for each moment, under its heading, and behind the question it answers', () => {
+  expect(stops).toHaveLength(momentsIn(lesson).length)
+  expect(stops.map(({ section, isFirst, after }) => [section, isFirst, after.length])).toEqual([
+    ['', false, 0],
+    ['', false, 1],
+    ['The idea', true, 0],
+    ['The idea', false, 0],
+    ['Costs', true, 0],
+  ])
+})
+
+test('stops: keys go by moment and by section, past what is withheld, and stay at the ends', () => {
+  const isWithheld = ({ after }: Stop) => after.length > 0
+  const from = (at: number, keys: string) =>
+    keys.split(' ').map((key) => stopFor(key, at, stops, isWithheld))
+  expect(from(0, 'ArrowDown ArrowUp PageDown End')).toEqual([2, 0, 2, 4])
+  expect(from(2, 'ArrowDown ArrowUp PageDown PageUp Home')).toEqual([3, 0, 4, 0, 0])
+  expect(from(4, 'ArrowDown PageDown PageUp j')).toEqual([4, 4, 2, undefined])
+  expect(stopFor('ArrowDown', 0, stops, () => false)).toBe(1)
+})

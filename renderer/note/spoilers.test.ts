@@ -1,0 +1,55 @@
+import { expect, test } from 'vitest'
+import type { LabDescription } from '../../app/protocol/lab-description.ts'
+import { parseBlocks } from '../../app/note/parse-blocks.ts'
+import { wordsOf } from '../../app/note/questions.ts'
+import { textParts } from './spoilers.ts'
+
+const scenario = { id: 'crash', title: '', about: '', variant: 'naive', seed: 1, knobs: {} }
+const lab = {
+  id: 'outbox',
+  scenarios: [scenario],
+  variants: ['pattern', 'naive'],
+  knobs: [],
+  checks: [],
+} as unknown as LabDescription
+
+const lesson = parseBlocks(`
+An order is stored.
+
+> The service [dies](@crash/naive/crash:order). **Who learns of it?**
+> 1. Shipping
+> 2. [Nobody](@check:announced)
+
+Nobody does.
+
+> **And when it is back?**
+> 1. [Still nobody](@crash/naive/end)
+> 2. Shipping
+
+Still nobody.
+
+## The idea
+
+A table of its own.
+
+> **No run decides this one.**
+> 1. Yes
+> 2. No
+
+The end.
+`)
+
+test('lesson: what follows a question is withheld up to the next heading', () => {
+  const told = textParts(lesson, lab).map(({ blocks, after }) => [
+    blocks.map(({ kind }) => kind).join(' '),
+    after.map(wordsOf),
+  ])
+  expect(told).toEqual([
+    ['paragraph question', []],
+    ['paragraph question', ['Who learns of it?']],
+    ['paragraph', ['Who learns of it?', 'And when it is back?']],
+    ['heading paragraph question paragraph', []],
+  ])
+  // Where nothing can be run nothing is asked.
+  expect(textParts(lesson, null)).toEqual([{ blocks: lesson, after: [] }])
+})

@@ -1,0 +1,174 @@
+import { type KeyboardEvent, useRef, useState } from 'react'
+import { grouped } from '../../app/trace/text/format-value.ts'
+import { IconButton } from '../controls/Button.tsx'
+import { Empty } from '../controls/Empty.tsx'
+import { useActions } from '../commands/command-registry.ts'
+import { mine } from '../store/variant-files.ts'
+import { useStore } from '../create-store.ts'
+import { t } from '../i18n/translate.ts'
+import { type KeptRun, type KeptState, keptRuns } from './finished-runs.ts'
+import { verdictOfRun } from './saved-runs.ts'
+import { RunColumns, whenText } from './RunColumns.tsx'
+import { removeKept, showKept, showNeighbour, showOriginal } from './select-run.ts'
+import { withoutVariant } from './title.ts'
+import { type Leaf, treeOf } from './tree.ts'
+import './runs.css'
+
+/** The lab's finished runs, branches under the runs they were made from. */
+export function BranchList() {
+  const kept = useStore(keptRuns.store, (state) => state)
+  if (kept.runs.length === 0) {
+    return (
+      <Empty>
+        <p>{t('runs.runsThatHaveEnded')}</p>
+      </Empty>
+    )
+  }
+  return <RunList kept={kept} />
+}
+
+/** Walking from run to run by key. */
+export function useRunsActions(): void {
+  useActions({
+    'next-run': () => showNeighbour(1),
+    'previous-run': () => showNeighbour(-1),
+    'original-run': showOriginal,
+  })
+}
+
+function RunList({ kept }: { kept: KeptState }) {
+  const list = useRef<HTMLUListElement>(null)
+  const [renaming, setRenaming] = useState<number | null>(null)
+  const { runs, shown, letGo } = kept
+  const walk = (event: KeyboardEvent) => {
+    const buttons = [...(list.current?.querySelectorAll<HTMLElement>('.kept-name') ?? [])]
+    const at = buttons.indexOf(document.activeElement as HTMLElement)
+    if (at < 0) return
+    const id = Number(buttons[at]!.dataset.run)
+    if (event.key === 'ArrowDown') buttons[Math.min(buttons.length - 1, at + 1)]!.focus()
+    else if (event.key === 'ArrowUp') buttons[Math.max(0, at - 1)]!.focus()
+    else if (event.key === 'Home') buttons[0]!.focus()
+    else if (event.key === 'End') buttons.at(-1)!.focus()
+    else if (event.key === 'F2') setRenaming(id)
+    else if (event.key === 'Delete') {
+      buttons[at === 0 ? 1 : at - 1]?.focus()
+      removeKept(id)
+    } else return
+    event.preventDefault()
+  }
+  const ended = (id: number) => {
+    setRenaming(null)
+    requestAnimationFrame(() =>
+      list.current?.querySelector<HTMLElement>(`[data-run="${id}"]`)?.focus(),
+    )
+  }
+  return (
+    <>
+      <ul ref={list} className="kept" onKeyDown={walk}>
+        {treeOf(runs).map((leaf) => (
+          <li key={leaf.run.id}>
+            <Rails leaf={leaf} />
+            {renaming === leaf.run.id ? (
+              <NameField run={leaf.run} onEnd={() => ended(leaf.run.id)} />
+            ) : (
+              <KeptLine
+                run={leaf.run}
+                shown={leaf.run.id === shown}
+                onRename={() => setRenaming(leaf.run.id)}
+              />
+            )}
+          </li>
+        ))}
+      </ul>
+      <p className="dim small">
+        {t('runs.walkEnterShows', {
+          runs: keptRuns.limits.runs,
+          megabytes: keptRuns.limits.bytes >> 20,
+        })}{' '}
+        {letGo.length > 0 &&
+          t('runs.noLongerKept', {
+            titles: letGo.slice(0, 3).join('; '),
+            more: Math.max(0, letGo.length - 3),
+          })}
+      </p>
+    </>
+  )
+}
+
+/** Lines that lead from a run to its branches. */
+function Rails({ leaf }: { leaf: Leaf<KeptRun> }) {
+  const { rails, last, run } = leaf
+  if (run.branch === null) return null
+  const own = 14 * rails.length + 6.5
+  return (
+    <svg className="rails" width={14 * (rails.length + 1)} height="36" aria-hidden="true">
+      {rails.map((on, depth) => on && <path key={depth} d={`M${14 * depth + 6.5} 0V36`} />)}
+      <path d={`M${own} 0V${last ? 18 : 36}M${own} 18H${own + 7}`} />
+    </svg>
+  )
+}
+
+function KeptLine(props: { run: KeptRun; shown: boolean; onRename: () => void }) {
+  const { run, shown, onRename } = props
+  const { variant, code } = run.spec
+  const edited = variant !== mine && code !== undefined
+  const when = run.branch
+    ? t('runs.fromTheEvent', { event: grouped(run.branch.event) })
+    : whenText(run.at)
+  return (
+    <>
+      <button
+        type="button"
+        className="kept-name"
+        data-run={run.id}
+        aria-current={shown ? 'true' : undefined}
+        onClick={() => showKept(run.id)}
+      >
+        <span className="cut" title={run.title}>
+          {withoutVariant(run.title, variant)}
+        </span>
+        <RunColumns {...{ variant, edited, when }} {...verdictOfRun(run)} />
+      </button>
+      <IconButton
+        icon="pencil"
+        size={12}
+        label={t('runs.rename', { title: run.title })}
+        onClick={onRename}
+      />
+      <IconButton
+        icon="cross"
+        size={12}
+        label={t('runs.remove', { title: run.title })}
+        onClick={() => removeKept(run.id)}
+      />
+    </>
+  )
+}
+
+function NameField({ run, onEnd }: { run: KeptRun; onEnd: () => void }) {
+  const [name, setName] = useState(run.title)
+  const end = (take: boolean) => {
+    if (take) keptRuns.rename(run.id, name)
+    onEnd()
+  }
+  return (
+    <input
+      className="field grow"
+      aria-label={t('runs.nameOf', { title: run.title })}
+      // biome-ignore lint/a11y/noAutofocus: it opens because its reader asked for it
+      autoFocus
+      value={name}
+      maxLength={120}
+      onFocus={(event) => event.target.select()}
+      onChange={(event) => setName(event.target.value)}
+      onBlur={() => end(true)}
+      onKeyDown={(event) => {
+        event.stopPropagation()
+        if (event.key === 'Enter') end(true)
+        else if (event.key === 'Escape') end(false)
+        else return
+        event.preventDefault()
+      }}
+    />
+  )
+}

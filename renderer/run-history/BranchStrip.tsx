@@ -1,0 +1,80 @@
+import { useEffect, useRef } from 'react'
+import { isViolated } from '../../app/protocol/run.ts'
+import { grouped } from '../../app/trace/text/format-value.ts'
+import { Button } from '../controls/Button.tsx'
+import { useRun } from '../current-run/use-run.ts'
+import { keysOf } from '../commands/command-registry.ts'
+import { useStore } from '../create-store.ts'
+import { t } from '../i18n/translate.ts'
+import { partedText } from './branch.ts'
+import { type KeptRun, keptRuns } from './finished-runs.ts'
+import { showKept, showOriginal } from './select-run.ts'
+import { changedChecks, rootOf, treeOf, verdictText } from './tree.ts'
+import './runs.css'
+
+/** The shown run among its branches: which event, which change, what became of the checks. */
+export function BranchStrip() {
+  const { runs, shown } = useStore(keptRuns.store, (state) => state)
+  const list = useRef<HTMLOListElement>(null)
+  useEffect(() => {
+    const twig = shown === null ? null : list.current?.querySelector('[aria-current]')
+    twig?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
+  }, [shown])
+  const root = shown === null ? undefined : rootOf(runs, shown)
+  const family = root && runs.filter((run) => rootOf(runs, run.id) === root)
+  const isCovered = useRun(({ cover }) => cover !== null)
+  if (isCovered || root === undefined || family === undefined || family.length < 2) return null
+  return (
+    <nav className="branches" aria-label={t('runs.branchesOfThisRun')}>
+      <ol ref={list}>
+        {treeOf(family).map(({ run, rails }) => (
+          <li key={run.id}>
+            {run !== root && <span className="twig">{'└'.padStart(rails.length, ' ')}</span>}
+            <Twig run={run} shown={run.id === shown} original={run === root} />
+          </li>
+        ))}
+      </ol>
+      <span className="grow" />
+      {shown !== root.id && (
+        <Button weight="quiet" icon="back" keys={keysOf('original-run')} onClick={showOriginal}>
+          {t('runs.backToTheOriginal')}
+        </Button>
+      )}
+    </nav>
+  )
+}
+
+function Twig({ run, shown, original }: { run: KeptRun; shown: boolean; original: boolean }) {
+  const parent = keptRuns.get(run.branch?.parent ?? null)
+  const { nowHeld, nowFailed } = changedChecks(
+    run.result.checks,
+    parent?.result.checks ?? run.result.checks,
+  )
+  const wrong = partedText(run)
+  const verdict = run.result.error ? t('runs.brokeOff') : verdictText(run.result.checks)
+  const failed = run.result.error !== null || run.result.checks.some(isViolated)
+  const about = [
+    run.title,
+    ...(run.branch ? [t('runs.fromTheEvent', { event: grouped(run.branch.event) })] : []),
+    ...nowHeld.map((name) => t('runs.nowHeld', { name })),
+    ...nowFailed.map((name) => t('runs.nowFailed', { name })),
+    ...(wrong === '' ? [] : [wrong]),
+  ]
+  return (
+    <button
+      type="button"
+      className="twig-run"
+      aria-current={shown ? 'true' : undefined}
+      title={about.join('\n')}
+      onClick={() => showKept(run.id)}
+    >
+      <span className="cut">{original ? t('runs.original') : run.title}</span>
+      {run.branch && (
+        <small className="num">{t('runs.event', { event: grouped(run.branch.event) })}</small>
+      )}
+      <small className={failed ? 'failed' : ''}>{verdict}</small>
+      {nowHeld.length > 0 && <small>{t('runs.countNowHeld', { count: nowHeld.length })}</small>}
+      {wrong !== '' && <small className="failed">{t('runs.anotherBeginning')}</small>}
+    </button>
+  )
+}

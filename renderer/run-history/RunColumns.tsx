@@ -1,0 +1,41 @@
+import { Icon } from '../controls/Icon.tsx'
+import { t } from '../i18n/translate.ts'
+
+interface Props {
+  readonly variant: string
+  /** It has code of its own over the variant's. */
+  readonly edited?: boolean
+  readonly verdict: string
+  readonly failed: boolean
+  /** When it was made, or where it parts from another. */
+  readonly when: string
+}
+
+/** What stands after a run's name in a list, each below that of the run above. */
+export function RunColumns({ variant, edited, verdict, failed, when }: Props) {
+  return (
+    <>
+      <small className="run-variant" title={edited ? t('runs.withCodeOfIts') : variant}>
+        <span className="cut">{variant}</span>
+        {edited && <Icon name="pencil" size={12} />}
+        {edited && <span className="hidden-text">{t('runs.withCodeOfIts')}</span>}
+      </small>
+      <small className={failed ? 'run-verdict failed' : 'run-verdict'} title={verdict}>
+        <Icon name={failed ? 'cross' : 'check'} size={12} />
+        <span className="cut">{verdict}</span>
+      </small>
+      <small className="run-when cut num" title={when}>
+        {when}
+      </small>
+    </>
+  )
+}
+
+/** `14:05` of today, else `5 May, 14:05`, as the reader's language writes it. */
+export function whenText(at: string): string {
+  const date = new Date(at)
+  const isToday = date.toDateString() === new Date().toDateString()
+  const day = isToday ? {} : ({ day: 'numeric', month: 'short' } as const)
+  const { lang } = document.documentElement
+  return date.toLocaleString(lang, { ...day, hour: 'numeric', minute: '2-digit' })
+}

@@ -1,0 +1,66 @@
+import { databasePrefix, ownName, placePrefix } from '../../app/trace/target-names.ts'
+import { NumberField } from '../controls/NumberField.tsx'
+import { Select } from '../controls/Select.tsx'
+import { runStore } from '../current-run/run-store.ts'
+import { useRun } from '../current-run/use-run.ts'
+import { labStore } from '../store/lab.ts'
+import { useStore } from '../create-store.ts'
+import { t } from '../i18n/translate.ts'
+import { choicesOf, type FaultForm, type Values } from './fault-forms.ts'
+
+/** Names faults can be about: from the lab, and from the trace where there is one. */
+export function useParts() {
+  const contents = useStore(labStore, (state) => state.contents)
+  // Lanes are only ever added to: their number tells when to look again.
+  useRun((state) => state.reader.lanes.length)
+  const services = contents?.summary.description?.services ?? []
+  const { lanes } = runStore.state.reader
+  const named = lanes.flatMap(({ database }) => (database === undefined ? [] : [database]))
+  const databases = [...new Set(named)].map((name) => `${databasePrefix}${name}`)
+  const names = (kind: string) =>
+    lanes.filter((lane) => lane.kind === kind).map((lane) => ownName(lane, lanes))
+  const places = lanes.flatMap(({ place }) => (place === undefined ? [] : `${placePrefix}${place}`))
+  const instances = [...new Set([...services, ...names('service'), ...places])]
+  const parties = ['*', ...instances, 'broker', ...names('load')]
+  return { services, instances, parties, databases }
+}
+
+/** The fields of a form, filled with `values`; those that have none are left out. */
+export function FaultFields(props: {
+  form: FaultForm
+  values: Values
+  onChange: (values: Values) => void
+}) {
+  const { form, values, onChange } = props
+  const parts = useParts()
+  const set = (name: string, value: number | string) => onChange({ ...values, [name]: value })
+  return form.fields
+    .filter(({ name }) => name in values)
+    .map(({ name, word, kind }) => {
+      const value = values[name]!
+      const label = t(`faultFields.${word}`)
+      const offered = choicesOf(kind, parts)
+      const choices = offered?.includes(String(value)) ? offered : offered && [value, ...offered]
+      return (
+        <div key={name} className="fault-field">
+          <span>{label}</span>
+          {choices ? (
+            <Select
+              label={label}
+              value={String(value)}
+              options={choices.map((one) => ({ value: String(one), label: String(one) }))}
+              onChange={(chosen) => set(name, chosen)}
+            />
+          ) : (
+            <NumberField
+              label={label}
+              value={Number(value)}
+              min={0}
+              onChange={(chosen) => set(name, chosen)}
+            />
+          )}
+          {kind === 'ms' && <span className="unit">ms</span>}
+        </div>
+      )
+    })
+}

@@ -1,0 +1,60 @@
+import { Button } from '../controls/Button.tsx'
+import { Menu, MenuChoice } from '../controls/Menu.tsx'
+import { keysOf } from '../commands/command-registry.ts'
+import { type Scenario, settingsStore } from '../store/settings.ts'
+import { useStore } from '../create-store.ts'
+import { t } from '../i18n/translate.ts'
+
+type HostName = 'simulation' | 'threads'
+
+const choose = (host: HostName) => settingsStore.set({ host })
+
+/** From the simulation to the machine's cores, and back. */
+export function toggleHost(): void {
+  choose(settingsStore.get().host === 'threads' ? 'simulation' : 'threads')
+}
+
+/** Whether the next run is simulated, or executed on the machine's own cores. */
+export function HostMenu({ scenario }: { scenario: Scenario }) {
+  const host = useStore(settingsStore, (state) => state.host ?? 'simulation')
+  const seconds = scenario.endMs / 1_000
+  const name = host === 'simulation' ? t('run.simulation') : t('run.thisMachinesCores')
+  return (
+    <Menu
+      side="top"
+      trigger={
+        <Button
+          weight="quiet"
+          icon="cores"
+          tip={t('run.whatExecutesTheRun')}
+          keys={keysOf('host')}
+          aria-label={t('run.runsOn', { name })}
+        >
+          {name}
+        </Button>
+      }
+    >
+      <MenuChoice<HostName>
+        value={host}
+        onChange={choose}
+        options={[
+          {
+            value: 'simulation',
+            label: t('run.simulation'),
+            about: t('run.simulatedTimeTheSame'),
+          },
+          {
+            value: 'threads',
+            label: t('run.thisMachinesCores'),
+            about: t('run.aThreadForEach', { seconds }),
+          },
+        ]}
+      />
+    </Menu>
+  )
+}
+
+/** What every place says that shows figures of a run on real threads. */
+export function Measured() {
+  return <span title={t('run.oneThreadForEach')}>{t('run.measuredOnThisMachine')}</span>
+}

@@ -1,0 +1,77 @@
+import { IconButton } from '../controls/Button.tsx'
+import { NumberField } from '../controls/NumberField.tsx'
+import { Select } from '../controls/Select.tsx'
+import { Slider } from '../controls/Slider.tsx'
+import type { KnobOf } from '../store/settings.ts'
+import { t } from '../i18n/translate.ts'
+
+type Value = number | string
+
+/** What turns one knob: a slider with a field, or a menu. */
+export function Knob(props: {
+  knob: KnobOf
+  value: Value
+  /** It is not where the scenario has it. */
+  turned: boolean
+  /** Undefined gives it back to the scenario. */
+  onChange: (value: Value | undefined) => void
+}) {
+  const { knob, value, turned, onChange } = props
+  return (
+    <div className="knob">
+      <div className="knob-head">
+        <span>{knob.about}</span>
+        <code>{knob.id}</code>
+        <span className="grow" />
+        {turned && (
+          <IconButton
+            icon="reset"
+            size={13}
+            label={t('run.asInTheScenario', { about: knob.about })}
+            onClick={() => onChange(undefined)}
+          />
+        )}
+      </div>
+      {knob.options ? (
+        <Select
+          label={knob.about}
+          value={String(value)}
+          options={knob.options.map((option) => ({ value: option, label: option }))}
+          onChange={onChange}
+        />
+      ) : (
+        <NumberKnob knob={knob} value={Number(value)} onChange={onChange} />
+      )}
+    </div>
+  )
+}
+
+function NumberKnob(props: { knob: KnobOf; value: number; onChange: (value: number) => void }) {
+  const { knob, value, onChange } = props
+  const min = knob.min ?? 0
+  const max = knob.max ?? Math.max(100, value)
+  const step = knob.step ?? 1
+  return (
+    <div className="knob-number">
+      <Slider
+        label={knob.about}
+        value={value}
+        min={min}
+        max={max}
+        step={step}
+        text={`${value} ${knob.unit}`}
+        onChange={onChange}
+      />
+      <NumberField
+        label={t('run.aboutInUnit', { about: knob.about, unit: knob.unit })}
+        value={value}
+        min={min}
+        max={max}
+        step={step}
+        width={6}
+        onChange={onChange}
+      />
+      <span className="unit">{knob.unit}</span>
+    </div>
+  )
+}

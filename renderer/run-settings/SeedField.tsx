@@ -1,0 +1,36 @@
+import { IconButton } from '../controls/Button.tsx'
+import { NumberField } from '../controls/NumberField.tsx'
+import { keysOf } from '../commands/command-registry.ts'
+import { drawSeed, type Scenario, settingsStore } from '../store/settings.ts'
+import { t } from '../i18n/translate.ts'
+
+/** The seed of the next run, another one by chance, and the way back to the scenario's. */
+export function SeedField({ seed, scenario }: { seed: number; scenario: Scenario }) {
+  return (
+    <span className="seed">
+      <span aria-hidden="true">{t('run.seed')}</span>
+      <NumberField
+        label={t('run.seedField')}
+        value={seed}
+        min={0}
+        max={Number.MAX_SAFE_INTEGER}
+        width={Math.max(2, String(seed).length)}
+        onChange={(value) => settingsStore.set({ seed: Math.floor(value) })}
+      />
+      <IconButton
+        icon="dice"
+        label={t('run.drawANewSeed')}
+        keys={keysOf('new-seed')}
+        onClick={drawSeed}
+      />
+      {seed !== scenario.seed && (
+        <IconButton
+          icon="cross"
+          size={12}
+          label={t('run.seedAgainAsIn', { seed: scenario.seed })}
+          onClick={() => settingsStore.set({ seed: scenario.seed })}
+        />
+      )}
+    </span>
+  )
+}

@@ -1,4 +1,0 @@
-import { t } from '../words/words.ts'
-
-/** Why something that takes a run's repetition is not to be had of a measured one. */
-export const measuredReason = () => t('run.thisRunWasMeasured')

@@ -1,0 +1,62 @@
+import { useEffect, useState } from 'react'
+import type { Result } from '../../app/contract/api.ts'
+import { Button } from '../controls/Button.tsx'
+import { Dialog } from '../controls/Dialog.tsx'
+import { restoreBelongings, saveBelongings } from '../export/import-export.ts'
+import { DataDialog } from '../export/ImportDialog.tsx'
+import { client, tellFailure } from '../store/client.ts'
+import { t } from '../i18n/translate.ts'
+
+/** The About dialog, and the dialog that takes its place during an import or after an export. */
+export function About(props: { open: boolean; onClose: () => void }) {
+  return (
+    <>
+      <AboutDialog {...props} />
+      <DataDialog />
+    </>
+  )
+}
+
+/** Version, host and where the reader's files are. */
+function AboutDialog({ open, onClose }: { open: boolean; onClose: () => void }) {
+  const [about, setAbout] = useState<Result<'about'> | null>(null)
+  useEffect(() => {
+    if (open) client().about().then(setAbout, tellFailure)
+  }, [open])
+  return (
+    <Dialog open={open} onClose={onClose} title={t('app.aboutOrrery')}>
+      <p>{t('app.aStudyLabFor')}</p>
+      {about && (
+        <dl className="about">
+          <dt>{t('app.version')}</dt>
+          <dd>{about.version}</dd>
+          <dt>{t('app.runsIn')}</dt>
+          <dd>{about.host === 'electron' ? t('app.itsOwnWindow') : t('app.theBrowserServedBy')}</dd>
+          <dt>{t('app.platform')}</dt>
+          <dd>{about.platform}</dd>
+          <dt>{t('app.yourFiles')}</dt>
+          <dd>
+            <code>{about.dataFolder}</code>
+          </dd>
+        </dl>
+      )}
+      <p className="own-data">
+        <Button onClick={() => void saveBelongings()}>{t('app.saveAllMyData')}</Button>
+        <Button onClick={restoreBelongings}>{t('app.bringItBack')}</Button>
+      </p>
+      <Licences />
+    </Dialog>
+  )
+}
+
+/** The licences of everything Orrery is made of, read when they are asked for. */
+function Licences() {
+  const [text, setText] = useState<string | null>(null)
+  const read = async () => setText(await (await fetch('licences.md')).text())
+  return (
+    <details onToggle={() => text === null && void read().catch(tellFailure)}>
+      <summary>{t('app.licencesOfWhatIt')}</summary>
+      <pre className="licences">{text ?? '…'}</pre>
+    </details>
+  )
+}

@@ -1,0 +1,212 @@
+import { type ReactNode, useEffect, useMemo, useRef } from 'react'
+import type { LabContents } from '../../app/contract/api.ts'
+import type { Block } from '../../app/note/parse-blocks.ts'
+import { chapterOf, titleOf } from '../catalogue/chapters.ts'
+import { Button } from '../controls/Button.tsx'
+import { Empty } from '../controls/Empty.tsx'
+import { Tabs } from '../controls/Tabs.tsx'
+import { Exercises } from '../exercise/Exercises.tsx'
+import { printAddress } from '../store/url-state.ts'
+import { catalogueStore, labStore } from '../store/lab.ts'
+import { useStore } from '../create-store.ts'
+import { Cards } from '../study/Cards.tsx'
+import { t } from '../i18n/translate.ts'
+import { followingStore } from '../note/follow-mode.ts'
+import { LessonText } from '../note/LessonText.tsx'
+import { momentsIn } from '../note/moments.ts'
+import { OwnNote } from '../note/OwnNote.tsx'
+import { Prose, type ProseWorld } from '../note/Prose.tsx'
+import { findWanted, type NotePart, noteParts, notePlaceStore } from '../note/note-navigation.ts'
+import { Rail } from '../note/Rail.tsx'
+import { followAgain, readPast, useReading } from '../note/reading-position.ts'
+import { Sources } from '../note/Sources.tsx'
+import { useLesson, useWorld } from '../note/lesson-context.tsx'
+import '../note/note.css'
+import '../note/moments.css'
+
+/** The text of the open lab: lesson, exercises, cards, the reader's own note, and its sources. */
+export function Note() {
+  const { contents, problem } = useStore(labStore, (state) => state)
+  if (contents) return <Parts key={contents.summary.id} contents={contents} />
+  return (
+    <section className="note" aria-label={t('note.note')} data-pane="note">
+      <Empty>
+        {problem ?? (
+          <>
+            {t('note.theLabIsBeing')}
+            <i className="busy-line" />
+          </>
+        )}
+      </Empty>
+    </section>
+  )
+}
+
+function Parts({ contents }: { contents: LabContents }) {
+  const part = useStore(notePlaceStore, (state) => state.part)
+  const box = useRef<HTMLElement>(null)
+  useWantedPlace(box)
+  // A lab is opened at its lesson, unless something in another part was asked for.
+  useEffect(() => () => notePlaceStore.set({ part: 'lesson', wanted: null }), [])
+  const exercises = contents.summary.description?.exercises.length ?? 0
+  const counted = { lesson: 0, exercises, cards: contents.cards.length, own: 0, sources: 0 }
+  const items = noteParts
+    .filter((id) => (id !== 'exercises' && id !== 'cards') || counted[id] > 0)
+    .map((id) => ({
+      id,
+      label: (
+        <>
+          {titles()[id]}
+          {counted[id] > 0 && <small className="num">{counted[id]}</small>}
+        </>
+      ),
+      // It stays where one was reading.
+      keep: id === 'lesson',
+    }))
+  return (
+    <section ref={box} className="note" aria-label={t('note.note')} data-pane="note">
+      <Tabs
+        label={t('note.partsOfTheText')}
+        items={items}
+        value={items.some(({ id }) => id === part) ? part : 'lesson'}
+        onChange={(id) => notePlaceStore.set({ part: id as NotePart, wanted: null })}
+        tools={<FollowButton />}
+      >
+        {(id) => <Part part={id as NotePart} contents={contents} />}
+      </Tabs>
+    </section>
+  )
+}
+
+const titles = (): Readonly<Record<NotePart, string>> => ({
+  lesson: t('note.lesson'),
+  exercises: t('note.exercises'),
+  cards: t('note.cards'),
+  own: t('note.myNote'),
+  sources: t('note.sources'),
+})
+
+/** While the reader has the stage: the way to give it back to the text. */
+function FollowButton() {
+  const isLeading = useStore(followingStore, (state) => state.isLeading)
+  if (isLeading) return null
+  return (
+    <Button weight="quiet" icon="jump" tip={t('note.theStageGoesWhere')} onClick={followAgain}>
+      {t('note.follow')}
+    </Button>
+  )
+}
+
+function Part({ part, contents }: { part: NotePart; contents: LabContents }) {
+  const { summary } = contents
+  const world = useWorld(contents)
+  const [lesson, tasks] = useLesson(contents)
+  const cards = useMemo(
+    () => contents.cards.map((card) => ({ lab: summary.id, ...card })),
+    [contents.cards, summary.id],
+  )
+  switch (part) {
+    case 'lesson':
+      return <Lesson blocks={lesson} contents={contents} world={world} />
+    case 'exercises':
+      return (
+        <Page>
+          <Prose blocks={tasks} world={world} />
+          <Exercises contents={contents} world={world} />
+        </Page>
+      )
+    case 'cards':
+      return (
+        <Page>
+          <Cards cards={cards} world={world} lab={summary.description} />
+        </Page>
+      )
+    case 'own':
+      return (
+        <Page>
+          <OwnNote lab={summary.id} text={contents.ownNote} />
+        </Page>
+      )
+    case 'sources':
+      return (
+        <Page>
+          <Sources contents={contents} />
+        </Page>
+      )
+  }
+}
+
+function Page({ children }: { children: ReactNode }) {
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scroll area must be reachable by keyboard
+    <div className="scroll" tabIndex={0}>
+      <div className="prose">{children}</div>
+    </div>
+  )
+}
+
+function Lesson(props: { blocks: readonly Block[]; contents: LabContents; world: ProseWorld }) {
+  const { blocks, contents, world } = props
+  const { summary, faults } = contents
+  const area = useRef<HTMLElement>(null)
+  useReading(area, blocks, contents)
+  const moments = useMemo(
+    () => new Map(momentsIn(blocks).map(({ block }, at) => [block, at])),
+    [blocks],
+  )
+  return (
+    <div className="railed">
+      {summary.description && <Rail blocks={blocks} lab={summary.description} />}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, also by keyboard */}
+      <article ref={area} className="scroll lesson" tabIndex={0} aria-label={t('note.lesson')}>
+        <div className="prose" lang="en">
+          <Eyebrow contents={contents} />
+          <h1>{summary.title}</h1>
+          {[...faults, ...(summary.problem ? [summary.problem.message] : [])].map((fault) => (
+            <p key={fault} className="fault">
+              {fault}
+            </p>
+          ))}
+          <LessonText blocks={blocks} lab={summary.description} world={{ ...world, moments }} />
+        </div>
+      </article>
+    </div>
+  )
+}
+
+/** Above the title: the chapter, and the labs this one builds on. */
+function Eyebrow({ contents }: { contents: LabContents }) {
+  const catalogue = useStore(catalogueStore, (state) => state.catalogue)
+  const { summary } = contents
+  const chapter = (catalogue && chapterOf(catalogue, summary.id)) ?? summary.chapter
+  return (
+    <p className="eyebrow">
+      {chapter}
+      {summary.after.map((id, index) => (
+        <span key={id}>
+          {index === 0 ? ` · ${t('note.after')} ` : ', '}
+          <a href={printAddress({ lab: id })}>{titleOf(catalogue, id)}</a>
+        </span>
+      ))}
+    </p>
+  )
+}
+
+/** Shows for a moment what was meant. */
+function flash(place: HTMLElement): void {
+  place.classList.add('found')
+  setTimeout(() => place.classList.remove('found'), 2_000)
+}
+
+/** Brings what was asked for into sight, and gives it the focus. */
+function useWantedPlace(box: React.RefObject<HTMLElement | null>): void {
+  const wanted = useStore(notePlaceStore, (state) => state.wanted)
+  useEffect(() => {
+    const place = wanted && box.current && findWanted(box.current, wanted)
+    if (!place) return
+    if (place.closest('[hidden]')) readPast(place)
+    place.scrollIntoView({ block: 'center' })
+    if ('selector' in wanted && wanted.focus) place.focus()
+    if ('text' in wanted) flash(place)
+  }, [wanted, box])
+}

@@ -1,0 +1,26 @@
+import { Button } from '../controls/Button.tsx'
+import { keysOf } from '../commands/command-registry.ts'
+import { useStore } from '../create-store.ts'
+import { viewStore } from '../store/view.ts'
+import { t } from '../i18n/translate.ts'
+import { searchStore } from './sweep-store.ts'
+
+/** Opens the search; says how far one is that goes on behind the panes. */
+export function SearchButton() {
+  const phase = useStore(searchStore, (state) => state.phase)
+  const share = useStore(searchStore, ({ progress }) =>
+    progress === null || progress.reducing ? 0 : Math.floor((100 * progress.done) / progress.total),
+  )
+  return (
+    <Button
+      icon="hunt"
+      tip={t('search.searchForWhatBreaks')}
+      keys={keysOf('search')}
+      aria-label={t('search.searchForWhatBreaks')}
+      onClick={() => viewStore.set({ dialog: 'search' })}
+    >
+      {t('search.searchForWhatBreaks')}
+      {phase === 'searching' && <b className="num">{share} %</b>}
+    </Button>
+  )
+}

@@ -1,0 +1,100 @@
+/** Shows what a search tried and what it did not try. */
+import type { SkipReason, SweepCoverage, SweepMode, SweepResult } from '../../app/protocol/sweep.ts'
+import { t } from '../i18n/translate.ts'
+
+/** A `select` in a message cannot have hyphens in its keys. */
+const reasonKeys: ReadonlyMap<SkipReason, string> = new Map([
+  ['limit', 'limit'],
+  ['stopped', 'stopped'],
+  ['not-selected', 'notSelected'],
+  ['calls-only', 'callsOnly'],
+  ['never-started', 'neverStarted'],
+  ['name-taken', 'nameTaken'],
+  ['no-alternative', 'noAlternative'],
+  ['unused', 'unused'],
+])
+
+/** The sections "Tried" and "Not tried" of the search dialog. */
+export function Coverage({ mode, result }: { mode: SweepMode; result: SweepResult }) {
+  const { coverage, limited } = result
+  if (coverage === undefined) return null
+  const tried = coverage.targets.filter(({ runs }) => runs > 0)
+  return (
+    <div className="search-coverage">
+      <section aria-label={t('search.tried')}>
+        <h3>{t('search.tried')}</h3>
+        {describeTried(coverage).map((sentence) => (
+          <p key={sentence}>{sentence}</p>
+        ))}
+        {tried.length > 0 && (
+          <table aria-label={t('search.coverageTargets')}>
+            <tbody>
+              {tried.map(({ target, runs, points }) => (
+                <tr key={target}>
+                  <th scope="row">
+                    <code>{target}</code>
+                  </th>
+                  <td className="num">
+                    {points === null || coverage.faultsPerRun > 1
+                      ? t('search.coverageRuns', { runs })
+                      : t('search.coveragePoints', { runs, points })}
+                  </td>
+                </tr>
+              ))}
+            </tbody>
+          </table>
+        )}
+      </section>
+      <section aria-label={t('search.notTried')}>
+        <h3>{t('search.notTried')}</h3>
+        {describeNotTried(coverage, limited || mode === 'mix').map((sentence) => (
+          <p key={sentence}>{sentence}</p>
+        ))}
+      </section>
+    </div>
+  )
+}
+
+function listKinds(kinds: readonly string[]): string {
+  return kinds.map((kind) => t('search.coverageKind', { kind })).join(', ')
+}
+
+function describeTried(coverage: SweepCoverage): string[] {
+  const { seeds, faultKinds, faultsPerRun: most, scenarioFaults } = coverage
+  const { tried, requested, first } = seeds
+  const sentences = [t('search.coverageSeeds', { tried, requested, first })]
+  if (scenarioFaults) sentences.push(t('search.coverageWithScenario'))
+  if (faultKinds.tried.length > 0) {
+    sentences.push(t('search.coverageKinds', { kinds: listKinds(faultKinds.tried), most }))
+  }
+  return sentences
+}
+
+function describeNotTried(coverage: SweepCoverage, isSample: boolean): string[] {
+  const { seeds, faultKinds, crashes } = coverage
+  const { skippedByLimit, skippedByStop } = coverage.schedules
+  const sentences: string[] = []
+  for (const [skipReason, reason] of reasonKeys) {
+    const skipped = coverage.targets.filter((entry) => entry.skipped === skipReason)
+    const targets = skipped.map(({ target }) => target).join(', ')
+    if (skipped.length > 0) sentences.push(t('search.coverageSkipped', { targets, reason }))
+  }
+  if (skippedByLimit === null) {
+    if (isSample) sentences.push(t('search.coverageSample'))
+  } else if (skippedByLimit > 0)
+    sentences.push(t('search.coverageLimit', { count: skippedByLimit }))
+  if (skippedByStop === null) sentences.push(t('search.coverageStopUnknown'))
+  else if (skippedByStop > 0) sentences.push(t('search.coverageStop', { count: skippedByStop }))
+  if (coverage.faultsPerRun > 0 && seeds.tried < seeds.requested) {
+    sentences.push(t('search.coverageSeedsSkipped', { count: seeds.requested - seeds.tried }))
+  }
+  if (!coverage.scenarioFaults) sentences.push(t('search.coverageWithoutScenario'))
+  if (faultKinds.notTried.length > 0) {
+    sentences.push(t('search.coverageOtherKinds', { kinds: listKinds(faultKinds.notTried) }))
+  }
+  if (crashes !== null) sentences.push(t('search.coverageOutages', { ms: crashes.restartAfterMs }))
+  if (crashes?.points === 'all') sentences.push(t('search.coverageStartup'))
+  if (coverage.isTraceTruncated) sentences.push(t('search.coverageTruncated'))
+  if (coverage.isRecordIncomplete) sentences.push(t('search.coverageIncomplete'))
+  return sentences
+}

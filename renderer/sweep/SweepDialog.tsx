@@ -1,0 +1,278 @@
+import { useEffect } from 'react'
+import type { Shrunk, SweepMode, SweepResult, Violation } from '../../app/protocol/sweep.ts'
+import { Button } from '../controls/Button.tsx'
+import { Dialog } from '../controls/Dialog.tsx'
+import { NumberField } from '../controls/NumberField.tsx'
+import { Segments } from '../controls/Segments.tsx'
+import { nextRun } from '../run-settings/actions.ts'
+import { usePlannedFaults } from '../run-settings/Faults.tsx'
+import { faultText } from '../run-settings/fault-text.ts'
+import { labStore } from '../store/lab.ts'
+import { settingsStore } from '../store/settings.ts'
+import { useStore } from '../create-store.ts'
+import { t } from '../i18n/translate.ts'
+import { Coverage } from './SweepCoverage.tsx'
+import {
+  choose,
+  chooseMode,
+  forgetSearch,
+  isOf,
+  openFinding,
+  searchStore,
+  startSearch,
+  stopSearch,
+} from './sweep-store.ts'
+import { resultText, searchedText } from './status-text.ts'
+import './search.css'
+
+const modes = (): readonly { value: SweepMode; label: string; about: string }[] => [
+  {
+    value: 'crash-points',
+    label: t('search.crashes'),
+    about: t('search.eachServiceCrashesBefore'),
+  },
+  {
+    value: 'messages',
+    label: t('search.messages'),
+    about: t('search.eachMessageIsLost'),
+  },
+  {
+    value: 'orders',
+    label: t('search.overtaking'),
+    about: t('search.messagesToTheSame'),
+  },
+  { value: 'mix', label: t('search.mix'), about: t('search.aFewOfAll') },
+  { value: 'seeds', label: t('search.seeds'), about: t('search.theSameRunWith') },
+]
+
+/** The dialog that searches for a schedule under which a check fails. */
+export function Search({ open, onClose }: { open: boolean; onClose: () => void }) {
+  const lab = useStore(labStore, ({ contents }) => contents?.summary.id ?? null)
+  useEffect(() => forgetSearch, [lab])
+  return (
+    <Dialog
+      open={open}
+      onClose={onClose}
+      title={t('search.searchForWhatBreaks')}
+      className="search-dialog"
+    >
+      <SearchForm />
+      <Outcome />
+    </Dialog>
+  )
+}
+
+function SearchForm() {
+  const { choices, phase } = useStore(searchStore, (state) => state)
+  const description = useStore(labStore, ({ contents }) => contents?.summary.description ?? null)
+  const variant = useStore(labStore, (state) => state.variant)
+  const settings = useStore(settingsStore, (state) => state)
+  const { mode } = choices
+  const hasFaults = usePlannedFaults().length > 0
+  const busy = phase === 'searching'
+  const scenario = description?.scenarios.find(({ id }) => id === settings.scenario)
+  const isBounded = mode === 'messages' || mode === 'orders' || mode === 'mix'
+  return (
+    <form
+      className="search-form"
+      onSubmit={(event) => {
+        event.preventDefault()
+        if (busy) stopSearch()
+        else void startSearch()
+      }}
+    >
+      <p className="dim">
+        {t.rich('search.runsAgainAndAgain', {
+          code: () => <code>{variant}</code>,
+          scenario: scenario?.title ?? settings.scenario,
+          faults: hasFaults ? (mode === 'seeds' ? 'own' : 'other') : 'none',
+        })}
+      </p>
+      <Segments
+        label={t('search.whatToVary')}
+        value={mode}
+        options={modes()}
+        onChange={chooseMode}
+      />
+      <p className="dim">{modes().find(({ value }) => value === mode)?.about}</p>
+      <div className="search-fields">
+        <Field name={t('search.seeds')} of="seeds" max={1_000_000} />
+        {isBounded && <Field name={t('search.faultsAtOnce')} of="bound" max={8} width={2} />}
+        {isBounded && (
+          <Field
+            name={mode === 'orders' ? t('search.waitsUpTo') : t('search.lateBy')}
+            of="delayMs"
+            max={3_600_000}
+            unit="ms"
+          />
+        )}
+        <Field name={t('search.runsAtMost')} of="max" max={10_000_000} />
+      </div>
+      {mode !== 'seeds' && <Services known={description?.services ?? []} />}
+      <div className="search-go">
+        <Button
+          type="submit"
+          weight="primary"
+          icon={busy ? 'stop' : 'hunt'}
+          data-first-focus
+          disabled={scenario === undefined}
+        >
+          {busy ? t('search.stop') : t('search.search')}
+        </Button>
+        <Progress />
+      </div>
+    </form>
+  )
+}
+
+function Field(props: {
+  name: string
+  of: 'seeds' | 'bound' | 'delayMs' | 'max'
+  max: number
+  width?: number
+  unit?: string
+}) {
+  const value = useStore(searchStore, ({ choices }) => choices[props.of])
+  return (
+    <span className="search-field">
+      <span aria-hidden="true">{props.name}</span>
+      <NumberField
+        label={props.name}
+        value={value}
+        min={1}
+        max={props.max}
+        width={props.width ?? 6}
+        onChange={(changed) => choose({ [props.of]: Math.floor(changed) })}
+      />
+      {props.unit && <span className="unit">{props.unit}</span>}
+    </span>
+  )
+}
+
+function Services({ known }: { known: readonly string[] }) {
+  const chosen = useStore(searchStore, ({ choices }) => choices.services)
+  const toggle = (name: string) =>
+    choose({
+      services: chosen.includes(name) ? chosen.filter((one) => one !== name) : [...chosen, name],
+    })
+  return (
+    <fieldset className="search-services">
+      <legend>{t('search.onlyWhatConcerns')}</legend>
+      {known.map((name) => (
+        <label key={name}>
+          <input type="checkbox" checked={chosen.includes(name)} onChange={() => toggle(name)} />
+          <code>{name}</code>
+        </label>
+      ))}
+      {chosen.length === 0 && <span className="dim">{t('search.everyServiceUnlessYou')}</span>}
+    </fieldset>
+  )
+}
+
+function Progress() {
+  const { phase, progress, startedMs } = useStore(searchStore, (state) => state)
+  if (phase !== 'searching') return null
+  const share = progress === null ? 0 : progress.reducing ? 1 : progress.done / progress.total
+  return (
+    <>
+      <progress aria-label={t('search.search')} max={1} value={share} />
+      <span className="num" role="status">
+        {searchedText(progress, performance.now() - startedMs)}
+      </span>
+    </>
+  )
+}
+
+function Outcome() {
+  const { phase, result, problem, asked } = useStore(searchStore, (state) => state)
+  // The next run is made of these.
+  useStore(labStore, (state) => state)
+  useStore(settingsStore, (state) => state)
+  if (phase !== 'done') return null
+  if (problem !== null && (result === null || result.schedules === 0)) {
+    return <p className="search-problem">{problem}</p>
+  }
+  if (result === null || asked === null) return null
+  return (
+    <section className="search-outcome" aria-label={t('search.whatWasFound')}>
+      {!isOf(asked, nextRun()) && (
+        <p className="dim">
+          {t.rich('search.foundInAsIt', {
+            code: () => <code>{asked.variant}</code>,
+          })}
+        </p>
+      )}
+      {resultText(asked.mode, result).map((sentence) => (
+        <p key={sentence}>{sentence}</p>
+      ))}
+      {problem !== null && <p className="search-problem">{problem}</p>}
+      <Findings result={result} />
+      <Coverage mode={asked.mode} result={result} />
+    </section>
+  )
+}
+
+const scheduleOf = ({ seed, faults }: Violation) => JSON.stringify([seed, faults])
+
+function Findings({ result }: { result: SweepResult }) {
+  const found = result.examples.map(
+    (example) => result.shrunk.find(({ check }) => check === example.check) ?? example,
+  )
+  return (
+    <ul className="search-findings">
+      {found.map((one, at) => (
+        <Finding
+          key={one.check}
+          found={one}
+          times={result.byCheck[one.check] ?? 0}
+          isSame={at > 0 && scheduleOf(one) === scheduleOf(found[at - 1]!)}
+        />
+      ))}
+    </ul>
+  )
+}
+
+/** A check that failed, and by what; `isSame`: by what the one above it failed, too. */
+function Finding(props: { found: Violation | Shrunk; times: number; isSame: boolean }) {
+  const { found, times, isSame } = props
+  const { check, because, seed, faults } = found
+  return (
+    <li>
+      <div className="finding-head">
+        <strong className="fail">✗ {check}</strong>
+        <span className="dim num">{t('search.times', { times })}</span>
+        <span className="grow" />
+        <Button
+          icon="play"
+          aria-label={t('search.open', { check })}
+          onClick={() => openFinding(found)}
+        >
+          {t('search.openIt')}
+        </Button>
+      </div>
+      <p>
+        {because}
+        {isSame && <span className="dim">{t('search.inTheSameRun')}</span>}
+      </p>
+      {!isSame && (
+        <>
+          <ul>
+            {faults.map((fault) => (
+              <li key={faultText(fault)}>{faultText(fault)}</li>
+            ))}
+            {faults.length === 0 && <li>{t('search.noFaultHasTo')}</li>}
+          </ul>
+          <p className="dim num">
+            {t('search.seed', { seed })}
+            {'tries' in found && `, ${sizeText(found)}`}
+          </p>
+        </>
+      )}
+    </li>
+  )
+}
+
+function sizeText({ faults, from, tries }: Shrunk): string {
+  if (faults.length === from) return t('search.nothingSmallerFound', { tries })
+  return t('search.madeSmallerLeft', { tries, left: faults.length, from })
+}

@@ -1,0 +1,137 @@
+import { memo, useMemo } from 'react'
+import { CartesianGrid, Line, LineChart, ResponsiveContainer, XAxis, YAxis } from 'recharts'
+import { roundStep } from '../timeline/ticks.ts'
+import { ticksTo } from './scales.ts'
+import type { Chart } from './specs.ts'
+
+const axisPx = 44
+const marginPx = { top: 6, right: 12, bottom: 0, left: 0 }
+const axisHeightPx = 18
+
+/** Edges of the plot within the drawing, for what is laid over it. */
+export const plotEdges = {
+  left: axisPx + marginPx.left,
+  right: marginPx.right,
+  top: marginPx.top,
+  bottom: axisHeightPx,
+} as const
+
+/** How the run that is compared with is drawn, thinner than any line of the shown one. */
+export const otherDash = '1.5 2.5'
+const plain = {
+  dot: false,
+  activeDot: false,
+  isAnimationActive: false,
+  connectNulls: true,
+} as const
+
+/**
+ * The lines of a chart. Drawn once a run, with the cursor laid over it; one of windows at each
+ * instant that changes it, as high as its `whole`.
+ */
+export const LineDrawing = memo(function LineDrawing(props: {
+  chart: Chart
+  whole: Chart
+  colours: readonly string[]
+  endMs: number
+}) {
+  const { chart, whole, colours, endMs } = props
+  const isInWindows = chart.windowMs !== undefined
+  const type = isInWindows ? 'stepAfter' : 'linear'
+  const data = useMemo(() => joined(chart), [chart])
+  const ticks = useMemo(() => roundTimes(endMs), [endMs])
+  const heights = useMemo(() => roundHeights(whole), [whole])
+  return (
+    <ResponsiveContainer width="100%" height="100%" debounce={50}>
+      <LineChart data={data} margin={marginPx} accessibilityLayer={false}>
+        <CartesianGrid vertical={false} stroke="var(--line)" />
+        <XAxis
+          dataKey="atMs"
+          type="number"
+          domain={[0, Math.max(1, endMs)]}
+          allowDataOverflow={isInWindows}
+          height={axisHeightPx}
+          tick={{ className: 'chart-tick' }}
+          tickLine={false}
+          axisLine={{ stroke: 'var(--line)' }}
+          tickFormatter={(ms: number) =>
+            endMs >= 2_000 ? `${short(ms / 1_000)} s` : `${short(ms)} ms`
+          }
+          ticks={ticks}
+          minTickGap={24}
+        />
+        <YAxis
+          width={axisPx}
+          tick={{ className: 'chart-tick' }}
+          tickLine={false}
+          axisLine={false}
+          tickFormatter={short}
+          {...(heights ? { ticks: heights, domain: [0, heights.at(-1)!] } : { tickCount: 4 })}
+        />
+        {chart.lines.map(({ label, dash }, i) => (
+          <Line
+            key={label}
+            dataKey={`l${i}`}
+            stroke={colours[i] ?? 'var(--s0)'}
+            strokeWidth={1.5}
+            strokeDasharray={dash.trim()}
+            type={type}
+            {...plain}
+          />
+        ))}
+        {chart.lines.map(
+          ({ label, other }, i) =>
+            other && (
+              <Line
+                key={`other ${label}`}
+                dataKey={`o${i}`}
+                stroke={colours[i] ?? 'var(--s0)'}
+                strokeWidth={1}
+                strokeDasharray={otherDash}
+                type={type}
+                {...plain}
+              />
+            ),
+        )}
+      </LineChart>
+    </ResponsiveContainer>
+  )
+})
+
+/** Points of all lines by time: what the library reads. */
+function joined({ lines }: Chart): Record<string, number>[] {
+  const byTime = new Map<number, Record<string, number>>()
+  const add = (key: string, points: Chart['lines'][number]['points']) => {
+    for (const { atMs, value } of points) {
+      const entry = byTime.get(atMs) ?? { atMs }
+      entry[key] = value
+      byTime.set(atMs, entry)
+    }
+  }
+  for (const [i, { points, other = [] }] of lines.entries()) {
+    add(`l${i}`, points)
+    add(`o${i}`, other)
+  }
+  return [...byTime.values()].sort((a, b) => a.atMs! - b.atMs!)
+}
+
+/** Four to nine round times from 0 to the end. */
+function roundTimes(endMs: number): number[] {
+  const step = roundStep(Math.max(1, endMs) / 8)
+  return Array.from({ length: Math.floor(endMs / step) + 1 }, (_, i) => i * step)
+}
+
+/** Round numbers beside the lines; null where a line goes below 0. */
+function roundHeights({ lines }: Chart): number[] | null {
+  const values = lines.flatMap(({ points, other = [] }) => [...points, ...other])
+  const least = values.reduce((low, { value }) => Math.min(low, value), 0)
+  return least < 0 ? null : ticksTo(values.reduce((high, { value }) => Math.max(high, value), 0))
+}
+
+/** A number as an axis writes it: `1.5k`, `0.25`. */
+export function short(value: number): string {
+  const size = Math.abs(value)
+  if (size >= 1e6) return `${Number((value / 1e6).toFixed(1))}M`
+  if (size >= 10_000) return `${Number((value / 1e3).toFixed(1))}k`
+  return String(Number(value.toPrecision(size >= 1_000 ? 4 : 3)))
+}

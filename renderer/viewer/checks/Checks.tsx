@@ -1,0 +1,101 @@
+import { type CheckResult, isViolated, verdictWord } from '../../../app/protocol/run.ts'
+import { Empty } from '../../controls/Empty.tsx'
+import { Icon } from '../../controls/Icon.tsx'
+import { keysOf } from '../../commands/command-registry.ts'
+import { verdictText } from '../../run-history/tree.ts'
+import { draftCard } from '../../study/own-cards.ts'
+import { t } from '../../i18n/translate.ts'
+import { useRun, useRunStore } from '../../current-run/use-run.ts'
+import { Comparisons } from './Comparisons.tsx'
+import { signOf, verdictOf } from '../../current-run/check-labels.ts'
+import './checks.css'
+
+/** What the lab promises, and whether it held: what failed first, with the way to the place. */
+export function Checks() {
+  const result = useRun((run) => run.result)
+  const phase = useRun((run) => run.phase)
+  const problem = useRun((run) => run.problem)
+  const spec = useRun((run) => run.spec)
+  if (result === null) {
+    return (
+      <Empty>
+        {phase === 'failed' && problem ? (
+          <p>{problem.message}</p>
+        ) : (
+          <p>{t('checks.whatThisLabPromises')}</p>
+        )}
+        {phase === 'idle' && <p>{t('instrument.pressRun', { keys: keysOf('run') ?? '' })}</p>}
+      </Empty>
+    )
+  }
+  const failed = result.checks.filter(isViolated)
+  const others = result.checks.filter((check) => !isViolated(check))
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard
+    <section className="scroll" tabIndex={0} aria-label={t('checks.checks')}>
+      {problem && <p className="run-problem">{problem.message}</p>}
+      {failed.length > 0 && result.host === 'threads' && (
+        <p className="measured-checks">{t('checks.measuredWhereThisMachine')}</p>
+      )}
+      <ul className="checks">
+        {[...failed, ...others].map((check) => (
+          <Check key={check.name} check={check} events={result.events} />
+        ))}
+      </ul>
+      {spec && result.host !== 'threads' && <Comparisons of={spec} />}
+      {result.checks.length === 0 && !problem && <Empty>{t('checks.thisLabChecksNothing')}</Empty>}
+    </section>
+  )
+}
+
+function Check({ check, events }: { check: CheckResult; events: number }) {
+  const store = useRunStore()
+  const rows = useRun((run) => run.rows)
+  const { words, link } = verdictOf(check, events)
+  const row = Math.min(check.witness?.event ?? rows, rows)
+  return (
+    <li className={verdictWord(check).replace(' ', '-')}>
+      <span className="check-sign">
+        <Icon name={signOf(check)} size={14} />
+        <span className="hidden-text">{t('checks.verdict', { word: verdictWord(check) })}</span>
+      </span>
+      <div>
+        <b>{check.name}</b>
+        <p>
+          {check.kind} · {words}
+          {link && (
+            <>
+              {' '}
+              <button
+                type="button"
+                className="link"
+                onClick={() => {
+                  store.pause()
+                  store.seek(row)
+                }}
+              >
+                {link}
+                <Icon name="jump" size={12} />
+              </button>
+            </>
+          )}
+          {isViolated(check) && (
+            <>
+              {' '}
+              <button type="button" className="link" onClick={() => draftCard(check)}>
+                {t('checks.makeACard')}
+              </button>
+            </>
+          )}
+        </p>
+      </div>
+    </li>
+  )
+}
+
+/** `3 held, 2 failed`, for the head of the pane. */
+export function CheckCount() {
+  const result = useRun((run) => run.result)
+  if (result === null || result.checks.length === 0) return null
+  return <span className="dim num">{verdictText(result.checks)}</span>
+}

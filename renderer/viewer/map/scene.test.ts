@@ -1,0 +1,263 @@
+import { expect, test } from 'vitest'
+import { Readings } from '../../../app/trace/indexes/indexed-trace.ts'
+import { RowsAt } from '../../../app/trace/indexes/table-history.ts'
+import { drawnBy } from '../../../tests/fixtures/trace.ts'
+import { lanesOf, systemOf } from './nodes.ts'
+import {
+  cutsAt,
+  databaseStateAt,
+  idOfMessage,
+  insideOf,
+  instanceAt,
+  neverSent,
+  travellingAt,
+} from './scene.ts'
+import { trayOf } from './table-previews.ts'
+
+function readingsOf(text: string): Readings {
+  const readings = new Readings()
+  for (const part of drawnBy(text).parts()) readings.trace.append(part)
+  readings.fold(() => false)
+  return readings
+}
+
+const readings = readingsOf(`
+  load shop · service server#1 · service server#2 · broker broker
+  0    server#1  ready
+  0    server#2  ready
+  100  shop      send     →server#1 work
+  200  server#1  receive  →shop     work <3 #3
+  250  server#2  crash    'at 250'
+  300  server#1  work     <4 #3 =100
+  350  server#3  restart
+  400  server#1  worked   <6 #3
+  400  server#1  reply    →shop     work <8 #3 =3
+  450  shop      partition →server#1 'shop – server#1'
+  500  shop      resume   →server#1 work <9 #3 =3
+`)
+const lanes = lanesOf(readings)
+
+test('map: a load has a rate, counted in the second before', () => {
+  const calls = Array.from({ length: 30 }, (_, i) => `${i * 50_000} shop send →server work`)
+  const busy = readingsOf(`\n load shop · service server\n ${calls.join('\n ')}`)
+  const { traffic, trace } = busy
+  const shop = trace.lanes.findIndex(({ name }) => name === 'shop')
+  expect([1, 2, 11, 30].map((row) => traffic.rateAt(shop, row))).toEqual([0, 0, 20, 20])
+})
+
+test('map: replicas make one party; a broker nobody uses has no card', () => {
+  expect(systemOf(readings, { shapes: [], changes: [] })).toEqual({
+    parties: [
+      { id: 'load:shop', name: 'shop', kind: 'load' },
+      { id: 'service:server', name: 'server', kind: 'service', replicas: 3, lines: 1, disk: 0 },
+    ],
+    links: [{ from: 'load:shop', to: 'service:server', between: [[1, 1]] }],
+  })
+})
+
+test('map: a database that several use is one disk, with a line from each; its state is seen', () => {
+  const shared = readingsOf(`
+    service checkout · service reports#1 · service reports#2 · database database/shop
+    1  checkout       ready
+    2  database/shop  crash   'at 2'
+    4  database/shop  restart
+    5  database/shop  slow    =4
+  `)
+  const { lanes } = shared.trace
+  lanes.forEach((lane, i) => {
+    if (lane.name !== '' && lane.kind === 'service') lanes[i] = { ...lane, database: 'shop' }
+  })
+  const orders = { service: 'checkout', table: 'orders', columns: ['id'], key: [0], rows: [] }
+  const { parties, links } = systemOf(shared, { shapes: [orders], changes: [] })
+  expect(parties.map(({ id, disk }) => [id, disk])).toEqual([
+    ['service:checkout', 0],
+    ['service:reports', 0],
+    ['disk:shop', 2],
+  ])
+  expect(links).toEqual([
+    { from: 'service:checkout', to: 'disk:shop', between: [[1, 1]] },
+    {
+      from: 'service:reports',
+      to: 'disk:shop',
+      between: [
+        [1, 1],
+        [2, 1],
+      ],
+    },
+  ])
+  const states = [1, 2, 3, 4].map((row) => databaseStateAt(shared, 'shop', row))
+  expect(states).toEqual([undefined, 'crashed', undefined, 'slow'])
+})
+
+test('map: a topic stands between who writes and who reads; what was given up has a queue', () => {
+  const { parties, links } = systemOf(
+    readingsOf(`
+      service order · service shipping · broker broker
+      1  order     publish →broker created
+      2  broker    accept  →order created <1 =1
+      3  shipping  deliver →broker created <2
+      4  shipping  state   open <3 4
+      5  order     publish →broker created.dead
+    `),
+    {
+      shapes: [{ service: 'shipping', table: 'shipments', columns: ['id'], key: [0], rows: [] }],
+      changes: [],
+    },
+  )
+  expect(parties.map(({ id }) => id)).toEqual([
+    'service:order',
+    'service:shipping',
+    'queue:created',
+    'queue:created.dead',
+  ])
+  expect(parties[1]).toMatchObject({ lines: 2, disk: 2 })
+  expect(links.map(({ from, to }) => `${from} → ${to}`)).toEqual([
+    'service:order → queue:created',
+    'queue:created → service:shipping',
+    'service:order → queue:created.dead',
+    'queue:created → queue:created.dead',
+  ])
+})
+
+test('map: what each instance does at an instant, and who has not joined yet', () => {
+  const at = (row: number) =>
+    lanes.get('service:server')!.map((lane) => {
+      const { name, state, waiting, working } = instanceAt(readings, lane, row)
+      return `${name} ${state} ${waiting}/${working}`
+    })
+  expect(at(4)).toEqual(['server#1 idle 1/0', 'server#2 idle 0/0', 'server#3 absent 0/0'])
+  expect(at(6)).toEqual(['server#1 working 0/1', 'server#2 crashed 0/0', 'server#3 absent 0/0'])
+  expect(at(7)[2]).toBe('server#3 idle 0/0')
+})
+
+test('map: a message is as far as the playhead says, half an answer between 400 and 500', () => {
+  expect(travellingAt(readings, lanes, 3, 150)).toEqual([
+    {
+      key: 3,
+      from: { party: 'load:shop', replica: 1 },
+      to: { party: 'service:server', replica: 1 },
+      share: 0.5,
+      lost: false,
+    },
+  ])
+  expect(travellingAt(readings, lanes, 4, 200)).toEqual([])
+  expect(travellingAt(readings, lanes, 9, 425)).toMatchObject([{ share: 0.25 }])
+  expect(travellingAt(readings, lanes, 0, 0)).toEqual([])
+})
+
+test('map: a cut link is cut both ways', () => {
+  expect([...cutsAt(readings, lanes, 10)]).toEqual([
+    'load:shop service:server',
+    'service:server load:shop',
+  ])
+  expect(cutsAt(readings, lanes, 9).size).toBe(0)
+})
+
+test('map: a message is known by its id, if that is short', () => {
+  expect([{ id: 'o-5', x: 1 }, { amount: 3, orderId: 7 }, 'tick'].map(idOfMessage)).toEqual([
+    'o-5',
+    '7',
+    'tick',
+  ])
+  expect([{ id: 'a long one that names nothing' }, { amount: 3 }, null].map(idOfMessage)).toEqual([
+    '',
+    '',
+    '',
+  ])
+})
+
+test('map: a crash takes values and leaves the line; what it was about to send is known', () => {
+  const crashed = readingsOf(`
+    load shop · service order
+    1  shop   arrive →order placeOrder {"id":"o-5"}
+    2  order  state  stored <1 #1 'few'
+    3  order  query  "insert" <1 #1 :19
+    4  order  crash  <3 #1 :23 'before publish 5'
+    5  order  restart
+  `)
+  const inside = (row: number) => {
+    const one = instanceAt(crashed, 2, row)
+    return insideOf(crashed, one, row, 3)
+  }
+  expect(inside(3).values).toEqual([{ name: 'stored', value: 'few', row: 2 }])
+  expect(inside(4)).toMatchObject({ values: [], executing: { line: 23 } })
+  const line = "await publish('order.created', order)"
+  expect(neverSent(crashed, inside(4), line)).toEqual({ id: 'o-5', name: 'order.created' })
+  expect(neverSent(crashed, inside(3), line)).toBeUndefined()
+  expect(neverSent(crashed, inside(4), 'await sleep(5)')).toBeUndefined()
+})
+
+test('disk: the last rows, or those around the one that changes; older ones are a number', () => {
+  const shape = { service: 's', table: 't', columns: ['id', 'n'], key: [0], rows: [] }
+  const row = (id: number, n = 0) => [`o-${id}`, String(n)]
+  const changes = Array.from({ length: 20 }, (_, i) => ({
+    event: i + 1,
+    service: 's',
+    table: 't',
+    op: 'insert' as const,
+    before: null,
+    after: row(i + 1),
+  }))
+  const update = {
+    ...changes[2]!,
+    event: 21,
+    op: 'update' as const,
+    before: row(3),
+    after: row(3, 1),
+  }
+  const tables = new RowsAt([shape], [...changes, update])
+  tables.extend(100)
+  const at = (event: number) =>
+    trayOf(
+      tables.seek(event)[0]!,
+      shape,
+      { widthPx: 150, lines: 1 },
+      { row: event, follows: (wrote) => wrote === 19 },
+    )
+  const keys = (event: number) => at(event).tokens.map(({ key }) => key)
+  expect(keys(2)).toEqual(['o-1', 'o-2'])
+  expect(keys(20)).toEqual(['o-17', 'o-18', 'o-19', 'o-20'])
+  expect(at(20)).toMatchObject({ count: 20, more: 16 })
+  expect(at(20).tokens.map(({ isFresh, isFollowed }) => [isFresh, isFollowed])).toEqual([
+    [false, false],
+    [false, false],
+    [false, true],
+    [true, false],
+  ])
+  expect(keys(21)).toContain('o-3')
+  expect(keys(21)).toContain('o-4')
+
+  // What never came has its place, as soon as a later row is there.
+  const lost = (event: number, isEnd: boolean) => {
+    const missing = [{ service: 'order', table: 'orders', column: 'id', value: 'o-9a' }]
+    const table = tables.seek(event)[0]!
+    const { tokens } = trayOf(
+      table,
+      shape,
+      { widthPx: 150, lines: 1 },
+      {
+        row: event,
+        follows: () => false,
+        missing,
+        isEnd,
+      },
+    )
+    return tokens.map(({ key, isMissing }) => (isMissing ? `(${key})` : key))
+  }
+  expect(lost(9, false)).toEqual(['o-6', 'o-7', 'o-8', 'o-9'])
+  expect(lost(10, false)).toContain('(o-9a)')
+  expect(lost(20, true)).toEqual(['o-8', 'o-9', '(o-9a)', 'o-10'])
+})
+
+test('map: who joins after the covered part of a run is not there yet', () => {
+  const whole = readingsOf(`
+    load shop · service order · service stock
+    0    order  ready
+    100  shop   arrive  →order place
+    500  stock  ready
+  `)
+  const covered = new Readings(whole.trace, 2)
+  covered.fold(() => false)
+  const states = [2, 3].map((lane) => instanceAt(covered, lane, 1, whole).state)
+  expect(states).toEqual(['idle', 'absent'])
+})

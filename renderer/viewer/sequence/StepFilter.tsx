@@ -1,0 +1,82 @@
+import { Show } from '../../../app/trace/indexes/sequence-steps.ts'
+import { Button, IconButton } from '../../controls/Button.tsx'
+import { Menu, MenuLine, MenuSwitch } from '../../controls/Menu.tsx'
+import { act, keysOf } from '../../commands/command-registry.ts'
+import { panesStore } from '../../store/panes.ts'
+import { useStore } from '../../create-store.ts'
+import { t } from '../../i18n/translate.ts'
+import { RequestChip } from '../../current-run/RequestChip.tsx'
+import { runStore } from '../../current-run/run-store.ts'
+import { useRun, useRunStore } from '../../current-run/use-run.ts'
+import { requestOf } from './marks.ts'
+
+const kinds = () =>
+  [
+    { show: Show.messages, label: t('sequence.messages') },
+    { show: Show.statements, label: t('sequence.statements') },
+    { show: Show.logs, label: t('sequence.logLines') },
+    { show: Show.state, label: t('sequence.changesOfState') },
+    { show: Show.time, label: t('sequence.sleepWorkTimers') },
+    { show: Show.faults, label: t('sequence.faults') },
+  ] as const
+
+const ask = () => act('what-if')
+
+/** Which steps the sequence shows, and whether the one at the cursor is told in full. */
+export function StepTools() {
+  const store = useRunStore()
+  const filter = useRun((run) => run.filter)
+  const isThere = useRun(({ rows }) => rows > 0)
+  const request = useRun((run) => requestOf(run.reader, Math.min(run.cursorRow, run.rows)))
+  const detail = useStore(panesStore, (panes) => panes.detail)
+  return (
+    <>
+      <RequestChip />
+      {store === runStore && isThere && (
+        <Button
+          weight="quiet"
+          icon="branch"
+          aria-label={t('sequence.whatIf')}
+          keys={keysOf('what-if')}
+          tip={t('sequence.runOnFromThe')}
+          onClick={ask}
+        >
+          <span className="what-if">{t('sequence.whatIf')}</span>
+        </Button>
+      )}
+      <Menu
+        align="end"
+        side="top"
+        trigger={<IconButton icon="filter" label={t('sequence.chooseWhatIsShown')} />}
+      >
+        {kinds().map(({ show, label }) => (
+          <MenuSwitch
+            key={show}
+            checked={(filter.show & show) !== 0}
+            onChange={(checked) =>
+              store.setFilter({ show: checked ? filter.show | show : filter.show & ~show })
+            }
+          >
+            {label}
+          </MenuSwitch>
+        ))}
+        <MenuLine />
+        <MenuSwitch
+          checked={filter.request !== 0}
+          onChange={(checked) => store.setFilter({ request: checked ? request : 0 })}
+        >
+          {filter.request !== 0 || request === 0
+            ? t('sequence.onlyOneRequest')
+            : t('sequence.onlyRequestOfThe', { request })}
+        </MenuSwitch>
+      </Menu>
+      <IconButton
+        icon="panel"
+        label={t('sequence.allAboutTheEvent')}
+        keys="↵"
+        aria-pressed={detail}
+        onClick={() => panesStore.set({ detail: !detail })}
+      />
+    </>
+  )
+}

@@ -1,0 +1,43 @@
+import { t } from '../../i18n/translate.ts'
+import type { Plan, PlanNode } from './plan.ts'
+
+/** A plan as a tree: what works for whom, with how much effort, for how many rows. */
+export function PlanTree({ plan }: { plan: Plan }) {
+  const most = Math.max(...plan.nodes.map(({ ownCost }) => ownCost), 0.01)
+  return (
+    <>
+      <ul className="plan" aria-label={t('tables.plan')}>
+        {plan.nodes.map((node, i) => (
+          <li key={i} style={{ marginLeft: node.depth * 18 }}>
+            <p>
+              <b>{node.title}</b>
+              <span className="num">{rowsText(node)}</span>
+              <span
+                className="plan-cost num"
+                title={t('tables.ofWithWhatWorks', {
+                  cost: node.cost,
+                  own: node.ownCost.toFixed(2),
+                })}
+              >
+                <i style={{ width: `${(node.ownCost / most) * 48}px` }} />
+                {t('tables.cost', { cost: Math.round(node.ownCost) })}
+              </span>
+            </p>
+            {node.details.map((detail, at) => (
+              <small key={at}>{detail}</small>
+            ))}
+          </li>
+        ))}
+      </ul>
+      {plan.summary.length > 0 && <p className="sql-note">{plan.summary.join(' · ')}</p>}
+    </>
+  )
+}
+
+/** `12 rows, 2,500 expected`, `50 rows expected`, `never ran`. */
+function rowsText({ rows, loops, expected }: PlanNode): string {
+  if (loops === 0) return t('tables.neverRan')
+  if (rows === null) return t('tables.rowsExpected', { rows: expected })
+  const many = t('tables.rowsTimes', { rows: Math.round(rows), times: loops ?? 1 })
+  return Math.round(rows) === expected ? many : t('tables.expected', { many, expected })
+}

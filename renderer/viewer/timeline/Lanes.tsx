@@ -1,0 +1,193 @@
+import { memo, useMemo } from 'react'
+import { durationText } from '../../../app/trace/text/format-value.ts'
+import type { TimeMap } from '../../../app/trace/time-map.ts'
+import { t } from '../../i18n/translate.ts'
+import { useRun } from '../../current-run/use-run.ts'
+import { edges, lanesLayout, wholePx, xOf } from './dimensions.ts'
+import { smoothed, stripPath } from './strips.ts'
+import { ticksFor } from './ticks.ts'
+import { type Tracks, tracksIn } from './tracks.ts'
+import type { Track } from './use-tracks.ts'
+
+interface Props {
+  readonly map: TimeMap
+  readonly widthPx: number
+  readonly rows: number
+  readonly tracks: readonly Track[]
+  readonly trackOf: (lane: number) => number
+}
+
+const columnPx = 4
+const mostOutages = 300
+/** Room that a letter of an outage's length needs. */
+const letterPx = 6.7
+
+/** Who did what in the part that is shown: bars are work, lines messages, hatching is downtime. */
+export const Lanes = memo(function Lanes(props: Props) {
+  const { tracks } = props
+  const { pitch, top } = lanesLayout(tracks.length)
+  const middle = (track: number) => top + (track + 0.5) * pitch
+  return (
+    <>
+      <Ticks {...props} />
+      {tracks.map(({ name, colour }, at) => (
+        <g key={name}>
+          <line
+            className="lane"
+            x1={edges.left}
+            x2={edges.left + props.widthPx}
+            y1={middle(at)}
+            y2={middle(at)}
+          />
+          <rect x={16} y={middle(at) - 4} width={8} height={8} rx={2} fill={colour} />
+          <text className="lane-name" x={29} y={middle(at) + 4}>
+            {name.length > 10 ? `${name.slice(0, 9)}…` : name}
+          </text>
+        </g>
+      ))}
+      <Doings {...props} />
+      <Outages {...props} />
+    </>
+  )
+})
+
+/** Work and messages one by one, or how dense they are where there are too many. */
+function Doings({ map, widthPx, rows, tracks, trackOf }: Props) {
+  const readings = useRun((run) => run.readings)
+  const { pitch, top } = lanesLayout(tracks.length)
+  const [fromUs, toUs] = [map.segments[0]?.fromUs ?? 0, map.segments.at(-1)?.toUs ?? 0]
+  // The readings grow with the rows.
+  const drawn = useMemo(() => {
+    const x = (us: number) => Math.round(xOf(map, us, widthPx) * 10) / 10
+    const y = (track: number) => top + (track + 0.5) * pitch
+    const told = tracksIn(readings, { fromUs, toUs }, rows, trackOf)
+    if (told) return pathsOf(told, tracks.length, x, y, pitch)
+    const bars = tracks.map(({ lanes }, at) => {
+      const strips = readings.density.strips(lanes, map, Math.max(1, widthPx / columnPx))
+      const sum = strips[0]!.counts.map((_, i) =>
+        strips.reduce((total, { counts }) => total + counts[i]!, 0),
+      )
+      return stripPath(smoothed(sum), edges.left, widthPx, y(at) + pitch * 0.36, pitch * 0.72)
+    })
+    return { bars, hops: '', refusals: '' }
+  }, [readings, rows, map, widthPx, tracks, trackOf, fromUs, toUs, pitch, top])
+  return (
+    <>
+      <path className="hop" d={drawn.hops} />
+      {drawn.bars.map((path, at) => (
+        <path key={tracks[at]!.name} d={path} fill={tracks[at]!.colour} />
+      ))}
+      <path className="refused" d={drawn.refusals} />
+    </>
+  )
+}
+
+/** One path a track, one for all messages: a thousand elements would cost a frame. */
+function pathsOf(
+  { bars, hops, refusals }: Tracks,
+  count: number,
+  x: (us: number) => number,
+  y: (track: number) => number,
+  pitch: number,
+) {
+  const half = Math.min(5, pitch * 0.34)
+  const paths = Array.from({ length: count }, () => '')
+  for (const { track, fromUs, toUs } of bars) {
+    const [from, to] = [x(fromUs), x(toUs)]
+    paths[track] += `M${from} ${y(track) - half}h${Math.max(2, to - from)}v${2 * half}H${from}z`
+  }
+  const lines = hops.map(
+    ({ from, to, fromUs, toUs }) => `M${x(fromUs)} ${y(from)}L${x(toUs)} ${y(to)}`,
+  )
+  const crosses = refusals.map(({ atUs, from, to }) => {
+    const end = y(to) + (from < to ? -half - 4 : half + 4)
+    return `M${x(atUs)} ${y(from)}V${end}m-3 -3l6 6m0 -6l-6 6`
+  })
+  return { bars: paths, hops: lines.join(''), refusals: crosses.join('') }
+}
+
+/** Who was down, frozen or slow, and for how long. */
+function Outages({ map, widthPx, rows, tracks, trackOf }: Props) {
+  const { outages, trace } = useRun((run) => run.readings)
+  const { pitch, top } = lanesLayout(tracks.length)
+  const [fromUs, toUs] = [map.segments[0]?.fromUs ?? 0, map.segments.at(-1)?.toUs ?? 0]
+  const timeOf = (row: number) => (row > rows ? toUs : trace.time(Math.max(1, row)))
+  const seen = outages.all
+    .filter(({ from, to }) => timeOf(from) <= toUs && timeOf(to) >= fromUs)
+    .slice(0, mostOutages)
+  return seen.map(({ kind, lane, from, to }) => {
+    const track = trackOf(lane)
+    if (track < 0 || kind === 'partition') return null
+    const x = xOf(map, timeOf(from), widthPx)
+    const width = Math.max(3, xOf(map, timeOf(to), widthPx) - x)
+    const y = top + (track + 0.5) * pitch
+    // Of replicas one is down, not all.
+    const half = Math.min(8, pitch * 0.4) / (tracks[track]!.lanes.length > 1 ? 3 : 1)
+    const isDown = kind === 'crash'
+    const isAway = kind === 'gone' || kind === 'starting'
+    // Of a hundred short ones none has room for it.
+    const isTold = isDown && tracks[track]!.lanes.length === 1 && pitch > 14 && width > 60
+    const lasting = durationText(timeOf(to) - timeOf(from))
+    const words = isTold ? t('time.down', { lasting }) : ''
+    return (
+      <g key={`${kind} ${lane} ${from}`}>
+        <rect
+          className={isDown ? 'down' : isAway ? 'down away' : 'down idle'}
+          x={x}
+          y={y - half}
+          width={width}
+          height={2 * half}
+        />
+        {isTold && width > words.length * letterPx && (
+          <text className="down-text" x={x + width / 2} y={y + 4}>
+            {words}
+          </text>
+        )}
+        {isDown && timeOf(from) >= fromUs && (
+          <path className="dead" d={`M${x - 3} ${y - 3}l6 6m0-6l-6 6`} />
+        )}
+      </g>
+    )
+  })
+}
+
+function Ticks({ map, widthPx, tracks }: Props) {
+  const { height } = lanesLayout(tracks.length)
+  return (
+    <>
+      {ticksFor(map, widthPx)
+        .filter(({ label }) => label !== '')
+        .map(({ position, label }) => {
+          const x = Math.round(edges.left + position * widthPx) + 0.5
+          return (
+            <g key={position}>
+              <path className="tick" d={`M${x} ${wholePx + 15}V${height}`} />
+              <text className="tick-text" x={x} y={wholePx + 11.5}>
+                {label}
+              </text>
+            </g>
+          )
+        })}
+      {map.segments
+        .filter(({ folded }) => folded)
+        .map(({ from, to, fromUs, toUs }) => {
+          const x = edges.left + from * widthPx
+          const width = (to - from) * widthPx
+          return (
+            <g key={from}>
+              <rect
+                className="fold"
+                x={x}
+                y={wholePx + 15}
+                width={width}
+                height={height - wholePx - 15}
+              />
+              <text className="tick-text" x={x + width / 2} y={height - 7}>
+                {durationText(toUs - fromUs)}
+              </text>
+            </g>
+          )
+        })}
+    </>
+  )
+}

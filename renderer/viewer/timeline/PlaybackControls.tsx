@@ -1,0 +1,183 @@
+import { isViolated } from '../../../app/protocol/run.ts'
+import { grouped, timeText } from '../../../app/trace/text/format-value.ts'
+import { Bar } from '../../controls/Bar.tsx'
+import { Button, IconButton } from '../../controls/Button.tsx'
+import { Icon } from '../../controls/Icon.tsx'
+import { Menu, MenuChoice } from '../../controls/Menu.tsx'
+import { act, keysOf, useActions } from '../../commands/command-registry.ts'
+import { Measured } from '../../run-settings/Host.tsx'
+import { t } from '../../i18n/translate.ts'
+import { nextSpeed, speeds, speedText } from '../../current-run/playback.ts'
+import { useRun, useRunStore } from '../../current-run/use-run.ts'
+
+/** The buttons that wind, from left to right, with the actions whose keys do the same. */
+const winders = () =>
+  [
+    { id: 'first', icon: 'first', label: t('time.toTheStart') },
+    { id: 'back', icon: 'back', label: t('time.oneEventBackWith') },
+    { id: 'play', icon: 'play', label: t('time.play') },
+    {
+      id: 'forward',
+      icon: 'forward',
+      label: t('time.oneEventForwardsWith'),
+    },
+    { id: 'last', icon: 'last', label: t('time.toTheEnd') },
+  ] as const
+
+/** What winds the run, where it is, and the way to what failed. */
+export function Transport() {
+  const store = useRunStore()
+  const playing = useRun((run) => run.playing)
+  const empty = useRun((run) => run.rows === 0)
+  const doers = {
+    play: () => store.togglePlay(),
+    forward: () => store.step(1),
+    back: () => store.step(-1),
+    'forward-change': () => store.stepChange(1),
+    'back-change': () => store.stepChange(-1),
+    first: () => store.first(),
+    last: () => store.last(),
+    'next-failed': () => store.nextFailed(),
+    faster: () => store.setSpeed(nextSpeed(store.state.speed, -1)),
+    slower: () => store.setSpeed(nextSpeed(store.state.speed, 1)),
+  }
+  useActions(doers)
+  const press = (id: ReturnType<typeof winders>[number]['id'], isFar: boolean) => {
+    if (isFar && (id === 'forward' || id === 'back')) doers[`${id}-change`]()
+    else doers[id]()
+  }
+  return (
+    <Bar label={t('time.time')} className="transport">
+      {winders().map(({ id, icon, label }) => (
+        <IconButton
+          key={id}
+          inBar
+          icon={id === 'play' && playing ? 'pause' : icon}
+          label={id === 'play' && playing ? t('time.pause') : label}
+          keys={keysOf(id)}
+          disabled={empty}
+          onClick={({ shiftKey }) => press(id, shiftKey)}
+        />
+      ))}
+      <Speed />
+      <Readout />
+      <span className="grow" />
+      <FailedButton />
+    </Bar>
+  )
+}
+
+function Speed() {
+  const store = useRunStore()
+  const speed = useRun((run) => run.speed)
+  return (
+    <Menu
+      side="top"
+      trigger={
+        <Button inBar weight="quiet" aria-label={t('time.speed', { speed: speedText(speed) })}>
+          <span className="num">{speedText(speed)}</span>
+          <Icon name="down" size={12} />
+        </Button>
+      }
+    >
+      <MenuChoice
+        value={String(speed)}
+        onChange={(value) => store.setSpeed(Number(value))}
+        options={speeds.map((one) => ({ value: String(one), label: speedText(one) }))}
+      />
+    </Menu>
+  )
+}
+
+/** How many checks failed; a click jumps from one to the next. */
+function FailedButton() {
+  const store = useRunStore()
+  const result = useRun((run) => run.result)
+  const cover = useRun((run) => run.cover)
+  if (cover?.isLifting) return <span className="dim readout">{t('time.theRunDecides')}</span>
+  if (cover !== null) {
+    return (
+      <Button inBar weight="quiet" tip={t('time.showItWithoutAn')} onClick={() => act('uncover')}>
+        {t('time.theRestIsCovered')}
+      </Button>
+    )
+  }
+  if (result === null) return null
+  const failed = result.checks.filter(isViolated).length
+  if (failed === 0) {
+    const held = result.checks.filter((check) => check.held).length
+    return held === 0 ? null : <span className="dim readout num">{t('time.held', { held })}</span>
+  }
+  return (
+    <Button
+      inBar
+      weight="bad"
+      icon="cross"
+      tip={t('time.nextFailedCheck')}
+      keys={keysOf('next-failed')}
+      onClick={() => store.nextFailed()}
+    >
+      <span className="num">{t('time.failed', { failed })}</span>
+      <Icon name="next" size={13} />
+    </Button>
+  )
+}
+
+/** The instant; and for who can't see the panes, what becomes of the run. */
+function Readout() {
+  const nowUs = useRun((run) => run.nowUs)
+  const row = useRun((run) => run.cursorRow)
+  const rows = useRun((run) => run.rows)
+  const result = useRun((run) => run.result)
+  const isCovered = useRun(({ cover }) => cover !== null)
+  return (
+    <span className="readout">
+      <RunState />
+      {rows > 0 && (
+        <>
+          <span>
+            <b className="num">{timeText(nowUs)}</b> s
+          </span>
+          <span className="num">
+            {isCovered
+              ? t('time.event', { event: grouped(row) })
+              : t('time.eventOf', { event: grouped(row), rows: grouped(rows) })}
+            {result !== null &&
+              result.events > rows &&
+              `, ${t('time.keptOf', { events: grouped(result.events) })}`}
+          </span>
+          {result?.host === 'threads' && <Measured />}
+          {result?.truncated && <span className="failed">{t('time.cutShortByA')}</span>}
+        </>
+      )}
+    </span>
+  )
+}
+
+/** Whether it starts, runs, has ended or failed. */
+function RunState() {
+  const phase = useRun((run) => run.phase)
+  const stage = useRun((run) => run.progress?.phase)
+  const problem = useRun(({ phase, problem, refused }) =>
+    phase === 'failed' ? problem : (refused?.problem ?? null),
+  )
+  const standing = useRun((run) => run.standing)
+  const rows = useRun((run) => run.rows)
+  if (problem !== null) {
+    return (
+      <span className="failed cut" role="status" title={problem.message}>
+        {problem.message}
+      </span>
+    )
+  }
+  const isBusy = phase === 'starting' || phase === 'running'
+  const isStuck = phase === 'running' && standing !== ''
+  const going = isStuck
+    ? t('time.stopItIfIt', { standing })
+    : t('time.phase', { phase: stage ?? 'starting' })
+  return (
+    <span role="status" className={isStuck || (isBusy && rows === 0) ? 'cut' : 'hidden-text'}>
+      {isBusy ? going : phase === 'done' ? t('time.theRunHasEnded') : ''}
+    </span>
+  )
+}

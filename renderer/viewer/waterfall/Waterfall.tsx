@@ -1,0 +1,255 @@
+import { type KeyboardEvent, useId, useMemo } from 'react'
+import { criticalPath, type Wait } from '../../../app/trace/critical-path.ts'
+import { durationText, statement } from '../../../app/trace/text/format-value.ts'
+import type { TraceReader } from '../../../app/trace/reader.ts'
+import { mostSpans, type Span, spansOf } from '../../../app/trace/spans.ts'
+import { Button } from '../../controls/Button.tsx'
+import { Empty } from '../../controls/Empty.tsx'
+import { whatIfMenu } from '../../run-history/branch.ts'
+import { t } from '../../i18n/translate.ts'
+import { PressRun } from '../EmptyRunHint.tsx'
+import { requestOf } from '../sequence/marks.ts'
+import { useLaneColours } from '../use-lanes.ts'
+import { useRun, useRunStore } from '../../current-run/use-run.ts'
+import { useWindow } from '../../controls/use-virtual-list.ts'
+import './waterfall.css'
+
+const rowPx = 22
+
+/** The request that the event at the cursor is work for, as a waterfall. */
+export function Waterfall() {
+  const store = useRunStore()
+  const readings = useRun((run) => run.readings)
+  const rows = useRun((run) => run.rows)
+  const cursorRow = useRun((run) => run.cursorRow)
+  const filtered = useRun((run) => run.filter.request)
+  const request = filtered || requestOf(readings.trace, cursorRow)
+  const { spans, cut } = useMemo(
+    () =>
+      request === 0 || rows === 0
+        ? { spans: [], cut: false }
+        : spansOf(readings.trace, readings.handlers, readings.outages, request),
+    [readings, rows, request],
+  )
+  if (rows === 0) {
+    return (
+      <Empty>
+        <p>{t('waterfall.oneRequestFromEnd')}</p>
+        <PressRun />
+      </Empty>
+    )
+  }
+  if (spans.length === 0) return <NoRequest />
+  return (
+    <div className="col">
+      <div className="log-bar">
+        <b className="num">{t('waterfall.request', { request })}</b>
+        <span className="dim num">
+          {durationText(extentOf(spans).toUs - extentOf(spans).fromUs)},{' '}
+          {t('waterfall.countSpans', { count: spans.length })}
+          {cut && ` ${t('waterfall.cutAt', { spans: mostSpans })}`}
+        </span>
+        <span className="dim critical-key">
+          <i className="span-critical" /> {t('waterfall.criticalPathWhatThe')}
+        </span>
+        <span className="grow" />
+        <Button
+          weight="quiet"
+          icon="filter"
+          data-picture="none"
+          aria-pressed={filtered !== 0}
+          onClick={() => store.setFilter({ request: filtered === 0 ? request : 0 })}
+        >
+          {filtered === 0
+            ? t('waterfall.onlyThisRequestEverywhere')
+            : t('waterfall.showAllRequests')}
+        </Button>
+      </div>
+      <Spans spans={spans} />
+    </div>
+  )
+}
+
+function NoRequest() {
+  const store = useRunStore()
+  const { reader, cursorRow, rows } = store.state
+  const next = requestFrom(reader, cursorRow, rows, 1)
+  const row = next || requestFrom(reader, cursorRow, rows, -1)
+  return (
+    <Empty>
+      <p>{t('waterfall.theEventAtThe')}</p>
+      {row !== 0 && (
+        <p>
+          <Button onClick={() => store.seek(row)}>
+            {next === 0 ? t('waterfall.goToTheLast') : t('waterfall.goToTheNext')}
+          </Button>
+        </p>
+      )}
+    </Empty>
+  )
+}
+
+/** The nearest row in a direction that is work for a request; 0 for none. */
+function requestFrom(trace: TraceReader, from: number, rows: number, direction: 1 | -1): number {
+  for (let row = from + direction; row > 0 && row <= rows; row += direction)
+    if (trace.request(row) !== 0) return row
+  return 0
+}
+
+function extentOf(spans: readonly Span[]): { fromUs: number; toUs: number } {
+  let fromUs = Number.POSITIVE_INFINITY
+  let toUs = 0
+  for (const span of spans) {
+    fromUs = Math.min(fromUs, span.fromUs)
+    toUs = Math.max(toUs, span.toUs ?? span.fromUs)
+  }
+  return { fromUs, toUs: Math.max(toUs, fromUs + 1) }
+}
+
+function Spans({ spans }: { spans: readonly Span[] }) {
+  const store = useRunStore()
+  const reader = useRun((run) => run.reader)
+  const nowUs = useRun((run) => run.nowUs)
+  const cursorRow = useRun((run) => run.cursorRow)
+  const colours = useLaneColours()
+  const cursor = spanAt(spans, cursorRow)
+  const id = useId()
+  const list = useWindow(spans.length, rowPx, cursor)
+  const path = useMemo(() => criticalPath(reader, spans), [reader, spans])
+  const { fromUs, toUs } = extentOf(spans)
+  const share = (timeUs: number) =>
+    `${(Math.max(0, Math.min(1, (timeUs - fromUs) / (toUs - fromUs))) * 100).toFixed(3)}%`
+  const go = (event: KeyboardEvent) => {
+    const by = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0
+    const next = spans[cursor + by]
+    if (by === 0 || next === undefined) return
+    event.preventDefault()
+    store.pause()
+    store.seek(next.row)
+  }
+  return (
+    <div
+      ref={list.ref}
+      onScroll={list.onScroll}
+      className="rest scroll log-lines"
+      tabIndex={0}
+      role="listbox"
+      aria-label={t('waterfall.spansOfTheRequest')}
+      aria-activedescendant={cursor >= 0 ? `${id}${cursor}` : undefined}
+      onKeyDown={go}
+      onContextMenu={whatIfMenu(store)}
+    >
+      <div role="presentation" style={{ height: list.spacerPx }}>
+        <div className="seq-view" role="presentation" style={{ height: list.heightPx }}>
+          {Array.from({ length: list.shown }, (_, i) => list.top + i).map((index) => {
+            const span = spans[index]!
+            return (
+              <SpanLine
+                key={`${span.kind} ${span.row} ${span.endRow}`}
+                id={`${id}${index}`}
+                span={span}
+                index={index}
+                count={spans.length}
+                current={index === cursor}
+                top={(index - list.top) * rowPx - list.offsetPx}
+                lane={reader.lane(span.lane).name}
+                colour={colours(span.lane)}
+                left={share(span.fromUs)}
+                right={share(span.toUs ?? toUs)}
+                waits={path.get(span)}
+                share={share}
+                onSeek={() => {
+                  list.hold()
+                  store.pause()
+                  store.seek(span.row)
+                }}
+              />
+            )
+          })}
+          <div className="span-now" aria-hidden="true">
+            {nowUs >= fromUs && nowUs <= toUs && <i style={{ left: share(nowUs) }} />}
+          </div>
+        </div>
+      </div>
+    </div>
+  )
+}
+
+/** The innermost span that has begun and not ended at a row: the last listed of those. */
+function spanAt(spans: readonly Span[], row: number): number {
+  return spans.findLastIndex((span) => span.row <= row && (span.endRow === 0 || span.endRow >= row))
+}
+
+const nouns = (): Partial<Record<Span['kind'], string>> => ({
+  queued: t('waterfall.waitsItsTurn'),
+  sleep: t('waterfall.sleep'),
+  stored: t('waterfall.storedUntilItIs'),
+  work: t('waterfall.work'),
+})
+
+function SpanLine(props: {
+  id: string
+  span: Span
+  index: number
+  count: number
+  current: boolean
+  top: number
+  lane: string
+  colour: string
+  left: string
+  right: string
+  /** Its part of the critical path. */
+  waits: readonly Wait[] | undefined
+  share: (timeUs: number) => string
+  onSeek: () => void
+}) {
+  const { span, lane, left, right, colour, waits = [], share } = props
+  const name = nouns()[span.kind] ?? statement(span.name, undefined, 80)
+  const took =
+    span.toUs === null ? t('waterfall.neverEnded') : durationText(span.toUs - span.fromUs)
+  const isIdle = span.kind === 'queued' || span.kind === 'stored' || span.kind === 'sleep'
+  const waited = waits.reduce((sum, { fromUs, toUs }) => sum + toUs - fromUs, 0)
+  return (
+    <div
+      id={props.id}
+      role="option"
+      tabIndex={-1}
+      aria-selected={props.current}
+      aria-setsize={props.count}
+      aria-posinset={props.index + 1}
+      className={`step span-line ${props.current ? 'now' : 'past'}`}
+      style={{ transform: `translateY(${props.top}px)`, height: rowPx }}
+      onMouseDown={(event) => {
+        // The list keeps the focus, for its keys.
+        event.preventDefault()
+        if (event.button === 0 || event.button === 2) props.onSeek()
+      }}
+    >
+      <span className="span-name" style={{ paddingLeft: 12 + span.depth * 14 }}>
+        <i className="swatch" style={{ background: colour }} />
+        <b className="cut">{lane}</b>
+        <span className="cut">{name}</span>
+        <span className="hidden-text">
+          {span.kind} {span.failed && t('waterfall.failed')}
+          {waited > 0 && t('waterfall.theEndWaitedFor', { waited: durationText(waited) })}
+        </span>
+      </span>
+      <span className="span-track">
+        <i
+          className={`span-bar ${span.kind}${isIdle ? ' waits' : ''}${span.failed ? ' failed' : ''}`}
+          style={{ left, right: `calc(100% - ${right})`, borderColor: colour, color: colour }}
+        />
+        {waits.map(({ fromUs, toUs }) => (
+          <i
+            key={fromUs}
+            className="span-critical"
+            style={{ left: share(fromUs), right: `calc(100% - ${share(toUs)})` }}
+          />
+        ))}
+      </span>
+      <span className={span.failed ? 'span-took failed num' : 'span-took num'}>
+        {span.failed ? `✕ ${took}` : took}
+      </span>
+    </div>
+  )
+}
