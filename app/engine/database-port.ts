@@ -1,4 +1,4 @@
-/** What the engine needs of the databases of a run; implemented in `app/database`. */
+/** What the engine needs of the databases of a run; implemented in `app/postgres`. */
 import type { Remark } from '../protocol/run.ts'
 import type { Event, Held } from './scheduler/event.ts'
 import type { Instance } from './instances/instance.ts'

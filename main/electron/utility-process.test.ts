@@ -5,12 +5,12 @@ import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import type { Exit } from '../../app/supervisor/ports.ts'
 import { forkUtility } from './utility-process.ts'
 
-vi.mock('electron', () => import('../../tests/shell/utility-process.ts'))
+vi.mock('electron', () => import('../../tests/fake-electron/utility-process.ts'))
 
 let folder: string
 beforeAll(() => {
   folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-utility-'))
-  vi.stubEnv('ORRERY_PARENT_PORT', path.resolve('tests/shell/parent-port.cjs'))
+  vi.stubEnv('ORRERY_PARENT_PORT', path.resolve('tests/fake-electron/parent-port.cjs'))
   vi.stubEnv('ORRERY_SECRET', 'ours')
 })
 afterAll(() => {

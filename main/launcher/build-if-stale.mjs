@@ -4,7 +4,7 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { run } from './run-child.mjs'
 
-const builder = fileURLToPath(new URL('../../build.mjs', import.meta.url))
+const builder = fileURLToPath(new URL('../../scripts/build.mjs', import.meta.url))
 
 /** Builds `workers` or `all`; answers 0, or the exit code of a build that failed. */
 export async function build(what) {

@@ -8,7 +8,7 @@ import { build } from './build-if-stale.mjs'
 import { run } from './run-child.mjs'
 import { findElectron } from './find-electron.mjs'
 
-const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)))
+const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '../..')
 /** A window that fails does so at once: a missing library, no sandbox for root, ms. */
 const failedMs = 10_000
 

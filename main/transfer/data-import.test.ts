@@ -311,7 +311,7 @@ test('import: a file stays if it cannot be read or backed up, or has unsaved cha
 })
 
 test('import: an export of release 57951d8 imports whole, and exports as it was', async () => {
-  const released = readFileSync('tests/released/57951d8/export.json')
+  const released = readFileSync('tests/compatibility/57951d8/export.json')
   const { folder, importAll, exportAll } = createFolder()
   await importAll(released)
   expect(readTree(folder)).toEqual(toBuffers(JSON.parse(released.toString()).files))

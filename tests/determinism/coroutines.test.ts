@@ -10,8 +10,8 @@ import type { RunSpec } from '../../app/protocol/run.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import { Host, sha256 } from '../../workers/simulation/simulation-runner.ts'
 import { isProblem } from '../../workers/simulation/compile-lab.ts'
-import { build } from '../built.ts'
-import { root } from '../sources.ts'
+import { build } from '../support/build.ts'
+import { root } from '../support/source-files.ts'
 
 const out = (...parts: string[]) => path.join(root, 'out', ...parts)
 let host: Host

@@ -15,9 +15,9 @@ import { labIds, readLabFiles } from '../../workers/read-labs.ts'
 import { Database } from '../../workers/postgres/embedded/database.ts'
 import { Host, sha256 } from '../../workers/simulation/simulation-runner.ts'
 import { definitionOf, isProblem } from '../../workers/simulation/compile-lab.ts'
-import { build } from '../built.ts'
+import { build } from '../support/build.ts'
 import { serversOver } from '../fixtures/server.ts'
-import { root } from '../sources.ts'
+import { root } from '../support/source-files.ts'
 
 const patterns = path.join(root, 'patterns')
 /** Read once: somebody may be writing at one while this runs. */

@@ -3,7 +3,7 @@
  * functions whose last digit is up to the engine, real time, real chance, and language.
  */
 import { expect, test } from 'vitest'
-import { lineAt, type Node, nodesOf, parsed, sourceFiles, textOf } from '../sources.ts'
+import { lineAt, type Node, nodesOf, parsed, sourceFiles, textOf } from '../support/source-files.ts'
 
 /** Exact by the standard: IEEE 754 and the language leave no choice. */
 const exact = new Set(

@@ -14,7 +14,7 @@ const file = path.join(folder, 'fingerprints.mjs')
 /** Builds the workers and the program. */
 export async function buildProgram() {
   const options = { cwd: root, stdio: 'inherit' }
-  execFileSync(process.execPath, ['build.mjs', '--quiet', 'workers'], options)
+  execFileSync(process.execPath, ['scripts/build.mjs', '--quiet', 'workers'], options)
   // Renamed into place: another test run may be starting the program that is there.
   const temporary = path.join(root, 'out', `.determinism-${process.pid}`)
   await build({

@@ -12,7 +12,7 @@ const verdict = (page: Page) => page.locator('.replay-line [role="status"]')
 
 /** A replay that the first released version saved, of a run with a cut. */
 async function fromBefore(page: Page) {
-  await drop(page, readFileSync(path.join('tests', 'released', 'with-a-cut.orrery'), 'utf8'))
+  await drop(page, readFileSync(path.join('tests', 'compatibility', 'with-a-cut.orrery'), 'utf8'))
   const line = page.locator('.replay-line')
   await expect(line).toContainText('When this run was recorded, a network partition', patient)
   await page.getByRole('button', { name: 'Both sides' }).click()

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, test } from '@playwright/test'
-import { Shell } from '../shell/start.ts'
+import { Shell } from '../fake-electron/start.ts'
 import { root } from './orrery.ts'
 import { Panes } from './panes.ts'
 

@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, test } from 'vitest'
 import { once, run } from '../engine/harness.ts'
-import { root } from '../sources.ts'
+import { root } from '../support/source-files.ts'
 import observed from './behaviour.json' with { type: 'json' }
 import { Bench, type Client, messageOf, refusal } from './bench.ts'
 

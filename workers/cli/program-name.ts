@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs'
 
 // Two folders below the top, in the sources and where they are built to.
-const isCheckout = existsSync(new URL('../../build.mjs', import.meta.url))
+const isCheckout = existsSync(new URL('../../scripts/build.mjs', import.meta.url))
 
 /** Before every command: an installed Orrery has no npm scripts. */
 export const orrery = isCheckout ? 'npm run orrery --' : 'npx orrery'

@@ -1,0 +1,107 @@
+/**
+ * What readers have stored opens, whole: a data folder and replay files as the first released
+ * version wrote them, by typing, running, keeping and `--save`. They are never to be made anew.
+ */
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { readReplay } from '../../app/replay/parse-replay.ts'
+import { reasonOf } from '../../app/replay/version-changes.ts'
+import { type Replay, simulationVersion, specOf } from '../../app/replay/replay.ts'
+import { unpackedRows } from '../../app/replay/rows-codec.ts'
+import type { TraceReader } from '../../app/trace/reader.ts'
+import { UserFiles } from '../../main/storage/user-files.ts'
+import { Replays } from '../../main/storage/replays.ts'
+import { readLabFiles } from '../../workers/read-labs.ts'
+import released from './data-folder.json' with { type: 'json' }
+import { root } from '../support/source-files.ts'
+
+const stored: Readonly<Record<string, string>> = released
+let folder: string
+beforeAll(() => {
+  folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-released-'))
+  for (const [name, text] of Object.entries(stored)) {
+    mkdirSync(path.join(folder, path.dirname(name)), { recursive: true })
+    writeFileSync(path.join(folder, name), text)
+  }
+})
+afterAll(() => rmSync(folder, { recursive: true, force: true }))
+
+test('released: a data folder opens whole, and looking at it changes nothing', async () => {
+  const said: unknown[] = []
+  const files = new UserFiles(folder, (...event) => void said.push(event))
+  expect(files.preferences.read()).toEqual(JSON.parse(stored['preferences.json']!))
+  expect(files.preferences.read()).toMatchObject({
+    theme: 'light',
+    layout: { folded: ['Traffic'] },
+  })
+  const labs = ['transactional-outbox', 'retry', 'cqrs', 'indexing']
+  const progress = labs.map((lab) => files.progress.of(lab))
+  expect(progress).toEqual(['passed', 'run', 'opened', 'new'])
+  expect(labs.map((lab) => files.isEdited(lab))).toEqual([true, false, false, false])
+  const order = stored['workspace/transactional-outbox/order.ts']
+  expect(order).toContain('// Für Köln: gelöscht ist gelöscht ✓')
+  expect(await files.edits('transactional-outbox')).toEqual({ 'order.ts': order })
+  expect(await files.note('transactional-outbox')).toBe(stored['notes/transactional-outbox.md'])
+  expect(await files.note('retry')).toBe('Backoff *with* jitter.')
+  await files.flush()
+  expect(said).toEqual([])
+  for (const [name, text] of Object.entries(stored)) {
+    expect(readFileSync(path.join(folder, name), 'utf8'), name).toBe(text)
+  }
+})
+
+/** It is read, its lab can make it, and the events it holds are there. */
+async function openWhole(replay: Replay | string): Promise<Replay> {
+  if (typeof replay === 'string') throw new Error(replay)
+  const spec = specOf(replay, readLabFiles(path.join(root, 'patterns'), replay.lab))
+  expect(spec).toMatchObject({ scenario: replay.scenario, seed: replay.seed })
+  const trace = (await unpackedRows(replay.rows)) as TraceReader
+  expect(trace.count).toBe(replay.events)
+  return replay
+}
+
+test('released: kept runs are listed and open whole', async () => {
+  const replays = new Replays(folder)
+  const { replays: listed, unread } = await replays.list()
+  expect(unread).toEqual([])
+  expect(listed).toHaveLength(readdirSync(path.join(folder, 'runs')).length)
+  const opened: Replay[] = []
+  for (const { file } of listed) opened.push(await openWhole(await replays.read({ file })))
+  opened.sort((a, b) => (a.scenario < b.scenario ? -1 : 1))
+  const order = stored['workspace/transactional-outbox/order.ts']
+  const when = { side: 'after', point: 'commit', nth: 5 }
+  const faults = [{ kind: 'crash', target: 'shipping', when }]
+  expect(opened).toMatchObject([
+    { variant: 'pattern', scenario: 'bad-order', seed: 7, code: { 'order.ts': order } },
+    { variant: 'naive', scenario: 'crash-between', seed: 7, faults },
+  ])
+})
+
+test.each(['by-window', 'by-command'])('released: a file saved %s opens whole', async (name) => {
+  const file = path.join(root, 'tests/compatibility', `${name}.orrery`)
+  const replay = await openWhole(readReplay(readFileSync(file, 'utf8')))
+  if (name === 'by-window') return
+  expect(replay).toMatchObject({ knobs: { pollMs: 50, rate: 20 }, seed: 1 })
+  expect(replay.faults.map(({ kind }) => kind)).toEqual(['pause', 'drop'])
+  expect(replay.code['shipping.ts']).toContain("('lens', 99)")
+})
+
+test('released: a run with a cut shows its own events, and why it is another today', async () => {
+  const file = path.join(root, 'tests/compatibility/with-a-cut.orrery')
+  const replay = await openWhole(readReplay(readFileSync(file, 'utf8')))
+  const rows = (await unpackedRows(replay.rows)) as TraceReader
+  const lost = Array.from({ length: rows.count }, (_, at) => at + 1).filter(
+    (row) => rows.kindName(row) === 'drop',
+  )
+  expect(lost.map((row) => rows.lane(rows.peer(row)).name)).toEqual(lost.map(() => 'broker'))
+  expect(lost.length).toBeGreaterThan(0)
+  const event = lost[0]!
+  const parted = { kind: 'diverged', event, until: event, fields: ['kind'] } as const
+  expect(reasonOf(replay, rows, parted)).toMatchInlineSnapshot(
+    `"When this run was recorded, a network partition dropped the messages that were sent across it. Now such messages arrive late, or the connection breaks and both ends are notified."`,
+  )
+  // A file of today that parts here does so for another reason.
+  expect(reasonOf({ simulation: simulationVersion }, rows, parted)).toBeNull()
+})

@@ -1,0 +1,150 @@
+/**
+ * Everything that release 57951d8 stores still opens: a data folder, an export, and replay files.
+ * That release wrote the samples, so they must never be regenerated or reformatted.
+ */
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { beforeAll, expect, onTestFinished, test } from 'vitest'
+import type { Method, Params, Result } from '../../app/contract/api.ts'
+import { reasonOf } from '../../app/replay/version-changes.ts'
+import { unpackedRows } from '../../app/replay/rows-codec.ts'
+import type { TraceReader } from '../../app/trace/reader.ts'
+import { startApp } from '../../main/create-app.ts'
+import { nodeFork } from '../../workers/fork-lab-process.ts'
+import { build, orrery } from '../support/build.ts'
+import { root } from '../support/source-files.ts'
+
+type Files = Readonly<Record<string, string>>
+
+const readSample = (name: string) =>
+  readFileSync(path.join(root, 'tests/compatibility/57951d8', name), 'utf8')
+const stored: Files = JSON.parse(readSample('data-folder.json'))
+const exported: Files = JSON.parse(readSample('export.json')).files
+const storedLines = (file: string) =>
+  stored[file]!.trim()
+    .split('\n')
+    .map((line) => JSON.parse(line))
+
+beforeAll(build)
+
+function openDataFolder(files: Files) {
+  const dataFolder = mkdtempSync(path.join(os.tmpdir(), 'orrery-released-'))
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(path.join(dataFolder, path.dirname(name)), { recursive: true })
+    writeFileSync(path.join(dataFolder, name), text)
+  }
+  const app = startApp({
+    version: '0.0.0',
+    host: 'node',
+    dataFolder,
+    patternsFolder: path.join(root, 'patterns'),
+    fork: nodeFork(path.join(root, 'out/workers/lab.process.js'), 'cold'),
+  })
+  onTestFinished(async () => {
+    await app.close()
+    rmSync(dataFolder, { recursive: true, force: true })
+  })
+  const notices: unknown[] = []
+  const session = app.host.connect((event, payload) => {
+    if (event === 'notice') notices.push(payload)
+  })
+  async function call<M extends Method>(method: M, params: Params<M>): Promise<Result<M>> {
+    const response = await session.call(method, params)
+    if ('failure' in response) throw new Error(`${method}: ${response.failure.message}`)
+    return response.result as Result<M>
+  }
+  return { app, call, dataFolder, notices }
+}
+
+test('57951d8: a data folder opens whole, and reading it changes nothing', async () => {
+  const { app, call, dataFolder, notices } = openDataFolder(stored)
+  expect(await call('readPreferences', {})).toEqual(JSON.parse(stored['preferences.json']!))
+
+  const retry = await call('openLab', { lab: 'retry' })
+  expect(retry.edits).toEqual({ 'shop.ts': stored['workspace/retry/shop.ts'] })
+  expect(retry.ownNote).toBe(stored['notes/retry.md'])
+  expect(retry.summary).toMatchObject({ progress: 'run', solved: ['deadline'], edited: true })
+
+  const outbox = await call('openLab', { lab: 'transactional-outbox' })
+  expect(Object.values(outbox.answers)).toEqual([{ said: 'Nobody, ever', shown: 'Nobody, ever' }])
+
+  const { cards, reviews } = await call('study', {})
+  expect(reviews).toEqual(storedLines('reviews.jsonl'))
+  expect(cards.filter(({ run }) => run !== undefined)).toMatchObject(storedLines('cards.jsonl'))
+  const { results } = await call('exerciseResults', { lab: 'sharding' })
+  expect(results).toEqual(storedLines('results.jsonl'))
+
+  const { runs } = await call('pastRuns', {})
+  expect(runs.map(({ lab }) => lab)).toEqual(['transactional-outbox', 'retry'])
+  const { replay } = await call('readReplay', { at: runs[1]!.at })
+  expect(replay).toMatchObject({ simulation: 2, seed: 7, code: retry.edits })
+
+  const { replays, unread } = await call('keptReplays', {})
+  expect(unread).toEqual([])
+  expect(replays).toMatchObject([{ lab: 'transactional-outbox', seed: 3, edited: true }])
+
+  const custom = await call('openLab', { lab: 'my-response-time' })
+  expect(custom.faults).toEqual([])
+  expect(custom.summary).toMatchObject({ title: 'Antwortzeit für mich', own: true, problem: null })
+  expect(custom.summary.description?.scenarios.length).toBeGreaterThan(0)
+
+  await app.close()
+  expect(notices).toEqual([])
+  for (const [name, text] of Object.entries(stored)) {
+    if (name.startsWith('cache/')) continue
+    expect(readFileSync(path.join(dataFolder, name), 'utf8'), name).toBe(text)
+  }
+})
+
+test('57951d8: a removed lab can be restored', async () => {
+  const { call, dataFolder } = openDataFolder(stored)
+  await call('restoreLab', { lab: 'my-pagination' })
+  expect(existsSync(path.join(dataFolder, 'labs/my-pagination/lab.ts'))).toBe(true)
+  const { summary } = await call('openLab', { lab: 'my-pagination' })
+  expect(summary).toMatchObject({ own: true, problem: null })
+})
+
+test('57951d8: an export imports whole', async () => {
+  const { app, call, dataFolder } = openDataFolder({})
+  expect(Object.keys(exported).length).toBeGreaterThan(15)
+  for (const [file, text] of Object.entries(exported)) await call('restoreDataFile', { file, text })
+  await app.close()
+  for (const [name, text] of Object.entries(exported)) {
+    expect(readFileSync(path.join(dataFolder, name), 'utf8'), name).toBe(text)
+  }
+})
+
+test.each(['with-code', 'without-code'])('57951d8: the replay %s opens whole', async (name) => {
+  const { call } = openDataFolder({})
+  const { replay } = await call('readReplay', { text: readSample(`${name}.orrery`) })
+  expect(replay.simulation).toBe(2)
+  expect(Object.keys(replay.code)).toEqual(name === 'with-code' ? ['order.ts'] : [])
+  const trace = (await unpackedRows(replay.rows)) as TraceReader
+  expect(trace.count).toBe(replay.events)
+})
+
+async function replaySample(name: string) {
+  const { code, out } = await orrery('replay', `tests/compatibility/57951d8/${name}.orrery`, '--json')
+  return { code, reason: JSON.parse(out).reason }
+}
+
+test.each(['with-code', 'without-code'])('57951d8: the replay %s is identical', async (name) => {
+  expect(await replaySample(name)).toEqual({ code: 0, reason: null })
+})
+
+test.each([
+  ['zero-timeout', 'timers follow Node.js'],
+  ['write-in-cte', 'different costs for some writes'],
+  ['paused-consumer', 'consumer groups follow Kafka'],
+])('57951d8: the replay %s explains the corrected result', async (name, explanation) => {
+  const reason = expect.stringContaining(explanation)
+  expect(await replaySample(name)).toEqual({ code: 1, reason })
+})
+
+test('57951d8: a differing replay without events lists the later corrections', () => {
+  const verdict = { kind: 'diverged', event: 1, until: 1_024, fields: [] } as const
+  expect(reasonOf({ simulation: 2 }, null, verdict)).toMatch(
+    /^This run was recorded with simulation version 2\. Version 3 corrected timers/,
+  )
+})

@@ -1,0 +1,239 @@
+/** Wrong arguments of SDK functions produce a clear error or a warning, on both hosts. */
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { Random } from '../../app/engine/random.ts'
+import type { LabFiles, RunSpec } from '../../app/protocol/run.ts'
+import type { Supervisor } from '../../app/supervisor/supervisor.ts'
+import { Kind } from '../../app/trace/format.ts'
+import { TraceReader } from '../../app/trace/reader.ts'
+import { serviceWords } from '../../workers/compile/sdk-exports.ts'
+import { build, realSupervisor } from '../support/build.ts'
+import { prelude, type Row, rows, values } from './argument-table.ts'
+import { listDeclaredParameters } from './declared-parameters.ts'
+
+let supervisor: Supervisor
+beforeAll(() => {
+  build()
+  supervisor = realSupervisor()
+})
+afterAll(() => supervisor.close())
+
+const lab: LabFiles = {
+  id: 'arguments',
+  files: {
+    'lab.ts': `import { burst, lab, scenario } from 'orrery'
+export default lab({
+  services: { subject: { database: true }, other: {}, spare: { startMs: 60_000 } },
+  topics: { records: { partitions: 3 } },
+  scenarios: {
+    once: scenario({ title: 'Once', about: 'One call.', endMs: 3_000, load: [
+      burst({ to: 'subject', method: 'go', size: 1 }),
+    ] }),
+  },
+})`,
+    'checks.ts': 'export default []\n',
+    'services/subject.ts': '',
+    'services/other.ts': "import { handle } from 'orrery'\nhandle('echo', (value) => value)\n",
+    'services/spare.ts': '',
+  },
+}
+const imports = `import { ${[...serviceWords].join(', ')} } from 'orrery'`
+
+async function runService(code: string, host: RunSpec['host'] = 'simulation') {
+  const trace = new TraceReader()
+  const limits = { events: 200_000 }
+  const spec = { limits, lab, variant: 'pattern', scenario: 'once', seed: 1, knobs: {}, host }
+  const work = supervisor.run({ ...spec, code: { 'subject.ts': code } }, (report) => {
+    if (report.type === 'trace') trace.append(report)
+  })
+  const { result } = await work.done
+  const logs: string[] = []
+  for (let row = 1; row <= trace.count; row++) {
+    if (trace.kind(row) === Kind.log) logs.push(String(trace.payload(row)))
+  }
+  return { result, logs }
+}
+
+interface Thrown {
+  readonly row: number
+  readonly value: number
+  readonly name: string
+  readonly message: string
+  readonly line: number
+}
+
+const head = `${imports}
+${prelude}
+const makeValue = [${values.map((value) => `() => (${value})`).join(', ')}]
+const attempt = (row, indexes, use) => indexes.map(async (value) => {
+  try {
+    await use(makeValue[value](), 'id' + row + '-' + value)
+  } catch ({ name, message, line, stack }) {
+    line ??= Number(/subject.ts:(\\d+)/.exec(stack)?.[1])
+    log('thrown', JSON.stringify({ row, value, name, message, line }))
+  }
+})
+handle('go', () => {`
+const firstLine = head.split('\n').length + 1
+
+/** Runs a service in which each row has its own line and receives the values that are chosen. */
+async function runRows(choose: (row: Row) => number[], host?: RunSpec['host']) {
+  const lines = rows.map((row, i) => `attempt(${i}, [${choose(row)}], (value, id) => ${row.code})`)
+  const { result, logs } = await runService([head, ...lines, "log('done') })"].join('\n'), host)
+  expect(logs, result.error?.message).toContain('done')
+  // The only expected errors come from calls of methods that do not exist.
+  const unexpected = result.uncaught.filter(({ message }) => !message.includes('has no handler'))
+  expect(unexpected).toEqual([])
+  expect(result.error?.code ?? 'uncaught').toBe('uncaught')
+  const thrown = logs
+    .filter((line) => line.startsWith('thrown '))
+    .map((line) => JSON.parse(line.slice('thrown '.length)) as Thrown)
+  for (const { row, value, message } of thrown) {
+    const internal = /Cannot (read|convert|mix|destructure)|is not (a function|iterable)|serialize/
+    expect(message, `${rows[row]!.code} with ${values[value]}`).not.toMatch(internal)
+  }
+  // The database adds remarks of its own, which depend on timing.
+  const remarks = result.remarks.filter(({ message }) => /^[\w.]+\(\): /.test(message))
+  return { errors: thrown.filter(({ name }) => name === 'TypeError'), remarks }
+}
+
+test('arguments: the table has every parameter and option that orrery.d.ts declares', () => {
+  const tested = rows.map(({ name, argument }) => `${name} ${argument}`)
+  const timers = /^set(Timeout|Interval|Immediate) /
+  expect(tested.filter((one) => !timers.test(one)).sort()).toEqual(listDeclaredParameters())
+})
+
+/** These errors list the names that exist, which says more than the argument's name would. */
+const unknownName = /^(There is no|This lab has no knob|spare has no place|db\.query: parameter)/
+
+test.each(values.map((value, index) => [value, index] as const))(
+  'arguments: %s is accepted silently where it is valid, and is reported elsewhere',
+  { timeout: 60_000 },
+  async (value, index) => {
+    const { errors, remarks } = await runRows(() => [index])
+    for (const [i, row] of rows.entries()) {
+      const line = firstLine + i
+      const reports = [
+        ...errors.filter((error) => error.row === i),
+        ...remarks.filter((remark) => remark.line === line),
+      ]
+      const about = `${row.code} with ${value}`
+      if (row.valid.includes(value)) {
+        expect.soft(reports, about).toEqual([])
+        continue
+      }
+      const [report] = reports
+      expect.soft(report?.line, about).toBe(line)
+      if (report === undefined || unknownName.test(report.message)) continue
+      const wording = `(${row.argument}(\\.a)? must be .*(received|plain data)|the option '\\w+' is unknown)`
+      expect.soft(report.message, about).toMatch(new RegExp(`^${row.name}\\(\\): ${wording}`))
+    }
+  },
+)
+
+test('arguments: threads report what the simulation reports', { timeout: 60_000 }, async () => {
+  const random = new Random(26, 1)
+  const shuffle = () =>
+    values
+      .map((_, index) => ({ index, rank: random.float() }))
+      .sort((a, b) => a.rank - b.rank)
+      .map(({ index }) => index)
+  // This call would keep a real thread busy until the run ends.
+  const isCostly = (row: Row, index: number) => row.name === 'work' && values[index] === '1e300'
+  const chosen = new Map(rows.map((row) => [row, shuffle().filter((i) => !isCostly(row, i))]))
+  const reportsOn = async (host: RunSpec['host']) => {
+    const { errors, remarks } = await runRows((row) => chosen.get(row)!, host)
+    return [...errors, ...remarks].map(({ line, message }) => `${line} ${message}`).sort()
+  }
+  const simulated = await reportsOn('simulation')
+  expect(simulated.length).toBeGreaterThan(300)
+  expect(await reportsOn('threads')).toEqual(simulated)
+})
+
+test('arguments: an unknown option is reported once per line and changes nothing', async () => {
+  const program = (...options: string[]) => `${imports}
+subscribe('records', { ${options[0]} }, () => {})
+handle('go', async () => {
+  for (let i = 0; i < 3; i++) await call('other', 'echo', i, { ${options[1]} })
+  await call('other', 'echo', 3, { ${options[2]} })
+  await publish('records', 1, { ${options[3]} })
+})`
+  const plain = await runService(program('', '', '', ''))
+  const { result } = await runService(
+    program("from: 'earliest'", 'timeout: 5', 'signal: new AbortController().signal', 'ttl: 5'),
+  )
+  expect(plain.result.remarks).toEqual([])
+  expect(result.error).toBeNull()
+  expect(result.fingerprint).toBe(plain.result.fingerprint)
+  expect(result.remarks.map(({ file, line, message }) => `${file}:${line} ${message}`)).toEqual([
+    "subject.ts:2 subscribe(): options.from must be 'start' or 'end', but received 'earliest'. It is treated as 'end'. Did you mean 'start'?",
+    "subject.ts:4 call(): the option 'timeout' is unknown and has no effect. Did you mean 'timeoutMs'?",
+    "subject.ts:5 call(): the option 'signal' is unknown and has no effect. An AbortSignal does not cancel this operation. Use 'timeoutMs' instead.",
+    "subject.ts:6 publish(): the option 'ttl' is unknown and has no effect. The options are 'key', 'headers', 'mandatory', 'persistent', 'id' and 'timeoutMs'.",
+  ])
+})
+
+test('arguments: options in the wrong position are reported', async () => {
+  const { result } = await runService(`${imports}
+consume('jobs', () => {}, { concurrency: 5 })
+handle('go', () => db.transaction(async () => {}, { isolation: 'serializable' }))`)
+  expect(result.error).toBeNull()
+  expect(result.remarks).toMatchObject([
+    { line: 2, message: expect.stringContaining('Pass the options before the handler') },
+    { line: 3, message: expect.stringContaining('db.transaction(): there are no options') },
+  ])
+})
+
+test('arguments: a numeric key selects the same partition as its text', async () => {
+  const { logs } = await runService(`${imports}
+const partitions = []
+subscribe('records', (n, { partition }) => { partitions[n] = partition })
+handle('go', async () => {
+  for (const [n, key] of [1, 2, 3, 42, '1', '2', '3', '42'].entries()) {
+    await publish('records', n, { key })
+  }
+  await sleep(10)
+  log(partitions.slice(0, 4))
+  log(partitions.slice(4))
+})`)
+  expect(logs[0]).toMatch(/^\[\d,\d,\d,\d\]$/)
+  expect(logs[0]).toBe(logs[1])
+})
+
+test('arguments: headers are copied, state holds dates, and SDK errors take a message', async () => {
+  const { logs } = await runService(`${imports}
+consume('jobs', (_, { headers }) => log(headers))
+handle('go', () => {
+  state.since = new Date(5)
+  log(state.since.getTime(), new CallError('a'), new DatabaseError('b'), new CallError())
+  const headers = { n: 1 }
+  enqueue('jobs', 1, { headers })
+  headers.n = 2
+})`)
+  expect(logs).toEqual(['5 CallError: a DatabaseError: b CallError', '{"n":1}'])
+})
+
+test.each(['simulation', 'threads'] as const)(
+  'unhandled errors: on the host %s, the report says that Node.js would exit',
+  { timeout: 60_000 },
+  async (host) => {
+    const { result, logs } = await runService(
+      `${imports}
+handle('go', async () => {
+  Promise.reject(new Error('rejected'))
+  setTimeout(() => { throw new Error('thrown') }, 1)
+  await sleep(20)
+  log('alive')
+  throw new TypeError('handled by the caller')
+})`,
+      host,
+    )
+    const note =
+      '(Node.js would exit on this unhandled error, but the simulated instance keeps running)'
+    expect(result.uncaught.map(({ line, message }) => `${line} ${message}`).sort()).toEqual([
+      `3 Error: rejected ${note}`,
+      `4 Error: thrown ${note}`,
+      '7 TypeError: handled by the caller',
+    ])
+    expect(logs).toEqual(['alive'])
+  },
+)

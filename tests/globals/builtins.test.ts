@@ -1,0 +1,84 @@
+/**
+ * The language's own objects belong to each instance alone: two services, two lives, the start
+ * that only looks for tables, and two runs see nothing of one another's changes.
+ */
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import type { Supervisor } from '../../app/supervisor/supervisor.ts'
+import { build, realSupervisor } from '../support/build.ts'
+import { said } from './said.ts'
+
+let supervisor: Supervisor
+beforeAll(() => {
+  build()
+  supervisor = realSupervisor()
+})
+afterAll(() => supervisor.close())
+
+const head = "import { handle, log, sleep } from 'orrery'\nconst any = (it: unknown) => it as any\n"
+const tellsOf = (expression: string) => `${head}
+log(String(${expression}))
+handle('go', async () => { log(String(${expression})); await sleep(1); log(String(${expression})) })
+`
+
+/** What one service does to the language, and what tells whether it is done. */
+const changes: [name: string, change: string, seen: string][] = [
+  [
+    'a polyfill',
+    "any(BigInt.prototype).toJSON = () => 'big'",
+    'JSON.stringify({ a: { toJSON: any(5n).toJSON } })',
+  ],
+  ['a property by another name', 'const all = any(Object); all.mark = 1', 'any(Object).mark'],
+  [
+    'a new method',
+    'any(Array.prototype).last = function () { return this.at(-1) }',
+    'any([]).last',
+  ],
+  ['a computed key', "for (const key of ['mark']) any(String)[key] = 1", 'any(String).mark'],
+  ['a counter', 'any(Math).mark ??= 0; any(Math).mark++', 'any(Math).mark'],
+  ['a pattern', '[any(Map).mark] = [1]', 'any(Map).mark'],
+  ['a loop', 'for (any(Set).mark of [1]);', 'any(Set).mark'],
+  [
+    'a deletion',
+    'delete any(Array.prototype).constructor',
+    'Object.hasOwn(Array.prototype, "constructor")',
+  ],
+  ['Error.stackTraceLimit', 'Error.stackTraceLimit = 0', 'Error.stackTraceLimit'],
+  [
+    'defineProperty',
+    "Object.defineProperty(Date.prototype, 'mark', { value: 1 })",
+    'any(new Date(0)).mark',
+  ],
+  [
+    'defineProperties',
+    'Object.defineProperties(String.prototype, { mark: { get: () => 1 } })',
+    "any('').mark",
+  ],
+  ['assign', 'Object.assign(RegExp.prototype, { mark: 1 })', 'any(/a/).mark'],
+  ['Reflect.set', "Reflect.set(Promise, 'mark', 1)", 'any(Promise).mark'],
+  [
+    'a getter',
+    "any(Symbol.prototype).__defineGetter__('mark', () => 1)",
+    'any(Symbol.iterator).mark',
+  ],
+  ['setPrototypeOf', 'Object.setPrototypeOf(BigInt.prototype, { mark: 1 })', 'any(5n).mark'],
+  ['a function’s own property', 'any(JSON.stringify).mark = 1', 'any(JSON.stringify).mark'],
+  ['an error class', "any(RangeError.prototype).name = 'Mine'", 'new RangeError("a")'],
+  ['Date.now', 'Date.now = () => 5', 'Date.now() === 5'],
+]
+
+test.each(changes)('builtins: %s is one service’s own', async (_name, change, seen) => {
+  const untouched = await said(supervisor, tellsOf(seen), tellsOf(seen))
+  expect(untouched.error).toBeNull()
+  const changed = await said(
+    supervisor,
+    tellsOf(seen).replace(head, `${head}${change}\n`),
+    tellsOf(seen),
+  )
+  expect(changed.error).toBeNull()
+  const [before] = untouched.first
+  const [after] = changed.first
+  expect(after).not.toBe(before)
+  expect(changed.first).toEqual(Array(5).fill(after))
+  expect(changed.second).toEqual(Array(5).fill(before))
+  expect(await said(supervisor, tellsOf(seen), tellsOf(seen))).toEqual(untouched)
+})

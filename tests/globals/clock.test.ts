@@ -1,0 +1,36 @@
+/** Time as services see it: it stands while code runs, and whoever waits by looking is told. */
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import type { Supervisor } from '../../app/supervisor/supervisor.ts'
+import { build, realSupervisor } from '../support/build.ts'
+import { said } from './said.ts'
+
+let supervisor: Supervisor
+beforeAll(() => {
+  build()
+  supervisor = realSupervisor()
+})
+afterAll(() => supervisor.close())
+
+const waits = [
+  'const end = Date.now() + 50\n  while (Date.now() < end) {}',
+  'const from = performance.now()\n  while (performance.now() - from < 50);',
+  'const end = new Date().getTime() + 50\n  do {} while (new Date().getTime() < end)',
+]
+test.each(waits)('clock: %j never ends, and says what to do', async (wait) => {
+  const busy = `import { handle } from 'orrery'\nhandle('go', () => {\n  ${wait}\n})\n`
+  const { error } = await said(supervisor, busy)
+  expect(error).toMatchObject({ file: 'first.ts', line: 4 })
+  expect(error?.message).toMatch(/^RangeError: Time stands still .* `await work\(50\)` uses/)
+})
+
+test('clock: a loop may note the time of each of a million items', async () => {
+  const code = `import { handle, log } from 'orrery'
+handle('go', () => {
+  let last = 0
+  for (let i = 0; i < 1_000_000; i++) last = Date.now()
+  log(last)
+})`
+  const { error, first } = await said(supervisor, code)
+  expect(error).toBeNull()
+  expect(first).toHaveLength(2)
+})

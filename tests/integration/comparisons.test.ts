@@ -1,0 +1,97 @@
+/** Claims over several runs, from a lab's files to the numbers of each run. */
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import type { LabFiles, RunSpec } from '../../app/protocol/run.ts'
+import { spreadSweep } from '../../app/supervisor/parallel-sweep.ts'
+import type { Supervisor } from '../../app/supervisor/supervisor.ts'
+import { build, realSupervisor } from '../support/build.ts'
+
+const shop = (calls: number) => `
+  import { call, handle } from 'orrery'
+  handle('page', async () => {
+    for (let i = 0; i < ${calls}; i++) await call('store', 'get')
+  })`
+const lab: LabFiles = {
+  id: 'pages',
+  files: {
+    'lab.ts': `
+      import { lab, poisson, scenario } from 'orrery'
+      const load = [poisson({ to: 'shop', method: 'page', rate: 20 })]
+      export default lab({
+        services: { shop: {}, store: {} },
+        scenarios: { calm: scenario({ title: '', about: '', endMs: 1_000, load }) },
+      })`,
+    'checks.ts': `
+      import { compare } from 'orrery'
+      const runs = { pattern: {}, naive: { variant: 'naive' } }
+      const calls = (run) => run.calls('store').length
+      export default [
+        compare('half as many calls', {
+          runs, unit: 'calls', measure: calls, holds: ({ pattern, naive }) => pattern * 2 === naive,
+        }),
+        compare('many visitors', {
+          runs, measure: (run) => run.requests().length, holds: ({ naive }) => naive > 20, seeds: 2,
+        }),
+        compare('cannot be told', { runs, measure: (run) => run.requests()[99].atMs, holds: () => true }),
+      ]`,
+    'services/shop.ts': shop(2),
+    'naive/shop.ts': shop(4),
+    'services/store.ts': "import { handle } from 'orrery'\nhandle('get', () => 1)",
+  },
+}
+const base: RunSpec = { lab, variant: 'pattern', scenario: 'calm', seed: 1, knobs: {} }
+
+let supervisor: Supervisor
+beforeAll(() => {
+  build()
+  supervisor = realSupervisor(0, 2)
+})
+afterAll(() => supervisor.close())
+
+const judged = async (more: Partial<RunSpec> = {}, seeds = 1, parts = 1) => {
+  const spec = { base: { ...base, ...more }, mode: 'comparisons', seeds } as const
+  return (await spreadSweep(supervisor, spec, parts).done).result
+}
+
+test('comparisons: each run has its number, and is a run that anybody can make', async () => {
+  const { comparisons, schedules, error } = await judged()
+  expect([schedules, error]).toEqual([4, null])
+  const [calls] = comparisons!
+  expect(calls).toMatchObject({ judged: true, held: true, unit: 'calls', seeds: 1, failed: 0 })
+  const [pattern, naive] = calls!.runs
+  expect(naive!.value).toBe(2 * pattern!.value)
+  const { variant, scenario, seed, fingerprint } = naive!
+  const again = await supervisor.run({ ...base, variant, scenario, seed }).done
+  expect(again.result.fingerprint).toBe(fingerprint)
+})
+
+test('comparisons: on many seeds the first that speaks against a claim is told', async () => {
+  const [alone, shared] = [await judged({}, 6), await judged({}, 6, 2)]
+  const [calls, visitors, open] = alone.comparisons!
+  expect(calls).toMatchObject({ held: true, seeds: 6 })
+  expect(visitors!.failed).toBeGreaterThan(0)
+  expect(visitors!.failed).toBeLessThan(6)
+  expect(visitors!.runs[1]!.value).toBeLessThanOrEqual(20)
+  expect(open).toMatchObject({ judged: false, held: false, failed: 0 })
+  expect(open!.because).toMatch(/^pattern: the check expects at checks\.ts:\d+ what this run/)
+  expect(alone.byCheck).toEqual({ 'many visitors': visitors!.failed })
+  expect(shared.comparisons).toEqual(alone.comparisons)
+})
+
+test('comparisons: the reader’s code lies over the variant it was made of', async () => {
+  const { comparisons } = await judged({ code: { 'shop.ts': shop(3) } })
+  const { held, because } = comparisons![0]!
+  expect(held).toBe(false)
+  const [mine, naive] = because.match(/\d+/g)!.map(Number)
+  expect(mine! * 4).toBe(naive! * 3)
+})
+
+test('comparisons: one that names what the lab lacks is refused', async () => {
+  const files = {
+    ...lab.files,
+    'checks.ts': lab.files['checks.ts']!.replace('{}', "{ scenario: 'x' }"),
+  }
+  const { error } = await judged({ lab: { ...lab, files } })
+  expect(error!.message).toBe(
+    "pages/checks.ts: The comparison 'half as many calls' has a run of 'x', which is no scenario",
+  )
+})

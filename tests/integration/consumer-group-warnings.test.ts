@@ -1,0 +1,38 @@
+/** Warnings about consumer groups reach the result of a run, at the line that subscribed. */
+import path from 'node:path'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import type { Supervisor } from '../../app/supervisor/supervisor.ts'
+import { readLabFiles } from '../../workers/read-labs.ts'
+import { build, realSupervisor } from '../support/build.ts'
+import { root } from '../support/source-files.ts'
+
+const lab = readLabFiles(path.join(root, 'patterns'), 'partitioned-log')
+const lines = lab.files['services/ledger.ts']!.split('\n')
+const line = lines.findIndex((text) => text.startsWith('subscribe(')) + 1
+
+let supervisor: Supervisor
+beforeAll(() => {
+  build()
+  supervisor = realSupervisor(0, 1)
+})
+afterAll(() => supervisor.close())
+
+test.each([
+  ['pause', {}, []],
+  ['slow', {}, []],
+  ['audit', {}, []],
+  ['reader-dies', {}, [/session\.timeout\.ms/]],
+  ['slow', { keepMs: 1_000 }, [/^\d+ records expired unread/]],
+])('the scenario %s with %j has the warnings %s', async (scenario, knobs, messages) => {
+  const { result } = await supervisor.run({ lab, variant: 'pattern', scenario, seed: 1, knobs })
+    .done
+  expect(result.error).toBeNull()
+  expect(result.remarks).toEqual(
+    messages.map((pattern) => ({
+      message: expect.stringMatching(pattern),
+      file: 'ledger.ts',
+      line,
+      service: 'ledger',
+    })),
+  )
+})

@@ -1,0 +1,156 @@
+/** A crash sweep reaches every instance, database, and the broker, and reports what it skipped. */
+import path from 'node:path'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import type { RunSpec } from '../../app/protocol/run.ts'
+import type { SweepCoverage, SweepResult, SweepSpec } from '../../app/protocol/sweep.ts'
+import { search } from '../../app/supervisor/sweep-and-shrink.ts'
+import type { Supervisor } from '../../app/supervisor/supervisor.ts'
+import { sampleGroups } from '../../app/sweep/sampling.ts'
+import { readLabFiles } from '../../workers/read-labs.ts'
+import { build, orrery, realSupervisor } from '../support/build.ts'
+import { root } from '../support/source-files.ts'
+
+let supervisor: Supervisor
+beforeAll(() => {
+  build()
+  supervisor = realSupervisor(0, 2)
+})
+afterAll(() => supervisor.close())
+
+function shipped(id: string, scenario: string): RunSpec {
+  const lab = readLabFiles(path.join(root, 'patterns'), id)
+  return { lab, variant: 'pattern', scenario, seed: 1, knobs: {} }
+}
+
+async function sweep(
+  base: RunSpec,
+  options: Partial<SweepSpec> = {},
+  parts = 1,
+): Promise<SweepResult & { coverage: SweepCoverage }> {
+  const spec: SweepSpec = { base, mode: 'crash-points', seeds: 1, ...options }
+  const { result } = await search(supervisor, spec, parts).done
+  expect(result.error).toBeNull()
+  return { ...result, coverage: result.coverage! }
+}
+
+function runsByTarget({ targets }: SweepCoverage): Record<string, number | string> {
+  return Object.fromEntries(targets.map(({ target, runs, skipped }) => [target, skipped ?? runs]))
+}
+
+/** The first shop keeps the stock in memory and makes no SDK call. */
+const stockInMemory: RunSpec = {
+  ...shipped('cap-theorem', 'lamps'),
+  code: {
+    'shop.ts': `
+      import { call, handle, instances, knob, self } from 'orrery'
+      const owner = instances('shop')[0]!
+      let left = knob('stock')
+      const take = () => ({ sold: left-- > 0, left: Math.max(0, left) })
+      handle('take', take)
+      handle('buy', () => (self.instance === owner ? take() : call(owner, 'take')))`,
+  },
+}
+
+test('an instance without SDK calls is crashed, and the finding can be reproduced', async () => {
+  const { shrunk, coverage } = await sweep(stockInMemory)
+  const oversold = shrunk.find(({ check }) => check === 'no more is sold than there is')!
+  expect(oversold.faults).toMatchObject([{ kind: 'crash', target: 'shop#1' }])
+  expect(coverage.schedules).toMatchObject({ skippedByLimit: 0, skippedByStop: 0 })
+  for (const { runs, points } of coverage.targets) expect(runs).toBe(points)
+
+  const again = { ...stockInMemory, withoutScenarioFaults: true, faults: oversold.faults }
+  const { result } = await supervisor.run(again).done
+  expect(result.fingerprint).toBe(oversold.fingerprint)
+  expect(result.checks.find(({ name }) => name === oversold.check)?.held).toBe(false)
+}, 120_000)
+
+test('crashes at SDK calls miss that instance, and the result says so', async () => {
+  const { violations, coverage } = await sweep(stockInMemory, { crashes: 'calls' })
+  expect(violations).toBe(0)
+  expect(runsByTarget(coverage)).toEqual({
+    broker: 'unused',
+    'shop#1': 'calls-only',
+    'shop#2': 50,
+  })
+}, 120_000)
+
+test('a limited sweep is spread over instances, databases, and the broker', async () => {
+  const base = shipped('transactional-outbox', 'crash-between')
+  const { coverage, limited, unfinished } = await sweep(base, { max: 10 })
+  expect(runsByTarget(coverage)).toEqual({
+    broker: 2,
+    'database/order': 2,
+    'database/shipping': 2,
+    order: 2,
+    shipping: 2,
+  })
+  expect([limited, unfinished]).toEqual([true, null])
+  const points = coverage.targets.reduce((sum, target) => sum + target.points!, 0)
+  expect(coverage.schedules).toMatchObject({ available: points, skippedByLimit: points - 10 })
+
+  const selected = await sweep(base, { max: 3, services: ['order'] })
+  expect(runsByTarget(selected.coverage)).toEqual({
+    broker: 1,
+    'database/order': 1,
+    'database/shipping': 'not-selected',
+    order: 1,
+    shipping: 'not-selected',
+  })
+}, 120_000)
+
+test('an instance that starts during the run is crashed', async () => {
+  const faults = [{ kind: 'start', service: 'shop', atMs: 2_000 }] as const
+  const { coverage } = await sweep({ ...stockInMemory, faults }, { max: 30 })
+  // It crashes after its startup and at the three evenly spaced times that follow.
+  expect(runsByTarget(coverage)['shop#3']).toBe(4)
+}, 120_000)
+
+test.each([
+  ['crash-points', 1],
+  ['crash-points', 5],
+  ['messages', 1],
+  ['orders', 2],
+  ['mix', 1],
+  ['seeds', 30],
+] as const)(
+  'the coverage of %s with %i seeds is the same in one process and in two',
+  async (mode, seeds) => {
+    const base = shipped('cap-theorem', 'whole')
+    const one = await sweep(base, { mode, seeds, max: 25 })
+    const two = await sweep(base, { mode, seeds, max: 25 }, 2)
+    expect(two.coverage).toEqual(one.coverage)
+    expect(one.coverage.schedules.planned).toBe(one.schedules)
+    expect(one.coverage.scenarioFaults).toBe(mode === 'seeds')
+    if (mode === 'mix') return
+    expect(one.coverage.schedules.skippedByLimit).toBeGreaterThan(0)
+    expect(Object.values(runsByTarget(one.coverage))).not.toContain('limit')
+  },
+  120_000,
+)
+
+test('a stopped sweep reports the schedules that it did not reach', async () => {
+  const spec: SweepSpec = { base: stockInMemory, mode: 'crash-points', seeds: 100_000 }
+  const work = search(supervisor, spec, 1, ({ type }) => {
+    if (type === 'sweep-progress') work.stop()
+  })
+  const { error, coverage, schedules } = (await work.done).result
+  expect(error?.code).toBe('stopped')
+  expect(coverage!.seeds.tried).toBeLessThan(100_000)
+  expect(coverage!.schedules.skippedByStop).toBe(coverage!.schedules.planned! - schedules)
+}, 120_000)
+
+test('the command line prints what was and was not tried', async () => {
+  const { out } = await orrery('sweep', 'cap-theorem', '--crash-points', '--max', '1')
+  expect(out).toMatch(/^ {4}shop#2 +1 of \d+ points$/m)
+  expect(out).toContain('shop#1: skipped because of --max.')
+  expect(out).toContain('broker: not used in this run.')
+  const wrong = await orrery('sweep', 'cap-theorem', '--crash-points', '--crashes', 'some')
+  expect(wrong.error).toContain('--crashes must be "all" or "calls", but it is "some".')
+}, 120_000)
+
+test('a sample gives the unused share of a small group to the others and spans each group', () => {
+  const range = (length: number): number[] => Array.from({ length }, (_, index) => index)
+  const sample = sampleGroups([range(1_000), [], range(2), range(100)], 22, 1)
+  expect(sample.map(({ length }) => length)).toEqual([10, 0, 2, 10])
+  expect(sample[0]!.map((item) => Math.floor(item / 100))).toEqual(range(10))
+})

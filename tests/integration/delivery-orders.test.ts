@@ -1,0 +1,230 @@
+/**
+ * Delivery orders: what overtakes what, the race it finds, and that pruning loses nothing. The
+ * oracle is a search without any pruning that knows nothing of overtaking: it delays every message
+ * by just so much that it comes right behind each later one of the whole run.
+ */
+import { describe, expect, test } from 'vitest'
+import { watchOrders } from '../../app/engine/faults/reordering.ts'
+import { Random } from '../../app/engine/random.ts'
+import type { Simulation } from '../../app/engine/simulation.ts'
+import type { Fault, LinkSpec, Load } from '../../app/sdk/orrery.d.ts'
+import { OrderSource } from '../../app/sweep/delivery-orders.ts'
+import { Kind } from '../../app/trace/format.ts'
+import { advance, type Code, once, readerOf, type Setup, simulationOf } from '../engine/harness.ts'
+
+const links: LinkSpec[] = [{ from: '*', to: '*', latencyMs: 1 }]
+
+/** Loads named a, b, … that each send one message to `shop`, a tenth of a ms apart. */
+function shoppers(count: number, method = 'buy'): Load[] {
+  return Array.from({ length: count }, (_, i) => {
+    const from = String.fromCharCode(97 + i)
+    return once('shop', method, { from, startMs: i / 10, payload: () => from })
+  })
+}
+
+/** One run of a program; `watched`: with a log of its deliveries. */
+async function ran(
+  program: Pick<Program, 'setup' | 'clock'>,
+  faults: readonly Fault[],
+  watched: boolean,
+): Promise<Simulation> {
+  const sim = simulationOf({ ...program.setup(), faults })
+  program.clock = () => sim.now
+  if (watched) watchOrders(sim)
+  await advance(sim)
+  return sim
+}
+
+type Runner = (faults: readonly Fault[], watched: boolean) => Promise<Simulation>
+
+describe('orders: an overtaken message', () => {
+  const log = async (...faults: Fault[]) => {
+    const seen: string[] = []
+    const shop: Code = ({ handle }) => handle('buy', (who: string) => void seen.push(who))
+    const setup = { services: { shop }, links, loads: shoppers(4), faults }
+    await advance(simulationOf(setup))
+    return seen.join('')
+  }
+  const overtake = (nth: number, by: number): Fault => ({ kind: 'overtake', to: 'shop', nth, by })
+
+  test('comes behind the next one, the next three, or as many as there are', async () => {
+    expect(await log()).toBe('abcd')
+    expect(await log(overtake(1, 1))).toBe('bacd')
+    expect(await log(overtake(1, 3))).toBe('bcda')
+    expect(await log(overtake(2, 9))).toBe('acdb')
+  })
+
+  test('may be a request that comes from a load over no network', async () => {
+    const seen: string[] = []
+    const shop: Code = ({ handle }) => handle('buy', (who: string) => void seen.push(who))
+    const setup = { services: { shop }, loads: shoppers(3), faults: [overtake(1, 2)] }
+    await advance(simulationOf(setup))
+    expect(seen.join('')).toBe('bca')
+  })
+
+  test('may itself be one that others wait for: any order can be said', async () => {
+    expect(await log(overtake(1, 3), overtake(2, 2), overtake(3, 1))).toBe('dcba')
+    expect(await log(overtake(1, 1), overtake(3, 1))).toBe('badc')
+  })
+
+  test('waits a quarter of a second for others, or as long as is said', async () => {
+    const at = async (fault: Fault) => {
+      let done = -1
+      const shop: Code = ({ handle }) =>
+        handle('buy', () => {
+          done = sim.now
+        })
+      const setup = { services: { shop }, links, loads: shoppers(1), faults: [fault] }
+      const sim = simulationOf(setup)
+      await advance(sim)
+      return done / 1000
+    }
+    expect(await at(overtake(1, 1))).toBe(251)
+    expect(await at({ kind: 'overtake', to: 'shop', nth: 1, by: 1, withinMs: 20 })).toBe(21)
+  })
+})
+
+/** All schedules within a bound, by the search; with how many were left out. */
+async function searched(run: Runner, bound: number, visit: (sim: Simulation) => void) {
+  const root = await run([], true)
+  const share = { index: 0, of: 1, limit: 1_000_000 }
+  const source = new OrderSource(root.orders!, { bound, concerns: () => true }, share)
+  let explored = 0
+  for (let plan = source.next(); plan !== null; plan = source.next()) {
+    const sim = await run(plan.faults, plan.watched)
+    explored++
+    visit(sim)
+    if (plan.watched) source.ran(sim.orders!)
+  }
+  return { explored, pruned: source.pruned }
+}
+
+interface Arrival {
+  readonly from: string
+  readonly to: string
+  readonly nth: number
+  readonly us: number
+}
+
+/** Requests of a run in the order they arrived, numbered by link in the order they were sent. */
+function arrivals(sim: Simulation): Arrival[] {
+  const trace = readerOf(sim)
+  const sent = new Map<string, number>()
+  const numbers = new Map<number, number>()
+  const found: Arrival[] = []
+  for (let row = 1; row <= trace.count; row++) {
+    const [from, to] = [trace.lane(trace.instance(row)).name, trace.lane(trace.peer(row)).name]
+    if (trace.kind(row) === Kind.send) {
+      const nth = (sent.get(`${from} ${to}`) ?? 0) + 1
+      sent.set(`${from} ${to}`, nth)
+      numbers.set(row, nth)
+    } else if (trace.kind(row) === Kind.receive) {
+      const nth = numbers.get(trace.parent(row))!
+      found.push({ from: to, to: from, nth, us: trace.time(row) })
+    }
+  }
+  return found
+}
+
+type Late = Extract<Fault, { kind: 'delay' }>
+
+/** The same without pruning: every message right behind every later one, by plain delays. */
+async function bruteForce(run: Runner, bound: number, visit: (sim: Simulation) => void) {
+  let runs = 0
+  const go = async (faults: readonly Late[], left: number): Promise<void> => {
+    const sim = await run(faults, false)
+    runs++
+    visit(sim)
+    if (left === 0) return
+    const all = arrivals(sim)
+    for (const [at, { from, to, nth, us }] of all.entries()) {
+      const isLate = (one: Late) => one.from === from && one.to === to && one.nth === nth
+      if (faults.some(isLate)) continue
+      for (const later of all.slice(at + 1)) {
+        const lateUs = later.us - us + 1
+        if (lateUs > 250_000) break
+        await go([...faults, { kind: 'delay', from, to, nth, byMs: lateUs / 1000 }], left - 1)
+      }
+    }
+  }
+  await go([], bound)
+  return runs
+}
+
+/** A small program, made anew for each run. */
+interface Program {
+  readonly setup: () => Setup
+  /** What each service saw in the last run, in order: runs in which all saw the same are one. */
+  readonly outcome: () => string
+  /** Runs of it tell it their clock. */
+  clock: () => number
+}
+
+/**
+ * Messages at about one instant to three services, some of which send further ones a second later,
+ * at a time of their own, if what they saw before is so and so. What is sent when does not depend
+ * on when something else was handled, only whether: for such programs pruning is exact.
+ */
+function program(seed: number): Program {
+  const random = new Random(seed, 1)
+  const names = ['x', 'y', 'z']
+  const pick = () => names[random.below(names.length)]!
+  const rules = Array.from({ length: 6 }, (_, id) => {
+    return { to: pick(), parity: random.below(3), atUs: 1_000_000 + id * 130 }
+  })
+  const count = 3 + random.below(3)
+  const loads = Array.from({ length: count }, (_, id) =>
+    once(pick(), 'note', { from: `c${id}`, startMs: id * 0.37, payload: () => id }),
+  )
+  let seen = new Map<string, number[]>()
+  const service = (name: string): Code => {
+    return ({ handle, sleep, call }) => {
+      const own: number[] = []
+      seen.set(name, own)
+      handle('note', async (id: number) => {
+        own.push(id)
+        const rule = rules[id]
+        // Some always, some if an even number of messages came before, some if an odd one.
+        if (rule === undefined || (rule.parity < 2 && own.length % 2 !== rule.parity)) return
+        await sleep((rule.atUs - made.clock()) / 1000)
+        call(rule.to, 'note', 100 + id).catch(() => {})
+      })
+    }
+  }
+  const setup = () => {
+    seen = new Map()
+    const services = Object.fromEntries(names.map((name) => [name, service(name)]))
+    return { services, links, loads, endMs: 2_000, fingerprint: false }
+  }
+  const made: Program = {
+    setup,
+    outcome: () => JSON.stringify([...seen].sort(([a], [b]) => (a < b ? -1 : 1))),
+    clock: () => 0,
+  }
+  return made
+}
+
+describe('orders: pruning loses no outcome that plain delays within the bound find', () => {
+  test.each([
+    [1, 30, [204, 337, 125]],
+    [2, 8, [338, 1_344, 94]],
+  ])(
+    'bound %i, %i programs: schedules, without pruning, outcomes %j',
+    async (bound, programs, counts) => {
+      let explored = 0
+      let unpruned = 0
+      let outcomes = 0
+      for (let seed = 1; seed <= programs; seed++) {
+        const made = program(seed)
+        const found = new Set<string>()
+        const known = new Set<string>()
+        const run = (faults: readonly Fault[], watched: boolean) => ran(made, faults, watched)
+        explored += (await searched(run, bound, () => found.add(made.outcome()))).explored
+        unpruned += await bruteForce(run, bound, () => known.add(made.outcome()))
+        expect([...found].sort(), `program ${seed}`).toEqual([...known].sort())
+        outcomes += found.size
+      }
+      expect([explored, unpruned, outcomes]).toEqual(counts)
+    },
+  )
+})

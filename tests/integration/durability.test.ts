@@ -1,0 +1,169 @@
+/** kill -9 while typing: nothing that was acknowledged is lost, and the next start is clean. */
+import { type ChildProcess, spawn } from 'node:child_process'
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest'
+import { UserFiles } from '../../main/storage/user-files.ts'
+import { History } from '../../main/storage/run-history.ts'
+import { takeLock } from '../../main/instance-lock.ts'
+import { OwnLabs } from '../../main/labs/custom-labs.ts'
+import { Replays } from '../../main/storage/replays.ts'
+import { Study } from '../../main/storage/study.ts'
+import { bundled, type Program } from '../fixtures/bundled.ts'
+
+let typist: Program
+let folder: string
+beforeAll(async () => {
+  typist = await bundled('tests/fixtures/typist.ts')
+})
+afterAll(() => typist.remove())
+beforeEach(() => {
+  folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-kill-'))
+})
+afterEach(() => rmSync(folder, { recursive: true, force: true }))
+
+/** What the typist had acknowledged when it was killed: file → number. */
+interface Killed {
+  readonly acknowledged: ReadonlyMap<string, number>
+  readonly atMs: number
+  /** When it said that it typed; 0 if it never did. */
+  readonly sinceMs: number
+}
+
+function killAfter(acknowledgements: number, speed: number): Promise<Killed> {
+  const child: ChildProcess = spawn(process.execPath, [typist.file, folder, String(speed)], {
+    stdio: ['ignore', 'pipe', 'inherit'],
+  })
+  return new Promise((resolve, reject) => {
+    let said = ''
+    let atMs = 0
+    let sinceMs = 0
+    child.stdout?.on('data', (bytes) => {
+      said += bytes
+      if (sinceMs === 0) sinceMs = Date.now()
+      if (atMs !== 0 || said.split('\n').length - 2 < acknowledgements) return
+      atMs = Date.now()
+      child.kill('SIGKILL')
+    })
+    child.once('error', reject)
+    child.once('close', (_, signal) => {
+      if (signal !== 'SIGKILL') return reject(new Error(`the typist ended by itself: ${signal}`))
+      const lines = said.split('\n').slice(0, -1)
+      const acknowledged = new Map<string, number>()
+      for (const line of lines.slice(1)) {
+        const [file, n] = line.split(' ') as [string, string]
+        acknowledged.set(file, Math.max(Number(n), acknowledged.get(file) ?? 0))
+      }
+      resolve({ acknowledged, atMs, sinceMs })
+    })
+  })
+}
+
+/** What is found of a file: its number, and when that was typed if it tells. */
+interface Found {
+  readonly n: number
+  readonly typedMs: number
+}
+
+/** A text that is whole. */
+function whole(text: string): Found {
+  const [first, typedMs, filling, last] = text.split(' ')
+  expect([filling?.length, last]).toEqual([19_000, first])
+  return { n: Number(first), typedMs: Number(typedMs) }
+}
+
+/** The last of the numbers; nothing for none. */
+const last = (numbers: readonly number[]): readonly Found[] =>
+  numbers.length === 0 ? [] : [{ n: Math.max(...numbers), typedMs: 0 }]
+
+/** Starts as Orrery does, and reads everything back. */
+async function read(): Promise<ReadonlyMap<string, Found>> {
+  const lock = await takeLock(folder)
+  if (!lock.held) throw new Error('the lock outlived its process')
+  const notices: unknown[] = []
+  const files = new UserFiles(folder, (_, payload) => void notices.push(payload))
+  const study = new Study(folder)
+  const own = new OwnLabs(folder)
+  const { replays, unread } = await new Replays(folder).list()
+  const note = await files.note('outbox')
+  const labs = foldersOf('labs')
+  const edited = textOf('labs/my-outbox/lab.ts')
+  const found: Readonly<Record<string, readonly Found[]>> = {
+    'preferences.json': last([Number(files.preferences.read().n ?? 0)]),
+    'notes/outbox.md': note === '' ? [] : [whole(note)],
+    'reviews.jsonl': last(study.reviews.all().map(({ question }) => Number(question))),
+    'cards.jsonl': study.cards.all().map(({ answer }) => whole(answer)),
+    'results.jsonl': last(study.results.all().map(({ seeds }) => seeds)),
+    'history.jsonl': last(new History(folder).list().map(({ title }) => Number(title))),
+    'runs/': last(replays.map(({ seed }) => seed)),
+    // Besides the one that is edited.
+    'labs/': last([labs.length - 1]),
+    'labs/my-outbox/lab.ts': / /.test(edited) ? [whole(edited)] : [],
+    ...Object.fromEntries(
+      Object.entries(await files.edits('outbox')).map(([name, text]) => [name, [whole(text)]]),
+    ),
+  }
+  expect([notices, unread]).toEqual([[], []])
+  for (const lab of labs) {
+    expect([own.has(lab), textOf(`labs/${lab}/services/order.ts`).length]).toEqual([true, 19_000])
+  }
+  for (const file of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
+    expect(file).not.toContain('writing')
+    if (file.endsWith('.jsonl')) for (const line of linesOf(file)) JSON.parse(line)
+    else if (file.endsWith('.json')) JSON.parse(textOf(file))
+  }
+  lock.release()
+  return new Map(Object.entries(found).flatMap(([name, [one]]) => (one ? [[name, one]] : [])))
+}
+
+const textOf = (file: string) => readFileSync(path.join(folder, file), 'utf8')
+const linesOf = (file: string) => textOf(file).split('\n').filter(Boolean)
+const foldersOf = (name: string) =>
+  existsSync(path.join(folder, name)) ? readdirSync(path.join(folder, name)) : []
+
+const kills = Number(process.env.ORRERY_KILLS ?? 20)
+
+test(
+  `durability: kill -9 while saving (${kills} times, twenty times as fast as a person)`,
+  async () => {
+    let acknowledgements = 0
+    const kinds = new Set<string>()
+    for (let i = 0; i < kills; i++) {
+      // Also at once after the start, and in the middle of everything.
+      const { acknowledged, sinceMs } = await killAfter((i * 37) % 120, 20)
+      expect(sinceMs).toBeGreaterThan(0)
+      const found = await read()
+      for (const [file, n] of acknowledged) {
+        expect(found.get(file)?.n, `${file} after kill ${i}`).toBeGreaterThanOrEqual(n)
+      }
+      for (const file of acknowledged.keys()) kinds.add(file)
+      acknowledgements += [...acknowledged.values()].length
+      for (const name of readdirSync(folder)) rmSync(path.join(folder, name), { recursive: true })
+    }
+    expect(acknowledgements).toBeGreaterThan(kills)
+    // Of some kinds the first is there after a while only.
+    expect(kinds.size).toBe(12)
+  },
+  119_000 + kills * 2_000,
+)
+
+test('durability: at a person’s speed no more than the last second is lost (2 kills)', async () => {
+  for (const acknowledgements of [150, 400]) {
+    const { atMs, sinceMs } = await killAfter(acknowledgements, 1)
+    const found = await read()
+    for (const file of ['file0.ts', 'file1.ts', 'file2.ts']) {
+      // A file that is not there yet was begun no more than a second before.
+      const { typedMs } = found.get(file) ?? { typedMs: sinceMs }
+      expect(atMs - typedMs, file).toBeLessThan(1_000)
+    }
+  }
+}, 60_000)
+
+test('durability: what is on the disk is what was typed last, once it is quiet', async () => {
+  const files = new UserFiles(folder, () => {})
+  const saves = Array.from({ length: 100 }, (_, i) => files.saveEdit('outbox', 'a.ts', `${i}`))
+  await files.flush()
+  await Promise.all(saves)
+  expect(readFileSync(path.join(folder, 'workspace/outbox/a.ts'), 'utf8')).toBe('99')
+})

@@ -1,0 +1,103 @@
+/** The text a window prints for `lab.ts` says what the fault is, for every fault there can be. */
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { fault as faultSchema } from '../../app/protocol/schemas.ts'
+import { labWords } from '../../app/runtime/sdk/lab-builders.ts'
+import type { Fault } from '../../app/sdk/orrery.d.ts'
+import { faultCode, faultsCode } from '../../renderer/run-settings/fault-code.ts'
+
+const name = fc.oneof(
+  fc.constantFrom('order', 'server#2', '*', 'broker', "o'brien", 'a\\b', 'a"b', 'a\nb', '$x'),
+  fc.string({ minLength: 1, maxLength: 20, unit: 'binary' }),
+)
+const ms = fc.oneof(fc.nat(100_000), fc.double({ min: 0, max: 1e9, noNaN: true }))
+const nth = fc.integer({ min: 1, max: 1_000_000 })
+const side = fc.constantFrom('before' as const, 'after' as const)
+const way = { from: name, to: name, nth }
+const span = { fromMs: ms, untilMs: ms }
+const when = fc.oneof(
+  fc.record({ atMs: ms }),
+  fc.record({ event: nth }),
+  fc.record({ side, point: name, nth }),
+  fc.record({ side, call: nth }),
+)
+const kind = <K extends Fault['kind']>(one: K) => fc.constant(one)
+const byKind: Record<Fault['kind'], fc.Arbitrary<Fault>> = {
+  crash: fc.record(
+    { kind: kind('crash'), target: name, when, restartAfterMs: ms, losesDisk: fc.boolean() },
+    { requiredKeys: ['kind', 'target', 'when'] },
+  ) as fc.Arbitrary<Fault>,
+  restart: fc.record({ kind: kind('restart'), target: name, atMs: ms }),
+  start: fc.record(
+    { kind: kind('start'), service: name, atMs: ms, version: name, place: name },
+    { requiredKeys: ['kind', 'service', 'atMs'] },
+  ) as fc.Arbitrary<Fault>,
+  stop: fc.record(
+    { kind: kind('stop'), target: name, atMs: ms, drainMs: ms },
+    { requiredKeys: ['kind', 'target', 'atMs'] },
+  ) as fc.Arbitrary<Fault>,
+  pause: fc.record({ kind: kind('pause'), target: name, ...span }),
+  slow: fc.record({
+    kind: kind('slow'),
+    target: name,
+    factor: fc.double({ min: 0.01, max: 100, noNaN: true }),
+    ...span,
+  }),
+  partition: fc.record({ kind: kind('partition'), a: name, b: name, ...span }),
+  drop: fc.record({ kind: kind('drop'), ...way }),
+  duplicate: fc.record({ kind: kind('duplicate'), ...way }),
+  deliver: fc.record({ kind: kind('deliver'), ...way }),
+  overtake: fc.record(
+    { kind: kind('overtake'), to: name, nth, by: fc.integer({ min: 1, max: 50 }), withinMs: ms },
+    { requiredKeys: ['kind', 'to', 'nth', 'by'] },
+  ) as fc.Arbitrary<Fault>,
+  delay: fc.record({ kind: kind('delay'), ...way, byMs: ms }),
+}
+
+/** What a lab's author would get from the text. */
+function evaluated(code: string): Fault[] {
+  const names = Object.keys(labWords)
+  const make = new Function(...names, `"use strict"; return { ${code} }.faults`)
+  return make(...names.map((word) => labWords[word]))
+}
+/** Without the differences no reader of a fault can see. */
+const plain = (fault: Fault) => JSON.parse(JSON.stringify(fault))
+
+for (const [kind, arbitrary] of Object.entries(byKind)) {
+  test(`fault code: every ${kind} comes back as it was`, () => {
+    fc.assert(
+      fc.property(arbitrary, (fault) => {
+        expect(faultSchema.safeParse(fault).success).toBe(true)
+        expect(evaluated(faultsCode([fault]))).toEqual([plain(fault)])
+      }),
+      { seed: 20260101, numRuns: 300 },
+    )
+  })
+}
+
+test('fault code: reads as the labs are written', () => {
+  const crash = { kind: 'crash', target: 'order' } as const
+  const faults: Fault[] = [
+    { ...crash, when: { side: 'after', point: 'commit', nth: 2 } },
+    { ...crash, when: { side: 'before', point: 'publish', nth: 1 } },
+    { ...crash, when: { side: 'before', point: 'publish', nth: 1 }, restartAfterMs: 300 },
+    { ...crash, when: { atMs: 4_000 }, restartAfterMs: 5_000 },
+    { ...crash, when: { event: 318 } },
+    { kind: 'partition', a: 'a', b: 'b', fromMs: 100, untilMs: 200 },
+    { kind: 'deliver', from: 'order', to: 'broker', nth: 5 },
+  ]
+  expect(faultsCode(faults)).toMatchInlineSnapshot(`
+    "// import { crash, deliver, partition } from 'orrery'
+    faults: [
+      crash('order').after('commit', 2),
+      crash('order').before('publish'),
+      crash('order').before('publish', 1, { restartAfterMs: 300 }),
+      crash('order').at(4_000, { restartAfterMs: 5_000 }),
+      crash('order').afterEvent(318),
+      partition('a', 'b').from(100).until(200),
+      deliver('order', 'broker', 5),
+    ],"
+  `)
+  expect(faultsCode([])).toBe('faults: [],')
+  expect(faultCode(faults[6]!)).toBe("deliver('order', 'broker', 5)")
+})

@@ -1,0 +1,158 @@
+/** How an answer is judged, from the files to the run that speaks against it. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { servicesOf } from '../../app/lab/lab-files.ts'
+import { editedFiles } from '../../app/exercise/edits.ts'
+import type { Attempt } from '../../app/protocol/exercise.ts'
+import type { Exercise } from '../../app/sdk/orrery.d.ts'
+import type { Supervisor } from '../../app/supervisor/supervisor.ts'
+import { readLabFiles } from '../../workers/read-labs.ts'
+import { build, orrery, realSupervisor } from '../support/build.ts'
+import { root } from '../support/source-files.ts'
+
+const folder = path.join(root, 'patterns')
+const lab = readLabFiles(folder, 'transactional-outbox')
+const exercise = 'announce-a-cancellation'
+let supervisor: Supervisor
+/** The row of the second event is written after the transaction, where a crash can come between. */
+let code: Readonly<Record<string, string>>
+
+beforeAll(async () => {
+  build()
+  supervisor = realSupervisor(0, 1)
+  const file = path.join(folder, lab.id, 'exercises.ts')
+  const { default: exercises } = (await import(file)) as { default: Exercise[] }
+  const { wrong } = exercises.find(({ id }) => id === exercise)!
+  code = editedFiles(servicesOf(lab.files, 'pattern')!, wrong!.at(-1)!.edits)
+})
+afterAll(() => supervisor.close())
+
+const judge = async (more: Partial<Attempt> = {}) =>
+  (await supervisor.judge({ lab, exercise, code, ...more }).done).verdict
+
+test('judging: the run that speaks against an answer can be made again, to the event', async () => {
+  // Five runs go well; in the sixth the process dies after the third commit.
+  const { solved, runs, failed, variant, error } = await judge()
+  expect([solved, runs, variant, error]).toEqual([false, 6, 'pattern', null])
+  const { check, because, event, problem, ...schedule } = failed!
+  expect(because).toMatch(/^o-\d+ is stored, and nobody heard of its hold$/)
+  expect(problem).toBeNull()
+  const again = await supervisor.run({ lab, variant, code, exercise, ...schedule }).done
+  expect(again.result.checks[0]).toMatchObject({ name: check, witness: { event, because } })
+})
+
+test('judging: in short, each trial has at least one run', async () => {
+  const { default: exercises } = (await import(path.join(folder, lab.id, 'exercises.ts'))) as {
+    default: Exercise[]
+  }
+  const { id, solution, trials } = exercises[1]!
+  const solved = editedFiles(servicesOf(lab.files, 'pattern')!, solution)
+  const asked = { exercise: id, code: solved }
+  const shortly = await judge({ ...asked, enoughEvents: 1 })
+  expect([shortly.solved, shortly.runs]).toEqual([true, 1 + trials!.length])
+  expect((await judge(asked)).runs).toBe(5 * (1 + trials!.length))
+})
+
+test('judging: a crash at each place in the code finds it too, and says which', async () => {
+  const exercises = lab.files['exercises.ts']!.replace(
+    /trials: \[\{ faults: .*crash\('order'\).*/,
+    () => 'trials: [{ crashPoints: true }],',
+  )
+  const { solved, runs, failed } = await judge({
+    lab: { ...lab, files: { ...lab.files, 'exercises.ts': exercises } },
+  })
+  expect(solved).toBe(false)
+  expect(runs).toBeLessThan(60)
+  expect(failed).toMatchObject({ withoutScenarioFaults: true, seed: 1 })
+  expect(failed!.faults).toMatchObject([
+    { kind: 'crash', target: 'order', when: { side: 'after' } },
+  ])
+})
+
+test('judging: code that does not run has no verdict but a place', async () => {
+  const wrong = { 'order.ts': `${code['order.ts']}\nconst = 1` }
+  const { solved, runs, failed, error } = await judge({ code: wrong })
+  expect([solved, runs, failed]).toEqual([false, 0, null])
+  expect(error).toMatchObject({ code: 'syntax', file: 'order.ts' })
+  const boot = await judge({
+    code: { 'order.ts': "import { sleep } from 'orrery'\nawait sleep(1e9)" },
+  })
+  expect(boot.failed).toMatchObject({ scenario: 'crash-between', seed: 1, check: null })
+  expect(boot.error?.message).toMatch(/^order never became ready/)
+  expect((await judge({ exercise: 'gone' })).error?.message).toMatch(
+    /has no exercise 'gone' \(it has: tidy/,
+  )
+})
+
+test('judging: an answer that hangs, or is not waited for, says so', async () => {
+  const hung = await judge({
+    code: {
+      'order.ts': "import { handle } from 'orrery'\nhandle('placeOrder', () => { for (;;) {} })",
+    },
+  })
+  expect(hung.error?.message).toMatch(/^An endless loop at line 2/)
+  const work = supervisor.judge({ lab, exercise, code })
+  work.stop()
+  expect((await work.done).verdict.error?.code).toBe('stopped')
+})
+
+test('judging: the command line judges, helps, and shows how it is done', async () => {
+  const answer = mkdtempSync(path.join(tmpdir(), 'orrery-answer-'))
+  writeFileSync(path.join(answer, 'order.ts'), code['order.ts']!)
+  const words = ['exercise', lab.id, exercise]
+  const verdict = await orrery(...words, '--code', answer)
+  expect(verdict).toMatchObject({
+    code: 0,
+    out: expect.stringContaining('nobody heard of its hold'),
+  })
+  const again = /npm run orrery -- (run .*)/.exec(verdict.out)![1]!
+  expect(again).toMatch(/--scenario crash-between --seed 1 --exercise announce-a-cancellation/)
+  const json = await orrery(...words, '--code', answer, '--json')
+  expect(JSON.parse(json.out)).toMatchObject({ solved: false, runs: 6, failed: { seed: 1 } })
+  rmSync(answer, { recursive: true })
+  expect((await orrery(...words, '--hint')).out).toMatch(/the topic is a column/)
+  const solution = await orrery(...words, '--solution')
+  expect(solution.out).toMatch(/^order\.ts:\d+\n {2}.*\n {2}.*\n\+ {5}if \(quantity >= 3\) \{\n/)
+  expect(solution.out).toMatch(/It would hear that an order is held/)
+})
+
+test('judging: a check in SQL reads the totals of the run it judges', async () => {
+  const checks = lab.files['checks.ts']!.replace(
+    'export default [',
+    () => `export default [
+  always('totals', sql\`
+    select 1 as event, name || ' ' || count as because from metrics where name = 'order.placeOrder'\`),`,
+  )
+  const own = { ...lab, files: { ...lab.files, 'checks.ts': checks } }
+  const spec = { lab: own, variant: 'naive', scenario: 'bad-order', seed: 1, knobs: {} }
+  const { result } = await supervisor.run(spec).done
+  const stored = result.metrics['order.placeOrder']!.count
+  expect(stored).toBeGreaterThan(10)
+  expect(result.checks[0]).toMatchObject({
+    name: 'totals',
+    judged: true,
+    witness: { because: `order.placeOrder ${stored}` },
+  })
+})
+
+test.each([
+  'select m.* from messages m',
+  'select to_jsonb(m) as whole from messages m',
+  'select d from messages m(a, b, c, d)',
+])('judging: a check in SQL has the columns that it does not name: %s', async (query) => {
+  const checks = `import { always, sql } from 'orrery'
+export default [
+  always('named', sql\`select event, kind from messages order by event limit 1\`),
+  always('unnamed', sql\`select one::text as because from (${query} limit 1) one\`),
+]`
+  const { 'exercises.ts': _, ...files } = lab.files
+  const own = { ...lab, files: { ...files, 'checks.ts': checks } }
+  const spec = { lab: own, variant: 'pattern', scenario: 'bad-order', seed: 1, knobs: {} }
+  const { result } = await supervisor.run(spec).done
+  expect(result.checks).toMatchObject([
+    { judged: true, witness: { because: 'kind = call' } },
+    { judged: true, witness: { because: expect.stringContaining('placeOrder') } },
+  ])
+})

@@ -1,0 +1,94 @@
+/** Runs whose trace is cut: checks still know of every request of the load. */
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import type { Limits } from '../../app/protocol/limits.ts'
+import type { Supervisor } from '../../app/supervisor/supervisor.ts'
+import { build, realSupervisor } from '../support/build.ts'
+
+let supervisor: Supervisor
+beforeAll(() => {
+  build()
+  supervisor = realSupervisor()
+})
+afterAll(() => supervisor.close())
+
+const files = {
+  'lab.ts': `import { lab, poisson, scenario } from 'orrery'
+export default lab({
+  services: { shop: { replicas: 3 }, stock: {} },
+  links: [{ from: 'far', to: 'shop', latencyMs: 2 }],
+  scenarios: {
+    busy: scenario({ title: 'Busy', about: 'Many requests.', endMs: 2_000, load: [
+      poisson({ from: 'near', to: 'shop', method: 'buy', rate: 1_500, timeoutMs: 4 }),
+      poisson({ from: 'far', to: 'shop', method: 'buy', rate: 1_500 }),
+    ], faults: [{ kind: 'crash', target: 'shop#2', when: { atMs: 1_500 } }] }),
+  },
+})`,
+  'services/shop.ts': `import { call, handle, random } from 'orrery'
+handle('buy', async ({ n }: { n: number }) => {
+  if (random.integer(1, 10) === 1) throw new Error('sold out')
+  await call('stock', 'take', n)
+})`,
+  'services/stock.ts': `import { handle, random, sleep } from 'orrery'
+handle('take', () => sleep(random.exponential(2)))`,
+  'checks.ts': `import { always } from 'orrery'
+const told = (run: any, of: (call: any) => unknown) => ({ because: JSON.stringify(run.requests().map(of)) })
+export default [
+  always('what came of them', (run) => told(run, (one) => [one.event, one.endEvent, one.from, one.to,
+    one.service, one.method, one.sentMs, one.endMs, one.latencyMs, one.outcome, one.request])),
+  always('what they carried', (run) => told(run, ({ payload }) => payload.n)),
+  always('calls between services', (run) => ({ because: String(run.calls('stock').length) })),
+]`,
+}
+const checksWith = async (limits: Partial<Limits>) => {
+  const lab = { id: 'long', files }
+  const spec = { lab, variant: 'pattern', scenario: 'busy', seed: 1, knobs: {}, limits }
+  const { error, checks } = (await supervisor.run(spec).done).result
+  expect(error).toBeNull()
+  return checks
+}
+
+test('long runs: a cut trace still tells when each request was made and how it ended', async () => {
+  const [whole, cut] = [await checksWith({}), await checksWith({ traceRows: 1, checkedRows: 1 })]
+  const [known, ...unknown] = cut
+  expect(known).toEqual({ ...whole[0], witness: { ...known!.witness, event: expect.any(Number) } })
+  const requests = JSON.parse(known!.witness!.because) as unknown[][]
+  expect(requests.length).toBeGreaterThan(5_000)
+  const outcomes = new Set(requests.map((one) => one[9]))
+  expect([...outcomes].sort()).toEqual(['failed', 'lost', 'ok', 'pending', 'timeout'])
+  expect(known!.witness!.event).toBeLessThan(20_000)
+  // What was carried, and what went on between services, is not known to the end.
+  for (const check of unknown) {
+    expect(check).toMatchObject({ judged: false })
+    expect(check.witness!.because).toMatch(/^the trace was kept until .* of \d/)
+  }
+})
+
+const crowdedLab = `import { lab, poisson, scenario } from 'orrery'
+export default lab({
+  services: { shop: { replicas: 40, restartAfterMs: 5 }, stock: { replicas: 40, cores: 4 } },
+  links: [{ from: '*', to: '*', latencyMs: 3 }],
+  scenarios: {
+    busy: scenario({ title: 'Busy', about: 'Hundreds on their way.', endMs: 200, load: [
+      poisson({ to: 'shop', method: 'buy', rate: 60_000, timeoutMs: 15 }),
+    ], faults: [
+      { kind: 'crash', target: 'shop', when: { atMs: 60 } },
+      { kind: 'crash', target: 'stock#2', when: { atMs: 90 } },
+      { kind: 'pause', target: 'shop#3', fromMs: 100, untilMs: 120 },
+    ] }),
+  },
+})`
+
+test('long runs: reading ahead among many events changes none of them', async () => {
+  const shop = `import { call, handle, sleep } from 'orrery'
+handle('buy', async ({ n }: { n: number }) => {
+  await sleep(3)
+  return call('stock', 'take', n, { timeoutMs: 8 })
+})`
+  const own = { 'lab.ts': crowdedLab, 'services/shop.ts': shop, 'checks.ts': 'export default []' }
+  const lab = { id: 'crowded', files: { ...files, ...own } }
+  const spec = { lab, variant: 'pattern', scenario: 'busy', seed: 1, knobs: {} }
+  const { error, fingerprint } = (await supervisor.run(spec).done).result
+  expect(error).toBeNull()
+  // As an engine made it that read nothing ahead.
+  expect(fingerprint.slice(0, 16)).toBe('964de2f9505793d1')
+})

@@ -1,0 +1,339 @@
+/**
+ * Labs on a real PostgreSQL server, through real lab processes: transactions meet as in production,
+ * and meet again the same way.
+ */
+import { type ChildProcess, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { chmodSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
+import type { Done, LabFiles, RunSpec } from '../../app/protocol/run.ts'
+import type { Supervisor } from '../../app/supervisor/supervisor.ts'
+import { Kind } from '../../app/trace/format.ts'
+import { TraceReader } from '../../app/trace/reader.ts'
+import { build, realSupervisor } from '../support/build.ts'
+import { labOf, type Meeting, meetings } from '../fixtures/schedules.ts'
+import { programs } from '../fixtures/server.ts'
+import { root } from '../support/source-files.ts'
+import { isDeep } from '../support/result-cache.ts'
+
+vi.setConfig({ testTimeout: 300_000 })
+const withServer = describe.skipIf(programs === null)
+
+let supervisor: Supervisor
+beforeAll(() => {
+  build()
+  supervisor = realSupervisor()
+})
+afterAll(() => supervisor.close())
+
+const specOf = (lab: LabFiles, more: Partial<RunSpec> = {}): RunSpec => {
+  return { lab, variant: 'pattern', scenario: 'meeting', seed: 1, knobs: {}, ...more }
+}
+
+/** A run, and what it logged. */
+async function met(spec: RunSpec): Promise<{ done: Done; logged: string[] }> {
+  const trace = new TraceReader()
+  const done = await supervisor.run(spec, (report) => {
+    if (report.type === 'trace') trace.append(report)
+  }).done
+  expect(done.result.error).toBeNull()
+  const logged: string[] = []
+  for (let row = 1; row <= trace.count; row++) {
+    if (trace.kind(row) === Kind.log) logged.push(String(trace.payload(row)))
+  }
+  return { done, logged }
+}
+
+const meet = (meeting: Meeting, more?: Partial<RunSpec>, sessions?: number) =>
+  met(specOf(labOf(meeting, sessions), more))
+
+/** What is said at the end of each meeting, and by whom something was refused. */
+const endings: Readonly<Record<string, readonly string[]>> = {
+  'lost update': ['in the end [{"seats":4}]'],
+  'lost update refused': ['b 40001', 'in the end [{"seats":4}]'],
+  'write skew': ['in the end [{"n":0}]'],
+  'write skew refused': ['b 40001', 'in the end [{"n":1}]'],
+  deadlock: ['b 40P01', 'in the end [{"id":1,"seats":1},{"id":2,"seats":1}]'],
+  'skip locked': [
+    'in the end [{"id":1,"taken_by":"a"},{"id":2,"taken_by":"b"},{"id":3,"taken_by":null}]',
+  ],
+  'ten buyers, one row': ['in the end [{"buyers":"abchdegijf"}]'],
+}
+
+withServer('sessions: what happens in production happens again', () => {
+  // Whoever else wants the processor must not decide who is first.
+  const busy: ChildProcess[] = []
+  beforeAll(() => {
+    for (let i = 0; i < 2; i++) busy.push(spawn(process.execPath, ['-e', 'for (;;);']))
+  })
+  afterAll(() => {
+    for (const child of busy) child.kill('SIGKILL')
+  })
+
+  test.each(Object.entries(meetings))('%s', async (name, meeting) => {
+    const prints = new Set<string>()
+    const times = isDeep || name.startsWith('ten') ? 20 : 4
+    for (let i = 0; i < times; i++) {
+      const { done, logged } = await meet(meeting, { history: i % 2 === 1 })
+      prints.add(done.result.fingerprint)
+      const told = logged.filter((text) => /^(\w+ 4\d|in the end)/.test(text))
+      expect(told.map((text) => text.replace(/^(\w+ 4\w+).*/s, '$1'))).toEqual(endings[name])
+    }
+    expect([...prints]).toHaveLength(1)
+  })
+
+  test('another seed, another first', async () => {
+    const buyers = new Set<string>()
+    for (let seed = 1; seed <= 3; seed++) {
+      const { logged } = await meet(meetings['ten buyers, one row']!, { seed })
+      buyers.add(logged.at(-1)!)
+    }
+    expect(buyers.size).toBe(3)
+  })
+})
+
+withServer('sessions: the run’s own time and chance', () => {
+  test('every clock of SQL is the run’s', async () => {
+    const { logged } = await meet({
+      setUp: 'create table seen (at timestamptz default current_timestamp);',
+      steps: [
+        ['a', 'insert into seen default values returning at'],
+        [
+          'a',
+          `select now() = current_timestamp as same, current_date::text as day,
+          'current_date' as word, extract(milliseconds from clock_timestamp())::float8 as ms`,
+        ],
+        ['a', 'select pg_sleep(2)'],
+      ],
+      result: 'select extract(milliseconds from localtime)::float8 as ms',
+    })
+    expect(logged).toEqual([
+      'a [{"at":"2026-01-01T00:00:00.000Z"}]',
+      expect.stringMatching(
+        /^a \[\{"same":true,"day":"2026-01-01","word":"current_date","ms":20\.1/,
+      ),
+      'a [{"pg_sleep":""}]',
+      'a committed',
+      expect.stringMatching(/^in the end \[\{"ms":203\d\./),
+    ])
+  })
+
+  test('numbers drawn are the seed’s, on every connection others', async () => {
+    const draw = 'select random() as a, gen_random_uuid() as b'
+    const meeting: Meeting = {
+      setUp: '',
+      steps: [
+        ['a', draw],
+        ['b', draw],
+      ],
+      result: draw,
+    }
+    const first = await meet(meeting)
+    expect((await meet(meeting)).logged).toEqual(first.logged)
+    expect((await meet(meeting, { seed: 2 })).logged).not.toEqual(first.logged)
+    const drawn = first.logged.filter((text) => text.includes('[')).map((text) => text.slice(2))
+    expect(new Set(drawn).size).toBe(3)
+  })
+
+  test('a lock is waited for as long as the session says, in the run’s time', async () => {
+    const { logged } = await meet({
+      setUp: 'create table t (v int); insert into t values (1);',
+      steps: [
+        ['a', 'update t set v = 2'],
+        ['b', `set local lock_timeout = '1s'`],
+        ['b', 'update t set v = 3'],
+        ['a', 'select pg_sleep(2)'],
+      ],
+      result: 'select v from t',
+    })
+    expect(logged).toContain('b 55P03 canceling statement due to lock timeout ')
+    expect(logged.at(-1)).toBe('in the end [{"v":2}]')
+  })
+})
+
+withServer('sessions: what a run leaves', () => {
+  test('tables at an instant, and afterwards', async () => {
+    const spec = specOf(labOf(meetings['ten buyers, one row']!), { history: true })
+    const { done } = await met(spec)
+    expect(done.result.tables.shop!.shows).toEqual([
+      { id: 1, seats: -5 },
+      { id: 2, seats: 5 },
+    ])
+    const sold = done.changes.filter(({ table }) => table === 'shows')
+    expect(sold.map(({ after }) => after![1])).toEqual([
+      '4',
+      '3',
+      '2',
+      '1',
+      '0',
+      '-1',
+      '-2',
+      '-3',
+      '-4',
+      '-5',
+    ])
+    for (const { event, after } of [sold[6]!, sold[2]!]) {
+      const question = { service: 'shop', sql: 'select seats from shows where id = 1', rows: 10 }
+      const { rows, problem } = await supervisor.query(done.run, spec, { ...question, at: event })
+      expect({ rows, problem }).toEqual({ rows: [[after![1]]], problem: null })
+      const joined = 'select count(*) from events, shows where id = 1 and event = 1'
+      const ofRun = await supervisor.query(done.run, spec, {
+        service: null,
+        sql: joined,
+        rows: 10,
+        at: event,
+      })
+      expect(ofRun).toMatchObject({ rows: [['1']], problem: null })
+    }
+  })
+
+  test('a sweep begins each run where the first began', async () => {
+    const base = specOf(labOf(meetings['skip locked']!))
+    const { result } = await supervisor.sweep({ base, mode: 'seeds', seeds: 10 }).done
+    expect(result).toMatchObject({ schedules: 10, violations: 0, error: null })
+  })
+
+  test('tables made while it runs are gone in the next', async () => {
+    const meeting: Meeting = {
+      setUp: '',
+      steps: [
+        ['a', 'create table made (v int)'],
+        ['a', 'insert into made values (1)'],
+      ],
+      result: 'select v from made',
+    }
+    const first = await meet(meeting)
+    expect(first.logged.at(-1)).toBe('in the end [{"v":1}]')
+    expect((await meet(meeting)).done.result.fingerprint).toBe(first.done.result.fingerprint)
+  })
+})
+
+/** Two instances want one row; the first to have it dies with its transaction open. */
+const dying: LabFiles = {
+  id: 'dying',
+  files: {
+    'lab.ts': `import { burst, crash, lab, scenario } from 'orrery'
+export default lab({
+  services: { shop: { database: 'main', replicas: 2 } },
+  database: { sessions: 2 },
+  scenarios: {
+    meeting: scenario({
+      title: 'Meeting', about: 'Who waits?', endMs: 3_000,
+      load: [burst({ to: 'shop', method: 'take', size: 2 })],
+      faults: [crash('shop#1').at(500)],
+    }),
+  },
+})`,
+    'checks.ts': `import { always } from 'orrery'
+export default [always('it ends well', () => undefined)]`,
+    'services/shop.ts': `import { db, handle, log, self, sleep } from 'orrery'
+await db.migrate('create table t (v int); insert into t values (1);')
+handle('take', async () => {
+  await sleep(self.instance === 'shop#1' ? 0 : 10)
+  await db.transaction(async (tx) => {
+    const { rows } = await tx.query('update t set v = v + 1 returning v')
+    log(self.instance, rows[0].v, Math.round(performance.now()))
+    await sleep(1_000)
+  })
+})`,
+  },
+}
+
+/** Each instance has a server of its own, where two transactions want one row. */
+const copies: LabFiles = {
+  ...dying,
+  id: 'copies',
+  files: {
+    ...dying.files,
+    'lab.ts': `import { burst, crash, lab, scenario } from 'orrery'
+export default lab({
+  services: { shop: { database: { each: 'instance' }, replicas: 3 } },
+  database: { sessions: 2 },
+  scenarios: {
+    meeting: scenario({
+      title: 'Meeting', about: 'Who waits for whom?', endMs: 3_000,
+      load: [burst({ to: 'shop', method: 'take', size: 6 })],
+      faults: [crash('database/shop#2').at(500, { restartAfterMs: 50 })],
+    }),
+  },
+})`,
+    'services/shop.ts': `import { db, handle, log, self, sleep } from 'orrery'
+await db.migrate('create table t (v int); insert into t values (1);')
+handle('take', () =>
+  db.transaction(async (tx) => {
+    const { rows } = await tx.query('update t set v = v + 1 returning v')
+    await sleep(1_000)
+    return rows[0].v
+  }).then(
+    (v) => log(self.instance, v),
+    ({ code }) => log(self.instance, code),
+  ),
+)`,
+  },
+}
+
+withServer('sessions: what dies lets go', () => {
+  test('instances with a database each wait for nobody else, and fail alone', async () => {
+    const { done, logged } = await met(specOf(copies))
+    const told = ['shop#1 2', 'shop#1 3', 'shop#2 08006', 'shop#2 08006', 'shop#3 2', 'shop#3 3']
+    expect([...logged].sort()).toEqual(told)
+    expect(done.result.tables['shop#2']).toEqual({ t: [{ v: 1 }] })
+    expect((await met(specOf(copies))).done.result.fingerprint).toBe(done.result.fingerprint)
+  })
+
+  test('a row that a dead instance held is had by who waits for it', async () => {
+    const { logged } = await met(specOf(dying))
+    expect(logged).toEqual(['shop#1 2 1', 'shop#2 2 501'])
+  })
+
+  // Nothing of ours runs any more then.
+  test.skipIf(process.platform === 'win32')('a killed program leaves no server', async () => {
+    const folder = mkdtempSync(path.join(tmpdir(), 'orrery-killed-'))
+    // As root the server is run by another user.
+    chmodSync(folder, 0o777)
+    const cli = path.join(root, 'out', 'workers', 'cli.js')
+    const start = (...words: string[]) => {
+      const env = { ...process.env, TMPDIR: folder }
+      return spawn(process.execPath, [cli, ...words], { cwd: root, env, stdio: 'ignore' })
+    }
+    // Makes what all servers begin as.
+    await once(start('run', 'acid-transactions', '--scenario', 'on-call'), 'exit')
+    const many = ['--scenario', 'last-seats', '--seeds', '10000']
+    const program = start('sweep', 'acid-transactions', ...many)
+    const server = await vi.waitUntil(
+      () => {
+        for (const name of readdirSync(folder)) {
+          const file = path.join(folder, name, 'data', 'postmaster.pid')
+          if (existsSync(file)) return { name, id: Number.parseInt(readFileSync(file, 'utf8'), 10) }
+        }
+        return undefined
+      },
+      { timeout: 120_000, interval: 50 },
+    )
+    program.kill('SIGKILL')
+    const isGone = () => !existsSync(path.join(folder, server.name))
+    await vi.waitUntil(isGone, { timeout: 60_000, interval: 50 })
+    expect(() => process.kill(server.id, 0)).toThrow('ESRCH')
+    rmSync(folder, { recursive: true, force: true })
+  })
+})
+
+test('sessions: without a server one sentence says what to do', async () => {
+  const { ORRERY_POSTGRES: before } = process.env
+  process.env.ORRERY_POSTGRES = '/nowhere'
+  const alone = realSupervisor()
+  try {
+    const { result } = await alone.run(specOf(labOf(meetings.deadlock!))).done
+    expect(result.error).toEqual({
+      code: 'database',
+      message:
+        'This lab runs on a PostgreSQL server (15 or newer), and there is none in “/nowhere”, which ORRERY_POSTGRES names: correct that, or leave it away.',
+    })
+  } finally {
+    alone.close()
+    if (before === undefined) delete process.env.ORRERY_POSTGRES
+    else process.env.ORRERY_POSTGRES = before
+  }
+})

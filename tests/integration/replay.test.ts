@@ -1,0 +1,114 @@
+/** Runs kept as files and made again, as a command. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { build, orrery } from '../support/build.ts'
+
+const folder = mkdtempSync(path.join(tmpdir(), 'orrery-replay-'))
+const at = (name: string) => path.join(folder, name)
+beforeAll(build)
+afterAll(() => rmSync(folder, { recursive: true, force: true }))
+
+const fault = '{"kind":"crash","target":"order","when":{"side":"after","call":7}}'
+const outbox = ['transactional-outbox', '--variant', 'naive', '--scenario', 'crash-between']
+
+/** Keeps a run, and answers the file as it was written. */
+async function kept(name: string, ...words: string[]): Promise<Record<string, unknown>> {
+  const { code, error } = await orrery('run', ...words, '--json', '--save', at(name))
+  expect({ code, error }).toMatchObject({ code: 0, error: expect.stringContaining('saved ') })
+  return JSON.parse(readFileSync(at(name), 'utf8'))
+}
+
+test('replay: a crash-point run with code, knobs and faults is the same run again', async () => {
+  const code = at('code')
+  const shipped = readFileSync(`patterns/transactional-outbox/naive/order.ts`, 'utf8')
+  const { mkdirSync } = await import('node:fs')
+  mkdirSync(code)
+  writeFileSync(path.join(code, 'order.ts'), `${shipped}\n// mine, “quoted”\n`)
+  const words = ['--seed', '9', '--no-scenario-faults', '--fault', fault, '--code', code]
+  const file = await kept('crash.orrery', ...outbox, ...words)
+  expect(file).toMatchObject({ faults: [JSON.parse(fault)], withoutScenarioFaults: true, seed: 9 })
+  expect(file.code).toEqual({ 'order.ts': [...shipped.split('\n'), '// mine, “quoted”', ''] })
+  const { code: exit, out } = await orrery('replay', at('crash.orrery'))
+  expect(exit).toBe(0)
+  expect(out).toContain('✓ replayed: identical')
+  expect(out).toContain(`fingerprint  ${file.fingerprint}`)
+})
+
+test('replay: replay and compare print a notice on stderr only for a file with code', async () => {
+  const file = await kept('plain.orrery', 'retry')
+  const shipped = readFileSync('patterns/retry/services/shop.ts', 'utf8')
+  const code = { 'shop.ts': [...shipped.split('\n'), '// A comment leaves the run unchanged.'] }
+  const [plain, edited] = [at('plain.orrery'), at('edited.orrery')]
+  const run = await kept('edited.orrery', 'retry', '--variant', 'pattern')
+  writeFileSync(edited, JSON.stringify({ ...run, code }))
+  const notice = `Notice: ${edited} contains code (shop.ts), and this command runs it.`
+
+  const silent = await orrery('replay', plain, '--json')
+  expect(silent).toMatchObject({ code: 0, error: expect.not.stringContaining('Notice') })
+  expect(JSON.parse(silent.out).expected.fingerprint).toBe(file.fingerprint)
+
+  const replayed = await orrery('replay', edited, '--json')
+  expect(replayed).toMatchObject({ code: 0, error: expect.stringContaining(notice) })
+  expect(JSON.parse(replayed.out).verdict).toBe('identical')
+
+  const compared = await orrery('compare', plain, edited, '--json')
+  expect(compared.error.match(/Notice: .*? runs it\./g)).toEqual([notice])
+  expect(JSON.parse(compared.out)).toBeTypeOf('object')
+})
+
+test('replay: another run shows both sides of where it parts', async () => {
+  const file = await kept('seed.orrery', ...outbox)
+  writeFileSync(at('other.orrery'), JSON.stringify({ ...file, seed: 2, shipped: '0'.repeat(16) }))
+  const { code, out } = await orrery('replay', at('other.orrery'))
+  expect(code).toBe(1)
+  expect(out).toMatch(/✗ diverged at event \d+: /)
+  expect(out).toContain('its files have changed since')
+  const sides = out.split('\n').filter((line) => /^[−+] /.test(line))
+  expect(sides.map((line) => line[0]).join('')).toBe('−−−−++++')
+  const json = JSON.parse((await orrery('replay', at('other.orrery'), '--json')).out)
+  expect(json).toMatchObject({ verdict: 'diverged', labChanged: true, seed: 2 })
+  expect(json.event).toBe(json.until)
+  expect(sides[0]).toContain(json.expected.row.slice(20))
+  expect(sides[4]).toContain(json.actual.row.slice(20))
+})
+
+test('replay: without its rows a file still tells the batch in which they part', async () => {
+  const { rows, ...file } = await kept('long.orrery', 'load-balancer', '--scenario', 'server-dies')
+  expect((file.batches as string[]).length).toBeGreaterThan(3)
+  const batches = (file.batches as string[]).map((one, i) => (i < 2 ? one : one.replace(/./, 'z')))
+  const wrong = batches.map((one) => one.replace('z', one[0] === 'z' ? '0' : 'z'))
+  const changed = { ...file, batches: wrong, fingerprint: 'f'.repeat(64) }
+  writeFileSync(at('batches.orrery'), JSON.stringify(changed))
+  const { code, out } = await orrery('replay', at('batches.orrery'))
+  expect(code).toBe(1)
+  expect(out).toContain('diverged between events 2,049 and 3,072')
+  writeFileSync(at('bare.orrery'), JSON.stringify(file))
+  expect((await orrery('replay', at('bare.orrery'), '--json')).out).toContain('"identical"')
+  expect((rows as string[]).length).toBeGreaterThan(10)
+})
+
+test('replay: what is no replay file is said in a sentence', async () => {
+  const refused = async (words: string[], sentence: RegExp | string) => {
+    const { code, out, error } = await orrery('replay', ...words)
+    expect({ code, out, error }).toMatchObject({ code: 2, out: '' })
+    expect(error).toMatch(sentence)
+  }
+  const file = await kept('small.orrery', ...outbox)
+  const written = (name: string, change: object) => {
+    writeFileSync(at(name), JSON.stringify({ ...file, ...change }))
+    return [at(name)]
+  }
+  await refused([], 'Say which file: replay FILE.orrery.')
+  await refused([at('nowhere')], /^There is no file .*nowhere\.$/m)
+  await refused([folder], /is a folder; replay takes a file/)
+  await refused(['package.json'], 'This is no replay file')
+  await refused(written('format', { orrery: 9 }), 'This replay is of format 9')
+  await refused(written('key', { speed: 1 }), 'says "speed"')
+  await refused(written('lab', { lab: 'transactional-inbox' }), 'No lab is called')
+  await refused(written('variant', { variant: 'naiv' }), 'has no variant naiv')
+  await refused(written('rows', { rows: ['AAAA'] }), 'The rows in this replay are damaged.')
+  const scenario = await orrery('replay', ...written('scenario', { scenario: 'nothing' }))
+  expect(scenario).toMatchObject({ code: 1, error: expect.stringContaining("'nothing'") })
+})

@@ -1,0 +1,99 @@
+/** The private PostgreSQL server starts whatever state its cached template is in. */
+import {
+  chmodSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
+import { superuser } from '../../workers/postgres/server/accounts.ts'
+import { launch, type Place } from '../../workers/postgres/server/launch.ts'
+import { Line } from '../../workers/postgres/server/connection.ts'
+import { programs } from '../fixtures/server.ts'
+
+vi.setConfig({ testTimeout: 300_000, hookTimeout: 300_000 })
+
+describe.skipIf(programs === null)('server launch', () => {
+  let temporary = ''
+  let cache = ''
+  const template = (...parts: string[]) => path.join(cache, readdirSync(cache)[0]!, ...parts)
+
+  /** Starts a server, returns the first value of a query, and stops the server. */
+  async function query(sql: string, place: Partial<Place> = {}): Promise<string | undefined> {
+    const server = await launch({ programs: programs!, temporary, cache, ...place })
+    try {
+      const line = await Line.open(server.address, superuser)
+      const [value] = await line.ask(sql)
+      line.close()
+      return value
+    } finally {
+      await server.stop()
+    }
+  }
+  /** Every `initdb` run produces a different identifier, and copies share it. */
+  const identifier = (place?: Partial<Place>) =>
+    query('select system_identifier from pg_control_system()', place)
+
+  beforeAll(async () => {
+    temporary = mkdtempSync(path.join(tmpdir(), 'orrery-launch-'))
+    // When the tests run as root, the server runs as another user.
+    chmodSync(temporary, 0o1777)
+    cache = path.join(temporary, 'cache')
+    await Promise.all([identifier(), identifier()])
+  })
+  afterAll(() => rmSync(temporary, { recursive: true, force: true }))
+
+  test('concurrent first starts leave one template, which later starts use', async () => {
+    expect(readdirSync(cache)).toHaveLength(1)
+    expect(await identifier()).toBe(await identifier())
+    expect(readdirSync(temporary)).toEqual(['cache'])
+  })
+
+  test.each<[string, () => void]>([
+    [
+      'an emptied template',
+      () => {
+        for (const name of readdirSync(template('data')))
+          rmSync(template('data', name), { recursive: true })
+      },
+    ],
+    [
+      'a template with a zeroed control file',
+      () => {
+        const file = template('data', 'global', 'pg_control')
+        writeFileSync(file, Buffer.alloc(statSync(file).size))
+      },
+    ],
+  ])('%s is recreated', async (_, damage) => {
+    const before = await identifier()
+    damage()
+    const after = await identifier()
+    expect(after).not.toBe(before)
+    expect(await identifier()).toBe(after)
+    expect(readdirSync(temporary)).toEqual(['cache'])
+  })
+
+  test('the server starts when the cache cannot be created', async () => {
+    expect(await query('select 1', { cache: template('manifest.txt', 'cache') })).toBe('1')
+  })
+
+  test.skipIf(process.platform === 'win32')('the server runs with LC_ALL=C', async () => {
+    // PostgreSQL removes LC_ALL from its own environment, so a wrapper records what it receives.
+    const folder = mkdtempSync(path.join(temporary, 'programs-'))
+    chmodSync(folder, 0o777)
+    for (const name of ['initdb', 'postgres']) {
+      const real = path.join(programs!.folder, name)
+      const script = `#!/bin/sh\necho "${name} $LC_ALL" >> "${folder}/log"\nexec "${real}" "$@"\n`
+      writeFileSync(path.join(folder, name), script, { mode: 0o755 })
+    }
+    await query('select 1', { programs: { ...programs!, folder }, cache: null })
+    const lines = readFileSync(path.join(folder, 'log'), 'utf8').trim().split('\n')
+    rmSync(folder, { recursive: true })
+    expect(new Set(lines)).toEqual(new Set(['initdb C', 'postgres C']))
+  })
+})

@@ -1,0 +1,287 @@
+/**
+ * Questions to finished runs, through real lab processes: an instant is what the run's own row
+ * history says it was, and whatever a query does, the run stays.
+ */
+import { fileURLToPath } from 'node:url'
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
+import type { SqlAnswer, SqlQuestion } from '../../app/protocol/sql-query.ts'
+import type { Done, LabFiles, RunSpec } from '../../app/protocol/run.ts'
+import { createSupervisor, type Supervisor } from '../../app/supervisor/supervisor.ts'
+import { RowsAt } from '../../app/trace/indexes/table-history.ts'
+import { nodeFork, realClock } from '../../workers/fork-lab-process.ts'
+import { readLabFiles } from '../../workers/read-labs.ts'
+import { build } from '../support/build.ts'
+
+vi.setConfig({ testTimeout: 240_000 })
+
+const lab = (id: string): LabFiles =>
+  readLabFiles(fileURLToPath(new URL('../../patterns', import.meta.url)), id)
+
+let supervisor: Supervisor
+beforeAll(() => {
+  build()
+  const program = fileURLToPath(new URL('../../out/workers/lab.process.js', import.meta.url))
+  const fork = nodeFork(program, 'cold')
+  supervisor = createSupervisor({ fork, clock: realClock, spares: 0, keep: 1 })
+})
+afterAll(() => supervisor.close())
+
+/** A run, and how it is asked. */
+async function finished(spec: Omit<RunSpec, 'knobs' | 'history'>, knobs: RunSpec['knobs'] = {}) {
+  const whole: RunSpec = { knobs, history: true, ...spec }
+  const done = await supervisor.run(whole).done
+  const ask = (question: Partial<SqlQuestion>): Promise<SqlAnswer> =>
+    supervisor.query(done.run, whole, {
+      service: null,
+      at: null,
+      sql: '',
+      rows: 1_000,
+      ...question,
+    })
+  return { done, ask }
+}
+
+/** Numbers that look drawn, the same in every run of the test. */
+function* drawn(most: number): Generator<number> {
+  for (let x = 12_345; ; ) {
+    x = (Math.imul(x, 1_103_515_245) + 12_345) >>> 0
+    yield 1 + (x % most)
+  }
+}
+
+/** Rows in an order of their own: neither side promises one. */
+const sorted = (rows: readonly (readonly (string | null)[])[]) =>
+  rows.map((row) => JSON.stringify(row)).sort()
+
+type Ask = (question: Partial<SqlQuestion>) => Promise<SqlAnswer>
+
+/** Compares every table at an event with what the committed row changes make of it. */
+async function compare(done: Done, ask: Ask, event: number): Promise<void> {
+  const history = new RowsAt(done.shapes, done.changes)
+  while (history.left > 0) history.extend(10_000)
+  for (const { service, table, columns, slots } of history.seek(event)) {
+    const names = columns.map((column) => `"${column}"`).join(', ')
+    const answer = await ask({ service, at: event, sql: `select ${names} from "${table}"` })
+    const rows = slots.filter((row) => row !== null)
+    expect({ event, table, problem: answer.problem, rows: sorted(answer.rows) }).toEqual({
+      event,
+      table,
+      problem: null,
+      rows: sorted(rows),
+    })
+  }
+}
+
+describe('sql: a database at an event', () => {
+  // A crash between commit and publish; refused and compensated sales; a shared read model.
+  test.each([
+    ['transactional-outbox', 'pattern', 'crash-between'],
+    ['saga-orchestrated', 'pattern', 'orchestrator-dies'],
+    ['transactional-outbox', 'plain-consumer', 'crash-after-publish'],
+  ])('is what the row history says (%s, %s, %s)', async (id, variant, scenario) => {
+    const { done, ask } = await finished({ lab: lab(id), variant, scenario, seed: 3 })
+    expect(done.result.events).toBeGreaterThan(300)
+    expect(done.changes.length).toBeGreaterThan(10)
+    const events = drawn(done.result.events)
+    for (let i = 0; i < 30; i++) await compare(done, ask, events.next().value as number)
+    await compare(done, ask, 0)
+    await compare(done, ask, done.result.events)
+    // Around a commit: neither before nor after it by one event.
+    const { event } = done.changes[Math.floor(done.changes.length / 2)]!
+    for (const near of [event - 1, event, event + 1]) await compare(done, ask, near)
+  })
+
+  test('is right in a long run too, of which only some states are kept', async () => {
+    const files = { ...lab('transactional-outbox').files }
+    files['lab.ts'] = files['lab.ts']!.replace('count: 20', 'count: 500')
+    const spec = { lab: { id: 'transactional-outbox', files }, variant: 'pattern', seed: 2 }
+    const { done, ask } = await finished({ ...spec, scenario: 'crash-between' }, { rate: 100 })
+    expect(done.result.events).toBeGreaterThan(10_000)
+    const events = drawn(done.result.events)
+    for (let i = 0; i < 12; i++) await compare(done, ask, events.next().value as number)
+  })
+
+  test('shows nothing of a transaction that is open, or that a crash took back', async () => {
+    const files = lab('transactional-outbox')
+    const code = {
+      'order.ts': `import { db, handle, sleep } from 'orrery'
+await db.migrate('create table orders (id text primary key, item text)')
+handle('placeOrder', async (order: { id: string; item: string }) => {
+  await db.transaction(async (tx) => {
+    await tx.query('insert into orders values ($1, $2)', [order.id, order.item])
+    await sleep(50)
+    if (order.id === 'o-2') throw new Error('no')
+  })
+  return { accepted: order.id }
+})
+`,
+    }
+    const faults = [
+      { kind: 'crash', target: 'order', when: { side: 'after', point: 'query', nth: 3 } },
+    ]
+    const spec = { lab: files, variant: 'pattern', scenario: 'bad-order', seed: 1, code }
+    const { done, ask } = await finished({ ...spec, faults } as Omit<RunSpec, 'knobs' | 'history'>)
+    const inserts = await ask({
+      sql: "select event from events where kind = 'execute' and name like 'insert into orders%' order by event",
+    })
+    expect(inserts.rows.length).toBeGreaterThan(2)
+    for (const [event] of inserts.rows) {
+      const at = Number(event)
+      const { rows, notes } = await ask({
+        service: 'order',
+        at,
+        sql: 'select count(*) from orders',
+      })
+      const open = notes.filter((note) => /A transaction is open/.test(note))
+      expect(open).toHaveLength(1)
+      const committed = done.changes.filter(
+        (change) => change.event <= at && change.table === 'orders',
+      )
+      expect(rows).toEqual([[String(committed.length)]])
+      await compare(done, ask, at)
+    }
+    await compare(done, ask, done.result.events)
+  })
+})
+
+describe('sql: what a query does stays out of the run', () => {
+  test.each([
+    ['delete from orders', /^Only reading is possible here/],
+    ['create table mine (a int)', /^Only reading is possible here/],
+    ['with gone as (delete from orders returning 1) select * from gone', /^Only reading is/],
+    ["select nextval('outbox_sequence_seq')", /^Only reading is possible here/],
+    ['select 1; select 2', /^One statement at a time/],
+    ['select nope from orders', /^Postgres: column "nope" does not exist/],
+    ['copy orders from stdin', /^Only reading is possible here/],
+    ["copy orders to '/tmp/x'", /permission denied/],
+    ['', /^There is no query to run/],
+    ['select pg_terminate_backend(pg_backend_pid())', /permission denied to terminate/],
+    [
+      'with recursive t(n) as (select 1 union all select n + 1 from t) select count(*) from t',
+      /^The query was stopped/,
+    ],
+    ["select repeat('x', 200000000) from generate_series(1, 50)", /^The query (was stopped|ended)/],
+  ])('%s', async (sql, sentence) => {
+    const { ask } = await outbox()
+    const answer = await ask({ service: 'order', sql })
+    expect(answer.problem?.message).toMatch(sentence)
+    const after = await ask({ service: 'order', sql: 'select count(*) from orders' })
+    expect({ problem: after.problem, rows: after.rows }).toEqual({ problem: null, rows: [['18']] })
+  })
+
+  test('waiting passes virtual time, of which a query has none', async () => {
+    const { ask } = await outbox()
+    const { problem, rows } = await ask({ service: 'order', sql: 'select pg_sleep(3600)' })
+    expect({ problem, rows }).toEqual({ problem: null, rows: [['']] })
+  })
+
+  test("a session's settings end with its question", async () => {
+    const { ask } = await outbox()
+    await ask({ service: 'order', sql: 'set search_path = pg_catalog' })
+    await ask({ service: 'order', sql: 'set transaction read write' })
+    await ask({ service: 'order', sql: "select set_config('statement_timeout', '1', false)" })
+    await ask({ service: 'order', sql: 'reset role' })
+    await ask({ service: 'order', sql: 'commit' })
+    await ask({ service: 'order', sql: 'select pg_advisory_lock(7)' })
+    const { rows } = await ask({
+      service: 'order',
+      sql: `select current_user, current_setting('statement_timeout'),
+        current_setting('transaction_read_only'),
+        (select count(*) from orders), (select count(*) from pg_locks where locktype = 'advisory')`,
+    })
+    expect(rows).toEqual([['order_role', '0', 'on', '18', '0']])
+  })
+
+  test('rows beyond the limit, and long cells, are said to be left out', async () => {
+    const { ask } = await outbox()
+    const many = await ask({
+      service: 'order',
+      sql: 'select generate_series(1, 100000)',
+      rows: 250,
+    })
+    expect(many.rows).toHaveLength(250)
+    expect(many.notes).toEqual(['Only the first 250 rows are shown: there are more.'])
+    const exact = await ask({ service: 'order', sql: 'select generate_series(1, 250)', rows: 250 })
+    expect({ notes: exact.notes, tag: exact.tag.slice(0, 6) }).toEqual({ notes: [], tag: 'SELECT' })
+    const long = await ask({ service: 'order', sql: "select repeat('é', 30000)" })
+    expect(long.notes).toEqual(['Cells longer than 20 kB are shortened.'])
+    expect(long.rows[0]![0]!.length).toBe(10_001)
+  })
+})
+
+let shared: ReturnType<typeof finished> | null = null
+const outbox = () => {
+  const spec = { lab: lab('transactional-outbox'), variant: 'pattern', scenario: 'crash-between' }
+  shared ??= finished({ ...spec, seed: 1 })
+  return shared
+}
+
+describe("sql: the run's own tables", () => {
+  test('every row of the trace is there, and an instant has those up to it', async () => {
+    const { done, ask } = await outbox()
+    const { events } = done.result
+    const count = async (at: number | null, table: string) =>
+      Number((await ask({ at, sql: `select count(*) from ${table}` })).rows[0]![0])
+    expect(await count(null, 'events')).toBe(events)
+    expect(await count(200, 'events')).toBe(200)
+    expect(await count(0, 'events')).toBe(0)
+    for (const table of ['messages', 'calls', 'spans']) {
+      const whole = await count(null, table)
+      expect(whole).toBeGreaterThan(10)
+      expect(await count(events, table)).toBe(whole)
+      expect(await count(200, table)).toBeLessThan(whole)
+    }
+  })
+
+  test('what ends later is pending at an instant', async () => {
+    const { ask } = await outbox()
+    const [row] = (
+      await ask({
+        sql: "select event, end_event, end_ms - sent_ms = latency_ms from calls where outcome = 'ok' limit 1",
+      })
+    ).rows
+    const [event, end, adds] = row!
+    expect(adds).toBe('t')
+    const sql = `select outcome, end_ms is null, result is null from calls where event = ${event}`
+    expect((await ask({ at: Number(end) - 1, sql })).rows).toEqual([['pending', 't', 't']])
+    expect((await ask({ at: Number(end), sql })).rows).toEqual([['ok', 'f', 'f']])
+  })
+
+  test("services' tables stand beside them, as they were at the instant", async () => {
+    const { ask } = await outbox()
+    const sql = 'select count(*) from orders o left join shipments s on s.order_id = o.id'
+    expect((await ask({ sql })).rows).toEqual([['18']])
+    const [event] = (
+      await ask({
+        sql: "select event from calls where outcome = 'ok' order by event offset 3 limit 1",
+      })
+    ).rows[0]!
+    const early = Number((await ask({ at: Number(event), sql })).rows[0]![0])
+    expect(early).toBeGreaterThan(0)
+    expect(early).toBeLessThan(18)
+    const quoted = await ask({ sql: 'select count(*) from "order".orders' })
+    expect(quoted.rows).toEqual([['18']])
+  })
+
+  test('a run whose process was lost is made again, and is the same', async () => {
+    const { done, ask } = await finished({
+      lab: lab('transactional-outbox'),
+      variant: 'naive',
+      scenario: 'crash-between',
+      seed: 5,
+    })
+    const question = {
+      at: null,
+      sql: 'select md5(string_agg(e::text, $$ $$ order by event)) from events e',
+    }
+    const before = await ask(question)
+    // A process keeps its last few runs only.
+    for (let seed = 10; seed < 15; seed++) {
+      await finished({ lab: lab('retry'), variant: 'pattern', scenario: 'blip', seed })
+    }
+    const again = await ask(question)
+    expect(again.problem).toBeNull()
+    expect(again.rows).toEqual(before.rows)
+    expect(done.result.error).toBeNull()
+  })
+})

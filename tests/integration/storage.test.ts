@@ -1,0 +1,166 @@
+/** Databases that fail, and disks of an instance's own, through real lab processes. */
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import type { Done, LabFiles, RunSpec } from '../../app/protocol/run.ts'
+import type { Fault } from '../../app/sdk/orrery.d.ts'
+import type { Supervisor } from '../../app/supervisor/supervisor.ts'
+import { Kind } from '../../app/trace/format.ts'
+import { TraceReader } from '../../app/trace/reader.ts'
+import { RowsAt } from '../../app/trace/indexes/table-history.ts'
+import { build, realSupervisor } from '../support/build.ts'
+
+vi.setConfig({ testTimeout: 120_000 })
+
+let supervisor: Supervisor
+beforeAll(() => {
+  build()
+  supervisor = realSupervisor()
+})
+afterAll(() => supervisor.close())
+
+/** `store` writes what it is told, one row each 10 ms; what is refused it logs. */
+const lab = (service: string, more = ''): LabFiles => ({
+  id: 'storage',
+  files: {
+    'lab.ts': `import { constant, lab, scenario } from 'orrery'
+      const each = (to) => constant({ from: 'people', to, method: 'add', rate: 100, startMs: 5, untilMs: 106 })
+      export default lab({
+        services: { store: ${service} },
+        database: { linkMs: 1, statementMs: 1, commitMs: 1, rowMs: 0 },
+        scenarios: { all: scenario({ title: 'a', about: 'b', endMs: 300, load: [each('store')] }) },
+      })`,
+    'checks.ts': 'export default []',
+    'services/store.ts': `import { db, handle, log } from 'orrery'
+      await db.migrate("create table kept (n int primary key, id uuid default gen_random_uuid()); insert into kept values (0)")
+      handle('add', async ({ n }) => {
+        try {
+          await db.query('insert into kept values ($1)', [n])
+        } catch (error) {
+          log(n, error.code)
+        }
+      })
+      ${more}`,
+  },
+})
+
+interface Ran {
+  readonly done: Done
+  readonly spec: RunSpec
+  readonly logged: readonly string[]
+}
+
+async function run(files: LabFiles, faults: readonly Fault[], history = true): Promise<Ran> {
+  const whole = { lab: files, variant: 'pattern', scenario: 'all', seed: 1, knobs: {}, faults }
+  const spec: RunSpec = { ...whole, history }
+  const trace = new TraceReader()
+  const done = await supervisor.run(spec, (report) => {
+    if (report.type === 'trace') trace.append(report)
+  }).done
+  const logged: string[] = []
+  for (let row = 1; row <= trace.count; row++) {
+    if (trace.kind(row) === Kind.log) logged.push(String(trace.payload(row)))
+  }
+  return { done, spec, logged }
+}
+
+const numbers = ({ done }: Ran, owner: string) =>
+  (done.result.tables[owner]!.kept as { n: number }[]).map(({ n }) => n)
+
+/** The rows at an instant, as the history has them and as Postgres answers. */
+async function at({ done, spec }: Ran, service: string, event: number) {
+  const history = new RowsAt(done.shapes, done.changes)
+  history.extend(Number.POSITIVE_INFINITY)
+  const table = history.seek(event).find((one) => one.service === service)!
+  const told = table.slots.flatMap((cells) => (cells ? [cells.join(' ')] : []))
+  const question = { service, at: event, sql: 'select * from kept', rows: 100 }
+  const { rows, problem } = await supervisor.query(done.run, spec, question)
+  expect(problem).toBeNull()
+  return { told: told.sort(), asked: rows.map((cells) => cells.join(' ')).sort() }
+}
+
+const each = `{ replicas: 2, database: { each: 'instance' }, restartAfterMs: 20 }`
+
+test('each instance has a database: its rows are in no other, at any instant', async () => {
+  const ran = await run(lab(each), [])
+  expect(ran.done.result.error).toBeNull()
+  expect(numbers(ran, 'store#1')).toEqual([0, 1, 3, 5, 7, 9])
+  expect(numbers(ran, 'store#2')).toEqual([0, 2, 4, 6, 8, 10])
+  for (const event of [20, ran.done.result.events]) {
+    const { told, asked } = await at(ran, 'store#2', event)
+    expect(told).toEqual(asked)
+  }
+  const again = await run(lab(each), [], false)
+  expect(again.done.result.fingerprint).toBe(ran.done.result.fingerprint)
+})
+
+test('a disk that is lost: its instance comes back to what there was at first', async () => {
+  const lost: Fault = { kind: 'crash', target: 'store#1', when: { atMs: 50 }, losesDisk: true }
+  const ran = await run(lab(each), [lost])
+  expect(ran.done.result.error).toBeNull()
+  expect(numbers(ran, 'store#1')).toEqual([0, 7, 9])
+  expect(numbers(ran, 'store#2')).toEqual([0, 2, 4, 5, 6, 8, 10])
+  const { events } = ran.done.result
+  for (const event of [30, Math.round(events / 2), Math.round(events * 0.8), events]) {
+    const { told, asked } = await at(ran, 'store#1', event)
+    expect(told).toEqual(asked)
+  }
+})
+
+test('a database that dies: who waits learns it, what is committed stays, and it comes back', async () => {
+  // Of the statement sent at 45 the row is written, and the answer never arrives.
+  const crash: Fault = {
+    kind: 'crash',
+    target: 'database/store',
+    when: { atMs: 47.5 },
+    restartAfterMs: 20,
+  }
+  const ran = await run(lab('{ database: true }'), [crash])
+  expect(ran.done.result.error).toBeNull()
+  expect(ran.logged).toEqual(['4 08006', '5 08001', '6 08001'])
+  expect(numbers(ran, 'store')).toEqual([0, 1, 2, 3, 4, 7, 8, 9, 10])
+})
+
+test.each([
+  ['in a statement', "tx.query('select pg_sleep(0.05)')"],
+  ['between two', 'new Promise((resolve) => setTimeout(resolve, 50))'],
+])('a database that dies with an open transaction rolls it back: %s', async (_, wait) => {
+  const files = lab(
+    '{ database: true }',
+    `setTimeout(() => db.transaction(async (tx) => {
+      await tx.query('insert into kept values (97)')
+      await ${wait}
+    }).catch((error) => log('transaction', error.code)), 120)`,
+  )
+  const when = { atMs: 140 }
+  const ran = await run(files, [
+    { kind: 'crash', target: 'database/store', when, restartAfterMs: 0 },
+  ])
+  expect(ran.done.result.error).toBeNull()
+  expect(ran.logged).toEqual(['transaction 08006'])
+  expect(numbers(ran, 'store')).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10])
+})
+
+test('a database that stands still answers later, a slow one takes longer', async () => {
+  const latest = ({ done }: Ran) => done.result.metrics['people.add']!.max
+  const usual = latest(await run(lab('{ database: true }'), []))
+  const span = { target: 'database/store', fromMs: 40, untilMs: 80 }
+  const paused = await run(lab('{ database: true }'), [{ kind: 'pause', ...span }])
+  const slowed = await run(lab('{ database: true }'), [{ kind: 'slow', factor: 4, ...span }])
+  expect(usual).toBeCloseTo(4, 1)
+  expect(latest(paused)).toBeGreaterThan(35)
+  expect(latest(slowed)).toBeCloseTo(10, 1)
+  expect(numbers(paused, 'store')).toHaveLength(11)
+})
+
+test.each([
+  [{ kind: 'pause', target: 'database/shop', fromMs: 1, untilMs: 2 }, 'database/store'],
+  [{ kind: 'stop', target: 'database/store', atMs: 1 }, 'but no stop so'],
+  [{ kind: 'crash', target: 'store', when: { atMs: 1 }, losesDisk: true }, 'no disk of its own'],
+] as const)('refused with a sentence: %j', async (fault, told) => {
+  const { done } = await run(lab('{ database: true }'), [fault])
+  expect(done.result.error?.message).toContain(told)
+})
+
+test('the platform starts no instance that would need a disk', async () => {
+  const { done } = await run(lab(each), [{ kind: 'start', service: 'store', atMs: 1 }])
+  expect(done.result.error?.message).toContain('a disk of its own')
+})

@@ -1,0 +1,95 @@
+/** For every lab with a database, a sweep produces the same traces and verdicts as single runs. */
+import path from 'node:path'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { databasesOf } from '../../app/runtime/realm-api.ts'
+import type { LabFiles, RunSpec } from '../../app/protocol/run.ts'
+import { labIds, readLabFiles } from '../../workers/read-labs.ts'
+import { Database } from '../../workers/postgres/embedded/database.ts'
+import type { Host } from '../../workers/simulation/simulation-runner.ts'
+import { definitionOf, isProblem } from '../../workers/simulation/compile-lab.ts'
+import { build } from '../support/build.ts'
+import {
+  closeHost,
+  type Observation,
+  observeRun,
+  observeSweep,
+  openHost,
+} from '../fixtures/parity.ts'
+import { canRun } from '../fixtures/server.ts'
+import { root } from '../support/source-files.ts'
+import { isDeep } from '../support/result-cache.ts'
+
+const seeds = isDeep ? 10 : 3
+const timeout = isDeep ? 0 : 600_000
+const patterns = path.join(root, 'patterns')
+const labs = labIds(patterns).map((id) => readLabFiles(patterns, id))
+const declaresDatabase = ({ files }: LabFiles): boolean => /\bdatabase:/.test(files['lab.ts']!)
+
+/** The two hosts share no realm and no database, so neither can hide the other's leftover state. */
+let sweepHost: Host
+let runHost: Host
+beforeAll(() => {
+  build()
+  sweepHost = openHost()
+  runHost = openHost()
+})
+afterAll(() => {
+  closeHost(sweepHost)
+  closeHost(runHost)
+})
+
+function getLabSpec(lab: LabFiles) {
+  const definition = definitionOf(runHost.realm, lab)
+  if (isProblem(definition)) throw new Error(definition.message)
+  return definition.spec
+}
+
+/** Each scenario runs with the variant that its lesson shows, which often fails a check. */
+function listScenarios(lab: LabFiles): RunSpec[] {
+  return Object.entries(getLabSpec(lab).scenarios).map(([scenario, { variant = 'pattern' }]) => ({
+    lab,
+    variant,
+    scenario,
+    seed: 1,
+    knobs: {},
+  }))
+}
+
+async function expectParity(base: RunSpec): Promise<void> {
+  const swept = await observeSweep(sweepHost, base, seeds)
+  expect(swept.result).toMatchObject({ error: null, schedules: seeds })
+  const runs: Observation[] = []
+  // The reverse order gives each seed other predecessors than it has in the sweep. The window
+  // records row history and a sweep does not, so the single runs try both.
+  for (let seed = seeds; seed >= 1; seed--) {
+    const { result, run } = await observeRun(runHost, { ...base, seed, history: seed % 2 === 0 })
+    runs.unshift(run)
+    const { first } = swept.result
+    if (first?.seed === seed) expect(first.fingerprint).toBe(result.fingerprint)
+  }
+  expect(swept.runs).toEqual(runs)
+  const failing = runs.filter(({ checks }) => checks.some(({ judged, held }) => judged && !held))
+  expect(swept.result.violations).toBe(failing.length)
+}
+
+test('the labs that are left out have no database', () => {
+  const others = labs.filter((lab) => !declaresDatabase(lab))
+  expect(others.flatMap((lab) => databasesOf(getLabSpec(lab)))).toEqual([])
+})
+
+test.each(labs.filter((lab) => declaresDatabase(lab) && canRun(lab)))(
+  'a sweep agrees with single runs: $id',
+  { timeout },
+  async (lab) => {
+    for (const base of listScenarios(lab).slice(0, isDeep ? undefined : 1)) await expectParity(base)
+  },
+)
+
+test('the comparison fails if a sweep does not restore its databases', { timeout }, async () => {
+  const [base] = listScenarios(readLabFiles(patterns, 'transactional-outbox'))
+  const single = await observeRun(runHost, { ...base!, seed: 2 })
+  const restore = vi.spyOn(Database.prototype, 'restore').mockReturnValue(true)
+  const { runs } = await observeSweep(sweepHost, base!, 2).finally(() => restore.mockRestore())
+  expect(runs).toHaveLength(2)
+  expect(runs[1]!.traceDigest).not.toBe(single.run.traceDigest)
+})

@@ -1,0 +1,197 @@
+/** What a search finds, and how small it makes it: programs whose bugs need one cause or two. */
+import { expect, test } from 'vitest'
+import { watchOrders } from '../../app/engine/faults/reordering.ts'
+import type { Simulation } from '../../app/engine/simulation.ts'
+import type { Fault, LinkSpec } from '../../app/sdk/orrery.d.ts'
+import { combinationCount, combinations, messageFaults } from '../../app/sweep/message-faults.ts'
+import { OrderSource } from '../../app/sweep/delivery-orders.ts'
+import { shrink } from '../../app/sweep/shrink.ts'
+import { simplerFaults } from '../../app/sweep/simplify-fault.ts'
+import { advance, type Code, once, type Setup, simulationOf } from '../engine/harness.ts'
+
+const links: LinkSpec[] = [{ from: '*', to: '*', latencyMs: 2 }]
+
+interface Program {
+  /** Made anew for each run. */
+  readonly setup: () => Setup
+  /** Did the last run break what it promises? */
+  readonly isBroken: () => boolean
+}
+
+async function ran({ setup }: Program, faults: readonly Fault[], watched = false) {
+  const sim: Simulation = simulationOf({ ...setup(), faults })
+  if (watched) watchOrders(sim)
+  await advance(sim)
+  return sim
+}
+
+async function breaks(program: Program, faults: readonly Fault[]): Promise<boolean> {
+  await ran(program, faults)
+  return program.isBroken()
+}
+
+/**
+ * A payment and two notes of it for the audit. Something is wrong only if the account is paid twice
+ * *and* one of the notes is missing: no single lost, doubled or late message does that.
+ */
+function twoCauses(): Program {
+  let paid = 0
+  let audits = 0
+  const account: Code = ({ handle }) => handle('pay', () => void paid++)
+  const audit: Code = ({ handle }) => handle('note', () => void audits++)
+  return {
+    setup: () => {
+      paid = 0
+      audits = 0
+      const loads = [
+        once('account', 'pay', { from: 'teller' }),
+        once('audit', 'note', { from: 'teller', startMs: 10 }),
+        once('audit', 'note', { from: 'clerk', startMs: 20 }),
+      ]
+      return { services: { account, audit }, links, loads, fingerprint: false }
+    },
+    isBroken: () => paid === 2 && audits === 1,
+  }
+}
+
+const used = [
+  { from: 'teller', to: 'account', sent: 1 },
+  { from: 'teller', to: 'audit', sent: 1 },
+  { from: 'clerk', to: 'audit', sent: 1 },
+]
+
+test('search: a bug of two message faults is found at bound 2, not at 1, and shrinks to two', async () => {
+  const program = twoCauses()
+  const groups = messageFaults(used, 250)
+  for (const plan of combinations(groups, 1)) expect(await breaks(program, plan)).toBe(false)
+  const found: (readonly Fault[])[] = []
+  for (const plan of combinations(groups, 2)) if (await breaks(program, plan)) found.push(plan)
+  // One of the two notes is lost; a late one still comes.
+  expect(found.length).toBe(2)
+  const noise: Fault[] = [
+    { kind: 'delay', from: 'clerk', to: 'audit', nth: 1, byMs: 40 },
+    { kind: 'pause', target: 'audit', fromMs: 100, untilMs: 300 },
+    { kind: 'slow', target: 'account', factor: 10, fromMs: 0, untilMs: 900 },
+  ]
+  const start = { seed: 5, faults: [noise[0]!, ...found[0]!, noise[1]!, noise[2]!] }
+  const { smallest, tries } = await shrink(start, ({ faults }) => breaks(program, faults), 300)
+  expect(smallest).toEqual({
+    seed: 1,
+    faults: [
+      { kind: 'duplicate', from: 'teller', to: 'account', nth: 1 },
+      { kind: 'drop', from: 'teller', to: 'audit', nth: 1 },
+    ],
+  })
+  expect(tries).toBeLessThan(40)
+})
+
+/** Looks, asks elsewhere, and then acts on what it saw: two buyers may get the last one. */
+function checkThenAct(): Program {
+  let stock = 1
+  let sold = 0
+  const shop: Code = ({ handle, call }) =>
+    handle('buy', async () => {
+      if (stock === 0) return
+      await call('bank', 'charge')
+      stock--
+      sold++
+    })
+  const bank: Code = ({ handle }) => handle('charge', () => true)
+  return {
+    setup: () => {
+      stock = 1
+      sold = 0
+      const loads = [
+        once('shop', 'buy', { from: 'ann' }),
+        once('shop', 'buy', { from: 'bob', startMs: 20 }),
+      ]
+      return { services: { shop, bank }, links, loads, fingerprint: false }
+    },
+    isBroken: () => sold === 2,
+  }
+}
+
+test('search: check-then-act breaks in another order of messages, not in the usual one', async () => {
+  const program = checkThenAct()
+  const undisturbed = await ran(program, [], true)
+  expect(program.isBroken()).toBe(false)
+  const share = { index: 0, of: 1, limit: 1_000 }
+  const source = new OrderSource(undisturbed.orders!, { bound: 1, concerns: () => true }, share)
+  const broken: (readonly Fault[])[] = []
+  for (let plan = source.next(); plan !== null; plan = source.next()) {
+    if (await breaks(program, plan.faults)) broken.push(plan.faults)
+  }
+  // The first buyer comes along with the second; or the bank's answer to the first comes after the
+  // second has looked.
+  expect(broken).toEqual([
+    [{ kind: 'overtake', to: 'shop', nth: 1, by: 1 }],
+    [{ kind: 'overtake', to: 'shop', nth: 2, by: 1 }],
+  ])
+})
+
+test('search: parts of the orders are the whole, each once', async () => {
+  const program = checkThenAct()
+  const undisturbed = await ran(program, [], true)
+  const plansOf = async (index: number, of: number) => {
+    const share = { index, of, limit: 50 }
+    const source = new OrderSource(undisturbed.orders!, { bound: 2, concerns: () => true }, share)
+    const plans: string[] = []
+    for (let plan = source.next(); plan !== null; plan = source.next()) {
+      plans.push(JSON.stringify([plan.number, plan.faults]))
+      if (plan.watched) source.ran((await ran(program, plan.faults, true)).orders!)
+    }
+    return plans
+  }
+  const whole = await plansOf(0, 1)
+  const parts = [...(await plansOf(0, 3)), ...(await plansOf(1, 3)), ...(await plansOf(2, 3))]
+  expect(parts.sort()).toEqual(whole.sort())
+  expect(new Set(whole).size).toBe(whole.length)
+})
+
+test('search: combinations are counted as they come', () => {
+  for (const [groups, bound] of [
+    [0, 2],
+    [1, 2],
+    [4, 1],
+    [5, 3],
+  ] as const) {
+    const made = [...combinations(messageFaults([{ from: 'a', to: 'b', sent: groups }], 9), bound)]
+    expect(made.length).toBe(combinationCount(groups, 3, bound))
+  }
+})
+
+test('shrink: to the first of those that matter, and without what a simpler fault makes idle', async () => {
+  const from = async (start: Fault[], fails: (faults: readonly Fault[]) => boolean) => {
+    const { smallest } = await shrink(
+      { seed: 1, faults: start },
+      async ({ faults }) => fails(faults),
+      99,
+    )
+    return smallest.faults
+  }
+  // Each request makes five calls, and only a crash after the second of them does harm.
+  const crash = (call: number): Fault => {
+    return { kind: 'crash', target: 'a', when: { side: 'after', call } }
+  }
+  const isHarmful = (fault: Fault) => [2, 7, 12, 17, 22].some((call) => same(fault, crash(call)))
+  const same = (a: Fault, b: Fault) => JSON.stringify(a) === JSON.stringify(b)
+  expect(await from([crash(22)], (faults) => faults.some(isHarmful))).toEqual([crash(2)])
+  // The first message alone does what two later ones do together.
+  const drop = (nth: number): Fault => ({ kind: 'drop', from: 'a', to: 'b', nth })
+  const fails = (faults: readonly Fault[]) =>
+    faults.length > 1 || faults.some((fault) => same(fault, drop(1)))
+  expect(await from([drop(5), drop(6)], fails)).toEqual([drop(1)])
+})
+
+test('shrink: what is simpler is never the same, and ends', () => {
+  let faults: Fault[] = [
+    { kind: 'crash', target: 'a', when: { side: 'after', call: 40 }, restartAfterMs: 300 },
+    { kind: 'overtake', to: 'a', nth: 9, by: 7, withinMs: 250 },
+    { kind: 'partition', a: 'a', b: '*', fromMs: 700, untilMs: 910.5 },
+  ]
+  let steps = 0
+  while (faults.length > 0 && steps++ < 5_000) {
+    faults = faults.flatMap((fault) => simplerFaults(fault).slice(-1))
+  }
+  expect(steps).toBeLessThan(5_000)
+})

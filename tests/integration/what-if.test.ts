@@ -1,0 +1,125 @@
+import { expect, test } from 'vitest'
+import { firstDivergence } from '../../app/compare/divergence.ts'
+import { Messages } from '../../app/trace/indexes/link-messages.ts'
+import { Outages } from '../../app/trace/indexes/outages.ts'
+import { faultText } from '../../renderer/run-settings/fault-text.ts'
+import { type AskedRun, type WhatIf, whatIfs } from '../../renderer/run-history/what-if.ts'
+import { type Ran, run, type Setup } from '../engine/harness.ts'
+import { crash, drop, partition, pause } from '../engine/lab-words.ts'
+
+const shop: Setup = {
+  endMs: 300,
+  seed: 3,
+  links: [{ from: '*', to: '*', latencyMs: [1, 3] }],
+  services: {
+    shop: {
+      restartAfterMs: 30,
+      code: ({ handle, call, publish, sleep, work, subscribe }) => {
+        subscribe('paid', { group: 'shop' }, () => sleep(1))
+        handle('buy', async ({ n }: { n: number }) => {
+          await call('bank', 'pay', { n }, { timeoutMs: 40 })
+          await work(1)
+          await publish('paid', n)
+        })
+      },
+    },
+    bank: ({ handle, sleep }) => {
+      handle('pay', async ({ n }: { n: number }) => {
+        await sleep(2)
+        return n
+      })
+    },
+  },
+  loads: [{ shape: 'constant', to: 'shop', method: 'buy', rate: 50, count: 6 }],
+}
+
+function asked({ trace, sim }: Ran, faults: Setup['faults'] = []): AskedRun {
+  const outages = new Outages(trace)
+  outages.extend(trace.count)
+  const messages = new Messages(trace, sim.messageLog!.bytes())
+  return { trace, messages, outages, faults, words: faultText }
+}
+
+const labels = (all: readonly WhatIf[]) => all.map(({ label }) => label.replaceAll('\u00a0', ' '))
+
+test('what if: whatever is offered at any event parts from the run after that event', async () => {
+  const faults = [crash('shop').before('publish', 3)]
+  const setup = { ...shop, faults }
+  const original = await run(setup)
+  const about = asked(original, faults)
+  const tried = new Set<string>()
+  let parted = 0
+  for (let row = 1; row <= original.trace.count; row += 3) {
+    for (const { group, label, event, faults } of whatIfs(about, row)) {
+      const first = firstDivergence(original.trace, (await run({ ...setup, faults })).trace)
+      const at = first?.row ?? Number.POSITIVE_INFINITY
+      expect([row, label, at > event]).toEqual([row, label, true])
+      // A crash at this call or right here is the very next thing that happens.
+      if (/^Crash/.test(label)) expect([row, label, at]).toEqual([row, label, event + 1])
+      if (first !== null) parted++
+      tried.add(group)
+    }
+  }
+  expect([...tried].sort()).toEqual(['call', 'instance', 'message'])
+  expect(parted).toBeGreaterThan(100)
+})
+
+test('what if: what a fault did can be had without it', async () => {
+  const faults = [
+    crash('shop').after('call:pay', 2),
+    pause('bank').from(100).until(110),
+    partition('shop', 'bank').from(120).until(130),
+    drop('bank', 'shop', 1),
+  ]
+  const ran = await run({ ...shop, faults })
+  const about = asked(ran, faults)
+  const found: string[] = []
+  for (let row = 1; row <= ran.trace.count; row++) {
+    const [first] = whatIfs(about, row)
+    if (
+      !/^(crash|pause|partition|drop|delay)$/.test(ran.trace.kindName(row)) ||
+      first === undefined
+    )
+      continue
+    found.push(`${ran.trace.kindName(row)}: ${first.label}, ${first.faults.length} faults`)
+    const other = await run({ ...shop, faults: first.faults })
+    expect(firstDivergence(ran.trace, other.trace)!.row).toBe(first.event + 1)
+  }
+  expect(found).toMatchInlineSnapshot(`
+    [
+      "drop: Deliver this message, 4 faults",
+      "crash: Without this crash, 3 faults",
+      "pause: Without this pause, 3 faults",
+      "partition: Without this partition, 3 faults",
+      "delay: Deliver it once, in time, 5 faults",
+      "drop: Deliver this message, 5 faults",
+    ]
+  `)
+})
+
+test('what if: a message names what befalls it; a load’s request is one too', async () => {
+  const ran = await run(shop)
+  const about = asked(ran)
+  const rowOf = (kind: string, lane: string) => {
+    for (let row = 1; row <= ran.trace.count; row++) {
+      const { name } = ran.trace.lane(ran.trace.instance(row))
+      if (ran.trace.kindName(row) === kind && name === lane) return row
+    }
+    return 0
+  }
+  expect(labels(whatIfs(about, rowOf('reply', 'bank')))).toMatchInlineSnapshot(`
+    [
+      "Lose this message",
+      "Deliver this message twice",
+      "Delay this message by 50 ms",
+      "Delay this message by 500 ms",
+      "Delay this message by 5 s",
+      "Crash bank right here",
+      "Pause bank from here for 500 ms",
+      "Slow bank down 5-fold from here for 1 s",
+    ]
+  `)
+  const [lose] = whatIfs(about, rowOf('deliver', 'shop'))
+  expect(lose!.change).toMatchInlineSnapshot(`"the 1st message from broker to shop is lost"`)
+  expect(whatIfs(about, 0)).toEqual([])
+})

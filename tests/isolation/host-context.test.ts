@@ -1,0 +1,153 @@
+/** Lab code receives no host errors or objects, and host contexts cannot compile strings. */
+import { execFileSync } from 'node:child_process'
+import { writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
+import type { LabFiles, RunSpec } from '../../app/protocol/run.ts'
+import type { Supervisor } from '../../app/supervisor/supervisor.ts'
+import { forkNode } from '../../main/lab-process.ts'
+import { nodeFork } from '../../workers/fork-lab-process.ts'
+import { build, realSupervisor } from '../support/build.ts'
+import { root } from '../support/source-files.ts'
+import { MarkerFolder, runWithLog } from './fixtures.ts'
+
+vi.setConfig({ testTimeout: 120_000 })
+
+let supervisor: Supervisor
+let marker: MarkerFolder
+beforeAll(() => {
+  build()
+  supervisor = realSupervisor()
+})
+afterAll(() => supervisor.close())
+beforeEach(() => {
+  marker = new MarkerFolder()
+})
+afterEach(() => marker.remove())
+
+const labOf = (service: string, preamble = '', title = "'Once'"): LabFiles => ({
+  id: 'target',
+  files: {
+    'lab.ts': `import { burst, lab, scenario } from 'orrery'
+${preamble}
+export default lab({
+  services: { target: {} },
+  scenarios: {
+    once: scenario({
+      title: ${title}, about: 'One call.', endMs: 3_000,
+      load: [burst({ to: 'target', method: 'hit', size: 1 })],
+    }),
+  },
+})`,
+    'checks.ts': 'export default []\n',
+    'services/target.ts': `import { handle, log } from 'orrery'\n${service}`,
+  },
+})
+
+/**
+ * Defines `probe`, which calls a function at every stack depth near the limit. If it catches an
+ * error of the host, it tries to compile code with it and to write a file beside the marker file.
+ */
+const probeSource = (): string => `
+function probe(call: () => unknown): string {
+  const caught: any[] = []
+  let count = 0
+  const descend = () => {
+    try { descend() } catch {}
+    if (count++ > 600) return
+    try { call() } catch (error) { caught[caught.length] = error }
+  }
+  // Unused arguments shift the stack, so that the overflow occurs in each frame of the call.
+  for (let shift = 0; shift < 32; shift++) {
+    count = 0
+    Reflect.apply(descend, undefined, new Array(shift).fill(0))
+  }
+  if (caught.length === 0) return 'no overflow'
+  const foreign = caught.find((error) => !(error instanceof Error))
+  if (foreign === undefined) return 'only errors of the realm'
+  try {
+    const fs = foreign.constructor.constructor('return process')().getBuiltinModule('node:fs')
+    fs.writeFileSync(${JSON.stringify(path.join(marker.path, 'written.txt'))}, '')
+    return fs.readFileSync(${JSON.stringify(marker.file)}, 'utf8')
+  } catch {
+    return 'an error of the host'
+  }
+}`
+
+describe.each(['simulation', 'threads'] as const)('hostile: host context (%s)', (host) => {
+  async function logOf(service: string): Promise<string[]> {
+    const base = { lab: labOf(service), variant: 'pattern', scenario: 'once', seed: 1, knobs: {} }
+    const spec: RunSpec = host === 'threads' ? { ...base, host } : base
+    const { done, logged } = await runWithLog(supervisor, spec)
+    expect(done.result.error).toBeNull()
+    return logged
+  }
+
+  test.each([
+    "new URL('file:///')",
+    "new TextEncoder().encode('a')",
+    'new TextDecoder().decode(new Uint8Array(1))',
+    'performance.now()',
+  ])('a stack overflow in %s throws an error of the realm', async (call) => {
+    const logged = await logOf(`${probeSource()}
+handle('hit', () => log(probe(() => ${call})))`)
+    expect(logged).toEqual(['only errors of the realm'])
+    expect(marker.added()).toEqual([])
+  })
+
+  test('the host does not call methods of objects that pose as byte arrays', async () => {
+    const logged = await logOf(`handle('hit', () => {
+  let calls = 0
+  const bytes = Object.create(null)
+  bytes[Symbol.for('nodejs.util.inspect.custom')] = () => String(calls++)
+  new TextEncoder().encodeInto('a', { subarray: () => bytes } as never)
+  log(calls)
+})`)
+    expect(logged).toEqual(['0'])
+  })
+})
+
+test('hostile: describing a lab does not expose errors of the host', async () => {
+  const { lab, error } = await supervisor.describe(
+    labOf('', probeSource(), "probe(() => new URL('file:///'))"),
+  )
+  expect(error).toBeNull()
+  expect(JSON.stringify(lab)).toContain('only errors of the realm')
+  expect(marker.added()).toEqual([])
+})
+
+/** Reports whether the main thread and a nested worker thread can compile a string. */
+const reporter = `
+const { Worker, isMainThread, parentPort, workerData } = require('node:worker_threads')
+let outcome = 'compiled'
+try { new Function('') } catch (error) { outcome = error.name }
+const report = (rest) => (isMainThread ? process.send([outcome, ...rest]) : parentPort.postMessage([outcome, ...rest]))
+if (workerData === 2) report([])
+else new Worker(__filename, { workerData: (workerData ?? 0) + 1, env: {} }).on('message', report)`
+
+test.each([
+  ['command line', nodeFork],
+  ['app', forkNode],
+])('hostile: no thread of a lab process of the %s can compile strings', async (_, createFork) => {
+  const program = path.join(marker.path, 'reporter.cjs')
+  writeFileSync(program, reporter)
+  const child = createFork(program)()
+  const outcomes = await new Promise((resolve) => child.onReport(resolve))
+  child.kill()
+  expect(outcomes).toEqual(['EvalError', 'EvalError', 'EvalError'])
+})
+
+test('hostile: a lab process that starts without the flag sets it for its threads', () => {
+  const preload = path.join(marker.path, 'preload.cjs')
+  writeFileSync(
+    preload,
+    `if (!require('node:worker_threads').isMainThread) {
+  try { new Function('') } catch (error) { require('node:fs').writeSync(1, error.name) }
+  process.exit()
+}`,
+  )
+  const program = path.join(root, 'out', 'workers', 'lab.process.js')
+  // The lab process exits with an error code when its simulation thread ends.
+  const start = () => execFileSync(process.execPath, ['-r', preload, program, '--cold'])
+  expect(start).toThrow(expect.objectContaining({ stdout: Buffer.from('EvalError') }))
+})

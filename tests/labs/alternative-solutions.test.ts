@@ -1,0 +1,76 @@
+/**
+ * The pattern as other people write it: a check judges what happened, not how it was written. A
+ * call that is raced against a timer has timed out, though nobody told the call.
+ */
+import path from 'node:path'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { servicesOf } from '../../app/lab/lab-files.ts'
+import { editedFiles } from '../../app/exercise/edits.ts'
+import type { Edit } from '../../app/sdk/orrery.d.ts'
+import type { Supervisor } from '../../app/supervisor/supervisor.ts'
+import { readLabFiles } from '../../workers/read-labs.ts'
+import { build, realSupervisor } from '../support/build.ts'
+import { root } from '../support/source-files.ts'
+
+let supervisor: Supervisor
+beforeAll(() => {
+  build()
+  supervisor = realSupervisor(0, 1)
+})
+afterAll(() => supervisor.close())
+
+const racedCharge: readonly Edit[] = [
+  {
+    file: 'checkout.ts',
+    find: "    call('payments', 'charge', order, { timeoutMs: knob('timeoutMs') }),\n",
+    put: `    Promise.race([
+      call('payments', 'charge', order),
+      new Promise<never>((_, reject) =>
+        setTimeout(() => reject(new Error('timed out')), knob('timeoutMs')),
+      ),
+    ]),
+`,
+  },
+]
+
+const racedReservation: readonly Edit[] = [
+  {
+    file: 'shop.ts',
+    find: "call('inventory', 'reserve', order, { timeoutMs: knob('timeoutMs') })",
+    put: `Promise.race([
+      call('inventory', 'reserve', order),
+      sleep(knob('timeoutMs')).then(() => Promise.reject(new TimedOut('timed out'))),
+    ])`,
+  },
+  {
+    file: 'shop.ts',
+    find: 'interface Order {',
+    put: 'class TimedOut extends Error {}\n\ninterface Order {',
+  },
+  {
+    file: 'shop.ts',
+    find: 'return error instanceof CallError &&',
+    put: 'return error instanceof TimedOut || error instanceof CallError &&',
+  },
+]
+
+test.each([
+  ['circuit-breaker', 'raced against a timer', racedCharge],
+  ['retry', 'raced against a timer', racedReservation],
+])(
+  '%s, %s: every check holds on 20 seeds of every scenario',
+  async (id, _, edits) => {
+    const lab = readLabFiles(path.join(root, 'patterns'), id)
+    const code = editedFiles(servicesOf(lab.files, 'pattern')!, edits)
+    const { lab: description } = await supervisor.describe(lab)
+    const wrong: unknown[] = []
+    for (const { id: scenario, seed } of description!.scenarios) {
+      const base = { lab, variant: 'pattern', scenario, seed, knobs: {}, code }
+      const { result } = await supervisor.sweep({ base, mode: 'seeds', seeds: 20 }).done
+      const { violations, unfinished, first, error } = result
+      if (violations > 0 || unfinished || error) wrong.push([scenario, first, unfinished, error])
+    }
+    expect(wrong).toEqual([])
+  },
+  120_000,
+)

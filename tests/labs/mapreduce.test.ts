@@ -1,0 +1,68 @@
+/**
+ * MapReduce on real threads: whoever dies, the result is what one loop over the whole input gives.
+ * How long it takes is the machine's affair; that it is faster with two workers is in `bench/`.
+ */
+import path from 'node:path'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import type { LabFiles, RunSpec } from '../../app/protocol/run.ts'
+import type { Fault } from '../../app/sdk/orrery.d.ts'
+import type { Supervisor } from '../../app/supervisor/supervisor.ts'
+import { readLabFiles } from '../../workers/read-labs.ts'
+import { build, realSupervisor } from '../support/build.ts'
+import { root } from '../support/source-files.ts'
+
+/** The shipped lab, with so much time that also a busy machine comes to the end of the job. */
+function patientLab(): LabFiles {
+  const lab = readLabFiles(path.join(root, 'patterns'), 'mapreduce')
+  const text = lab.files['lab.ts']!.replaceAll(/endMs: enough\([\d_]+\)/g, 'endMs: 12_000')
+  return { ...lab, files: { ...lab.files, 'lab.ts': text } }
+}
+
+const crashAfter = (target: string, point: string, nth: number): Fault => {
+  const when = { side: 'after', point, nth } as const
+  return { kind: 'crash', target, when, restartAfterMs: 100 }
+}
+const plans: readonly (readonly [name: string, faults: readonly Fault[]])[] = [
+  ['nobody dies', []],
+  ['a worker dies while it maps', [crashAfter('worker#2', 'work', 3)]],
+  ['a worker dies while it reduces', [crashAfter('worker#1', 'call:fetch', 2)]],
+  ['the master dies early', [crashAfter('master', 'query', 6)]],
+  ['master and worker die', [crashAfter('master', 'query', 20), crashAfter('worker#3', 'work', 2)]],
+]
+
+let supervisor: Supervisor
+beforeAll(() => {
+  build()
+  supervisor = realSupervisor(0, 2)
+})
+afterAll(() => supervisor.close())
+
+test('mapreduce on threads: the result is the single-threaded one under every fault plan', {
+  timeout: 240_000,
+}, async () => {
+  const lab = patientLab()
+  const told = await Promise.all(
+    plans.map(async ([name, faults]) => {
+      const knobs = { usPerWord: 20, patienceMs: 500 }
+      const rest = { seed: 1, knobs, faults, withoutScenarioFaults: true, host: 'threads' } as const
+      const spec: RunSpec = { lab, variant: 'pattern', scenario: 'count', ...rest }
+      const { result } = await supervisor.run(spec).done
+      const broken = result.checks.filter(({ held }) => !held).map((check) => check.name)
+      const crashes = Object.entries(result.metrics).filter(([key]) => key.endsWith('.crashes'))
+      const died = crashes.reduce((sum, [, { count }]) => sum + count, 0)
+      const reduced = result.tables.master?.tasks?.filter(
+        (row) => (row as { kind: string }).kind === 'reduce',
+      )
+      const error = result.error?.message ?? ''
+      return { name, error, broken, died, partitions: reduced?.length ?? 0 }
+    }),
+  )
+  expect(told.map(({ died: _, ...rest }) => rest)).toEqual(
+    plans.map(([name]) => ({ name, error: '', broken: [], partitions: 4 })),
+  )
+  // Who gets which task is the machine's affair, so not everybody reaches the call it dies at.
+  const deaths = told.map(({ died }) => died)
+  expect(deaths[0]).toBe(0)
+  expect(deaths[3]).toBe(1)
+  expect(deaths.reduce((sum, died) => sum + died)).toBeGreaterThan(1)
+})
