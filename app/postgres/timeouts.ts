@@ -5,7 +5,7 @@
  */
 import { type DatabaseErrorFields, refusal } from './wire/response-parser.ts'
 import type { Job } from './job.ts'
-import type { Statement } from './embedded/statement-cache.ts'
+import type { Statement } from './embedded/statement-info.ts'
 
 export const timeoutNames = [
   'statement_timeout',

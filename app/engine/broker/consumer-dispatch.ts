@@ -6,7 +6,7 @@
 import type { BrokerHost } from './broker-host.ts'
 import type { Consumer, Delivery, Group, Place, Queue, Stored } from './queue-types.ts'
 import { Routing } from './routing.ts'
-import { heldByGone, nextConsumer } from '../turns.ts'
+import { heldByGone, nextConsumer } from './consumer-selection.ts'
 
 /** Suffix of the queue that gets messages delivered too often. */
 export const deadSuffix = '.dead'

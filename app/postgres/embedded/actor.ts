@@ -12,11 +12,11 @@ import { Execution, type ExecutionOptions } from './execution.ts'
 import { History } from './change-log.ts'
 import { type ActorHost, drop, type Job, type Transaction } from '../job.ts'
 import type { PostgresPort } from '../wire/port.ts'
-import { Queue } from './queue.ts'
+import { Queue } from '../statement-queue.ts'
 import { Remarks } from './warnings.ts'
 import { sessionCodes } from '../sql/session-sql.ts'
 import { Sleepers } from './lock-waiters.ts'
-import { classifyStatement } from './statement-cache.ts'
+import { classifyStatement } from './statement-info.ts'
 import {
   type FinalTables,
   type Place,

@@ -7,7 +7,7 @@ import type { ToldRow } from '../wire/response-parser.ts'
 import { rowCells } from '../wire/decode-values.ts'
 import { told } from '../sql/bootstrap-sql.ts'
 import type { HistoryRow } from '../job.ts'
-import type { Statement } from './statement-cache.ts'
+import type { Statement } from './statement-info.ts'
 import type { Place, TableState } from './tables.ts'
 
 /** A table's rows by content, each with the number of its copies. */

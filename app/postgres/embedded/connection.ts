@@ -13,7 +13,7 @@ import { discardRefusal, mustSucceed, refusalBefore, refusalOfScript } from '../
 import { admitSql } from '../sql/roles.ts'
 import { Sessions, type SessionsState } from './sessions.ts'
 import { statementWords } from '../sql/tokenizer.ts'
-import { classifyStatement, type Statement } from './statement-cache.ts'
+import { classifyStatement, type Statement } from './statement-info.ts'
 import type { EncodedParams } from '../wire/encode-params.ts'
 
 /** How a connection is set up. */

@@ -8,7 +8,7 @@ import { PageCount } from './page-counter.ts'
 import type { PostgresPort } from '../wire/port.ts'
 import { sessionCodes } from '../sql/session-sql.ts'
 import { SessionTimeouts } from './session-timeouts.ts'
-import { classifyStatement, type Statement } from './statement-cache.ts'
+import { classifyStatement, type Statement } from './statement-info.ts'
 import {
   abortSql,
   canRunInBlock,

@@ -2,7 +2,7 @@
 import type { DatabaseErrorFields } from '../wire/response-parser.ts'
 import type { History } from '../embedded/change-log.ts'
 import type { HistoryRow, Job } from '../job.ts'
-import { Queue } from '../embedded/queue.ts'
+import { Queue } from '../statement-queue.ts'
 import type { Deadline } from '../timeouts.ts'
 import { Connection, type Exchange } from './connection.ts'
 import { type Common, Execution } from './execution.ts'

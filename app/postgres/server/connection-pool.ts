@@ -1,6 +1,6 @@
 /** The connection pool of one instance, and the warning for a pool that is exhausted. */
 import type { Job, Session } from '../job.ts'
-import type { Queue } from '../embedded/queue.ts'
+import type { Queue } from '../statement-queue.ts'
 import type { Remark } from '../../protocol/run.ts'
 import type { Seat } from './active-connection.ts'
 

@@ -9,7 +9,7 @@ import {
   refusalOfScript,
 } from '../sql/rejected-statements.ts'
 import { statementWords } from '../sql/tokenizer.ts'
-import { classifyStatement, type Statement } from '../embedded/statement-cache.ts'
+import { classifyStatement, type Statement } from '../embedded/statement-info.ts'
 import { abortSql, shownTimeoutUs, type TimeoutName, Timeouts } from '../timeouts.ts'
 import { flushWalSql, mentionsVacuum } from '../sql/vacuum.ts'
 import { type EncodedParams, Twofold } from '../wire/encode-params.ts'

@@ -10,7 +10,7 @@ import {
 import type { History } from '../embedded/change-log.ts'
 import type { HistoryRow, Job, Transaction } from '../job.ts'
 import { explained } from '../sql/error-hints.ts'
-import { classifyStatement, type Statement } from '../embedded/statement-cache.ts'
+import { classifyStatement, type Statement } from '../embedded/statement-info.ts'
 import {
   canRunInBlock,
   type Deadline,

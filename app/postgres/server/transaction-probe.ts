@@ -1,5 +1,5 @@
 /** A statement of Orrery's that follows a service's statement in the same transaction. */
-import type { Statement } from '../embedded/statement-cache.ts'
+import type { Statement } from '../embedded/statement-info.ts'
 
 /** The SQLSTATEs of the notices that the probe sends. */
 export const probeCodes = {

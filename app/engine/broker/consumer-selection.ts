@@ -1,5 +1,5 @@
 /** Whose turn it is to be given a message, and in which order messages come back. */
-import type { Consumer, Delivery, Queue } from './broker/queue-types.ts'
+import type { Consumer, Delivery, Queue } from './queue-types.ts'
 
 /** The next consumer with a hand free, in turn; null for none. */
 export function nextConsumer(queue: Queue): Consumer | null {

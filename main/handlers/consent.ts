@@ -5,9 +5,9 @@ import type { Handlers } from '../../app/contract/dispatcher.ts'
 import { diffTexts } from '../../app/exercise/solution-diff.ts'
 import type { Catalogue } from '../labs/catalogue.ts'
 import { type Desk, mine } from '../labs/lab-service.ts'
-import type { Consent } from './consent.ts'
-import { hashText } from './records.ts'
-import { extractLabCode } from './sources.ts'
+import type { Consent } from '../consent/consent.ts'
+import { hashText } from '../consent/records.ts'
+import { extractLabCode } from '../consent/sources.ts'
 
 /** Aligning two files takes memory in proportion to the product of their line counts. */
 const maxAlignedLinePairs = 4_000_000

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { Queue } from './queue.ts'
+import { Queue } from './statement-queue.ts'
 
 test('queue: keeps its order through many takings', () => {
   const queue = new Queue<number>()
