@@ -1,8 +1,8 @@
 /** Rows about whole labs: SQL in simulation, virtual speed, sweeps. */
 import type { LabFiles } from '../app/protocol/run.ts'
 import type { SweepResult } from '../app/protocol/sweep.ts'
-import { type Host, sha256 } from '../workers/simulation/simulation-runner.ts'
 import { isProblem } from '../workers/simulation/compile-lab.ts'
+import { type Host, sha256 } from '../workers/simulation/simulation-runner.ts'
 import { sweep } from '../workers/simulation/sweep/run-sweep.ts'
 import {
   createCostFigure,

@@ -4,8 +4,8 @@ import path from 'node:path'
 import type { Hash } from '../app/engine/recording/recorder-types.ts'
 import { defaultLimits, type Limits } from '../app/protocol/limits.ts'
 import type { LabFiles } from '../app/protocol/run.ts'
-import { Host } from '../workers/simulation/simulation-runner.ts'
 import { isProblem } from '../workers/simulation/compile-lab.ts'
+import { Host } from '../workers/simulation/simulation-runner.ts'
 
 /** One row of what the bench prints. */
 export interface Figure {

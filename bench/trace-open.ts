@@ -2,10 +2,11 @@
  * Opening and winding a run of 50,000 events, without a window: what the panes wait for. A part of
  * the budget only: drawing is measured in a browser, end to end.
  */
-import { sentence, whatHappened } from '../app/trace/text/describe-event.ts'
+
 import { Readings } from '../app/trace/indexes/indexed-trace.ts'
-import { RowsAt } from '../app/trace/indexes/table-history.ts'
 import { usualShow } from '../app/trace/indexes/sequence-steps.ts'
+import { RowsAt } from '../app/trace/indexes/table-history.ts'
+import { sentence, whatHappened } from '../app/trace/text/describe-event.ts'
 import { outboxRun } from '../tests/fixtures/outbox-run.ts'
 
 /** One measured figure and what it must stay below. */

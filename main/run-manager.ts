@@ -1,15 +1,15 @@
 /** Runs under way, each with the window that watches it. */
 import { availableParallelism } from 'node:os'
-import { fail } from '../app/contract/errors.ts'
 import type { Caller } from '../app/contract/dispatcher.ts'
+import { fail } from '../app/contract/errors.ts'
 import type { Attempt, ExerciseVerdict } from '../app/protocol/exercise.ts'
 import type { Report } from '../app/protocol/messages.ts'
-import type { SqlAnswer, SqlQuestion } from '../app/protocol/sql-query.ts'
 import type { Done, RunSpec } from '../app/protocol/run.ts'
+import type { SqlAnswer, SqlQuestion } from '../app/protocol/sql-query.ts'
 import type { SweepSpec } from '../app/protocol/sweep.ts'
 import type { Known } from '../app/replay/replay.ts'
-import { search } from '../app/supervisor/sweep-and-shrink.ts'
 import type { Supervisor, Work } from '../app/supervisor/supervisor.ts'
+import { search } from '../app/supervisor/sweep-and-shrink.ts'
 
 /** Each is a process that may take a core and a gigabyte. */
 const maxRuns = 4

@@ -19,8 +19,8 @@ import {
 } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { completeLicences } from './licences.mjs'
 import { lock } from './build-lock.mjs'
+import { completeLicences } from './licences.mjs'
 
 const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)))
 const out = path.join(root, 'out')

@@ -16,7 +16,9 @@ const root = fileURLToPath(new URL('..', import.meta.url))
 const majors = [20, 22, 24, 26]
 /** Labs named on the command line; none: all. */
 const chosen = process.argv.slice(2)
-const golden = JSON.parse(readFileSync(new URL('../tests/determinism/golden.json', import.meta.url), 'utf8'))
+const golden = JSON.parse(
+  readFileSync(new URL('../tests/determinism/golden.json', import.meta.url), 'utf8'),
+)
 
 /** Installs a major version of Node in a folder of its own and answers its program. */
 async function fetchNode(folder, major) {

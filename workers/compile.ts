@@ -1,13 +1,13 @@
 /** From a learner's TypeScript to code that a host can run, watch and stop. */
 import type { Compiled, CompileResult } from '../app/protocol/compiled-module.ts'
-import { Draft, type FileKind } from './compile/source-file.ts'
-import { meaningOf } from './compile/sdk-bindings.ts'
-import { collectExports, dropExports, takeImports } from './compile/modules.ts'
+import { extent } from './compile/ast.ts'
 import { checkNames } from './compile/check-names.ts'
+import { collectExports, dropExports, takeImports } from './compile/modules.ts'
 import { rewrite } from './compile/rewrite.ts'
 import { resolveNames } from './compile/scopes.ts'
+import { meaningOf } from './compile/sdk-bindings.ts'
+import { Draft, type FileKind } from './compile/source-file.ts'
 import { strip, tooDeep } from './compile/strip.ts'
-import { extent } from './compile/ast.ts'
 
 /**
  * Compiles a service file to the body of an async function, line for line, whose parameters are

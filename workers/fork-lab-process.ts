@@ -3,12 +3,12 @@ import { type ChildProcess, fork } from 'node:child_process'
 import os from 'node:os'
 import path from 'node:path'
 import type { Report } from '../app/protocol/messages.ts'
-import { labProcessFlags } from '../app/supervisor/v8-flags.ts'
 import { machineWord } from '../app/supervisor/machine-info.ts'
 import type { Clock, Exit, LabProcess } from '../app/supervisor/ports.ts'
+import { labProcessFlags } from '../app/supervisor/v8-flags.ts'
 
 /** Characters of stderr kept to tell why a process died. */
-const saidLength = 4_096
+export const saidLength = 4_096
 
 /** Those alive: they must not outlive us, also when we leave by `process.exit`. */
 const children = new Set<ChildProcess>()

@@ -1,14 +1,14 @@
 /** Reads the labs' folders from the disk. */
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
+import { textOfFile } from '../app/formats/decode-text.ts'
 import { type Card, parseCards } from '../app/lab/cards.ts'
 import { parseGlossary, type Term } from '../app/lab/glossary.ts'
 import { folderProblems, oneForEach } from '../app/lab/lab-files.ts'
-import { type Note, parseNote } from '../app/lab/parse-note.ts'
-import { type Chapter, chaptersOf, readingOrder } from '../app/lab/reading-order.ts'
-import type { Parsed } from '../app/lab/parse-result.ts'
 import { normalizeText } from '../app/lab/normalize-text.ts'
-import { textOfFile } from '../app/formats/decode-text.ts'
+import { type Note, parseNote } from '../app/lab/parse-note.ts'
+import type { Parsed } from '../app/lab/parse-result.ts'
+import { type Chapter, chaptersOf, readingOrder } from '../app/lab/reading-order.ts'
 import type { LabFiles } from '../app/protocol/run.ts'
 
 /** A lab as it lies on the disk, its texts taken apart. */

@@ -4,8 +4,8 @@
  */
 import { type MessagePort, workerData } from 'node:worker_threads'
 import type { Tenants } from './postgres/server/accounts.ts'
-import { Cluster } from './postgres/server/lockstep-connections.ts'
 import { launch, type Place, type Server } from './postgres/server/launch.ts'
+import { Cluster } from './postgres/server/lockstep-connections.ts'
 import { Signal } from './postgres/server/signal.ts'
 
 /** What the thread is started with. */

@@ -2,13 +2,13 @@
 import { parentPort, workerData } from 'node:worker_threads'
 import { variantsOf } from '../app/lab/lab-files.ts'
 import type { Command, Report } from '../app/protocol/messages.ts'
-import { Host } from './simulation/simulation-runner.ts'
-import { judge } from './simulation/grade-exercise.ts'
 import { definitionOf, isProblem } from './simulation/compile-lab.ts'
+import { judge } from './simulation/grade-exercise.ts'
 import type { ThreadData, ThreadMessage } from './simulation/messages.ts'
-import { Readiness } from './simulation/warm-up.ts'
 import { simulate } from './simulation/run.ts'
+import { Host } from './simulation/simulation-runner.ts'
 import { sweep } from './simulation/sweep/run-sweep.ts'
+import { Readiness } from './simulation/warm-up.ts'
 import { runOnThreads } from './threads/run.ts'
 
 const port = parentPort!

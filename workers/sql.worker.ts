@@ -5,8 +5,8 @@
 import { readFileSync } from 'node:fs'
 import { parentPort, workerData } from 'node:worker_threads'
 import type { SqlAnswer, SqlQuestion } from '../app/protocol/sql-query.ts'
-import { Instants } from './sql/query-at-event.ts'
 import type { SealedRun } from './sql/archived-run.ts'
+import { Instants } from './sql/query-at-event.ts'
 
 /** To the thread: a run to keep in mind, one to forget, or a question. */
 export type SqlCommand =

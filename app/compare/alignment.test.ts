@@ -2,8 +2,8 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { type Request, type Step, told } from '../../tests/fixtures/story.ts'
 import { drawn } from '../../tests/fixtures/trace.ts'
-import { sentence } from '../trace/text/describe-event.ts'
 import type { TraceReader } from '../trace/reader.ts'
+import { sentence } from '../trace/text/describe-event.ts'
 import { type Alignment, aligned } from './alignment.ts'
 
 const step: fc.Arbitrary<Step> = fc.oneof(

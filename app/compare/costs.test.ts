@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { drawn } from '../../tests/fixtures/trace.ts'
 import type { RunResult } from '../protocol/run.ts'
 import { costTable } from './cost-table.ts'
-import { costText, differenceText, shareText } from './format-cost.ts'
 import { costsOf } from './costs.ts'
+import { costText, differenceText, shareText } from './format-cost.ts'
 
 const result = (events: number, p50: number) =>
   ({

@@ -1,8 +1,8 @@
 /** What a run cost: counted in its trace, timed by its loads. Nothing here is an estimate. */
 import type { MetricTotal, RunResult } from '../protocol/run.ts'
-import { callOf, endsOf, rejectCode } from '../trace/message-endpoints.ts'
 import { Kind } from '../trace/format.ts'
 import { Handlers } from '../trace/indexes/handlers.ts'
+import { callOf, endsOf, rejectCode } from '../trace/message-endpoints.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { finished } from './run-to-completion.ts'
 

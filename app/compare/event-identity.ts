@@ -12,11 +12,11 @@
  * leaves all that follows where it was. Stored work is taken up in the course of its request.
  */
 
-import { statementRow } from '../trace/text/describe-event.ts'
-import { callOf } from '../trace/message-endpoints.ts'
 import { Kind } from '../trace/format.ts'
 import { Handlers } from '../trace/indexes/handlers.ts'
+import { callOf } from '../trace/message-endpoints.ts'
 import type { TraceReader } from '../trace/reader.ts'
+import { statementRow } from '../trace/text/describe-event.ts'
 
 /** Kinds that answer one question share a label: reply or fail, rows or refuse. */
 const together = new Map<number, number>([

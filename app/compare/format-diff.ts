@@ -1,7 +1,7 @@
 /** What a comparison found, in words that the window and the command line share. */
 import { Kind } from '../trace/format.ts'
-import { counted, grouped, timeText } from '../trace/text/format-value.ts'
 import type { TraceReader } from '../trace/reader.ts'
+import { counted, grouped, timeText } from '../trace/text/format-value.ts'
 import { type Alignment, Match, type MatchCode } from './alignment.ts'
 import type { Difference } from './differences.ts'
 import type { Divergence, RowField } from './divergence.ts'

@@ -1,8 +1,9 @@
 /** Payloads of two traces compared as the bytes they were recorded in, which are canonical. */
-import { contextEnd } from '../trace/traceparent.ts'
+
 import { payloadChunkBytes } from '../trace/format.ts'
 import { payloadEnd } from '../trace/payload.ts'
 import type { TraceReader } from '../trace/reader.ts'
+import { contextEnd } from '../trace/traceparent.ts'
 
 /**
  * Whether two rows carry the same payload, or none both. A trace context in it is made of numbers

@@ -4,20 +4,10 @@
  *
  * A window imports types from here and nothing else: the checks (and zod) stay in main.
  */
+
 import { z } from 'zod'
 import type { LabDescription } from '../protocol/lab-description.ts'
-import type { SqlAnswer } from '../protocol/sql-query.ts'
-import type { Done, Problem, Progress, RunPosition, TracePart } from '../protocol/run.ts'
-import { belongingsMethods } from './import-export.ts'
-import { consentMethods } from './consent.ts'
-import { exerciseEvents, exerciseMethods } from './exercises.ts'
-import { findMethods } from './find.ts'
-import { historyMethods } from './history.ts'
-import { ownLabMethods } from './custom-labs.ts'
-import { preferenceMethods } from './preferences.ts'
-import { replayMethods } from './replays.ts'
-import { answersToLesson, studyMethods } from './study.ts'
-import { sweepEvents, sweepMethods } from './sweeps.ts'
+import type { Done, Problem, Progress, RunPosition } from '../protocol/run.ts'
 import {
   baseHash,
   exerciseId,
@@ -30,9 +20,21 @@ import {
   trusted,
   whichRun,
 } from '../protocol/schemas.ts'
+import type { SqlAnswer } from '../protocol/sql-query.ts'
+import type { TracePart } from '../trace/format.ts'
+import { consentMethods } from './consent.ts'
+import { ownLabMethods } from './custom-labs.ts'
+import { exerciseEvents, exerciseMethods } from './exercises.ts'
+import { findMethods } from './find.ts'
+import { historyMethods } from './history.ts'
+import { belongingsMethods } from './import-export.ts'
+import { preferenceMethods } from './preferences.ts'
+import { replayMethods } from './replays.ts'
+import { answersToLesson, studyMethods } from './study.ts'
+import { sweepEvents, sweepMethods } from './sweeps.ts'
 
-export type { Preferences } from './preferences.ts'
 export type { LabProgress } from '../protocol/schemas.ts'
+export type { Preferences } from './preferences.ts'
 
 const files = z.record(z.string(), z.string())
 

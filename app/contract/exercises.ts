@@ -2,8 +2,16 @@
 import { z } from 'zod'
 import type { Change } from '../exercise/solution-diff.ts'
 import type { Judged } from '../protocol/exercise.ts'
+import {
+  exerciseId,
+  fileName,
+  labId,
+  progress,
+  sourceText,
+  titled,
+  trusted,
+} from '../protocol/schemas.ts'
 import type { SweepProgress } from '../protocol/sweep.ts'
-import { exerciseId, fileName, labId, progress, sourceText, titled, trusted } from '../protocol/schemas.ts'
 
 const which = { lab: labId, exercise: exerciseId }
 

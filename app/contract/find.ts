@@ -1,8 +1,8 @@
 /** The part of the contract that is about finding. */
 import { z } from 'zod'
-import type { Hit } from '../search/search-index.ts'
-import type { Place } from '../search/lab-documents.ts'
 import { labId, trusted, variantId } from '../protocol/schemas.ts'
+import type { Place } from '../search/lab-documents.ts'
+import type { Hit } from '../search/search-index.ts'
 
 /** The method; see `methods`. */
 export const findMethods = {

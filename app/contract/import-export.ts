@@ -1,7 +1,7 @@
 /** The methods that export and import the user's data. */
 import { z } from 'zod'
-import { findPathProblem } from './data-paths.ts'
 import { titled } from '../protocol/schemas.ts'
+import { findPathProblem } from './data-paths.ts'
 
 /** Returns whether an export contains this path and an import accepts it. */
 export const isDataFile = (path: string): boolean => findPathProblem(path) === null

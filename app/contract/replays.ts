@@ -1,8 +1,8 @@
 /** Calls about kept runs: replay files in the data folder, or from wherever the reader has them. */
 import { z } from 'zod'
+import { titled, trusted } from '../protocol/schemas.ts'
 import { type Replay, replayCharacters } from '../replay/replay.ts'
 import { at } from './history.ts'
-import { titled, trusted } from '../protocol/schemas.ts'
 
 /**
  * A kept run's file. Those kept here are called by their fingerprint, with a number where two that

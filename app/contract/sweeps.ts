@@ -1,7 +1,7 @@
 /** The part of the contract that is about searches for what breaks. */
 import { z } from 'zod'
-import type { SweepDone, SweepProgress } from '../protocol/sweep.ts'
 import { trusted, whichRun } from '../protocol/schemas.ts'
+import type { SweepDone, SweepProgress } from '../protocol/sweep.ts'
 
 const few = z.int().min(1).max(8)
 const many = z.int().min(1).max(10_000_000)

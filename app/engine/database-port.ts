@@ -1,7 +1,7 @@
 /** What the engine needs of the databases of a run; implemented in `app/postgres`. */
 import type { Remark } from '../protocol/run.ts'
-import type { Event, Held } from './scheduler/event.ts'
 import type { Instance } from './instances/instance.ts'
+import type { Event, Held } from './scheduler/event.ts'
 
 /** Whose tables an instance works with: its service's, or its own. */
 export const keeperOf = ({ name, service }: Instance): string =>

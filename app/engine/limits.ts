@@ -2,9 +2,9 @@
 import type { Limits } from '../protocol/limits.ts'
 import { Kind } from '../trace/format.ts'
 import { grouped } from '../trace/text/format-value.ts'
-import type { CallPool } from './rpc/call-pool.ts'
-import type { Messaging } from './broker/simulated-broker.ts'
 import { waitingIn } from './broker/routing.ts'
+import type { Messaging } from './broker/simulated-broker.ts'
+import type { CallPool } from './rpc/call-pool.ts'
 import type { Run } from './simulation-context.ts'
 
 /** A run with all in it that can pile up. */

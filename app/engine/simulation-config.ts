@@ -1,11 +1,11 @@
 /** What a simulation is made of: the plan of a run, and the ports to its host. */
 import type { Limits } from '../protocol/limits.ts'
 import type { Fault, LinkSpec, Load } from '../sdk/orrery.d.ts'
-import type { Agenda } from './scheduler/scheduler.ts'
+import type { TopicPlan } from './broker/partitioned-log.ts'
 import type { Databases } from './database-port.ts'
 import type { Instance } from './instances/instance.ts'
-import type { TopicPlan } from './broker/partitioned-log.ts'
 import type { RunRecorder } from './recording/recorder.ts'
+import type { Agenda } from './scheduler/scheduler.ts'
 import type { Run } from './simulation-context.ts'
 
 /** A service of the run. */

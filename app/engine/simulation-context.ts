@@ -1,12 +1,12 @@
 /** What the parts of a run know of the whole. `simulation.ts` puts them together. */
 import type { Problem } from '../protocol/run.ts'
-import type { Agenda } from './scheduler/scheduler.ts'
 import type { Deployment } from './instances/deployment.ts'
 import type { Instance } from './instances/instance.ts'
 import type { Metrics } from './metrics/metrics.ts'
 import type { Network } from './network/network.ts'
-import type { RunRecorder } from './recording/recorder.ts'
 import type { Decision, Over } from './network/retransmission.ts'
+import type { RunRecorder } from './recording/recorder.ts'
+import type { Agenda } from './scheduler/scheduler.ts'
 
 /** The trace as it is written: the present, and what happens in it. */
 export interface Journal {

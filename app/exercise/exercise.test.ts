@@ -1,11 +1,11 @@
 /** How the runs of an exercise are chosen, and what in them speaks against an answer. */
 import { expect, test } from 'vitest'
-import { define } from '../runtime/lab-definition.ts'
 import type { CheckResult } from '../protocol/run.ts'
+import { define } from '../runtime/lab-definition.ts'
 import type { Check, Exercise, LabSpec } from '../sdk/orrery.d.ts'
-import { changesOf } from './solution-diff.ts'
 import { editedFiles } from './edits.ts'
 import { failureIn, suspendedFor } from './failure.ts'
+import { changesOf } from './solution-diff.ts'
 import { trialsOf } from './trials.ts'
 
 const check = (name: string, more: Partial<Check> = {}): Check => {
@@ -24,7 +24,7 @@ const task: Exercise = {
 const trialsWith = (more: Partial<Exercise>) => {
   const exercise = { ...task, ...more }
   const files = { 'lab.ts': spec, 'checks.ts': [check('sold')], 'exercises.ts': [exercise] }
-  return trialsOf(define('shop', files), exercise)
+  return trialsOf(define('shop', files).spec, exercise)
 }
 
 test('exercise: an answer is tried on five seeds of its scenario, then on its trials', () => {

@@ -1,6 +1,5 @@
 /** The runs an answer has to pass: the exercise's own on a few seeds, then its trials. */
-import type { Definition } from '../runtime/lab-definition.ts'
-import type { Exercise, Fault, Trial } from '../sdk/orrery.d.ts'
+import type { Exercise, Fault, LabSpec, Trial } from '../sdk/orrery.d.ts'
 
 /** Runs of one kind, which differ in their seeds, or in where somebody dies. */
 export interface PlannedTrial {
@@ -27,11 +26,7 @@ export const isPlain = ({ trials, suspends, wrong }: Exercise): boolean =>
   trials === undefined && suspends === undefined && wrong === undefined
 
 /** All runs of an exercise, in the order they are tried. */
-export function trialsOf(
-  { spec }: Definition,
-  exercise: Exercise,
-  ownSeeds?: number,
-): PlannedTrial[] {
+export function trialsOf(spec: LabSpec, exercise: Exercise, ownSeeds?: number): PlannedTrial[] {
   const usual = isPlain(exercise) ? 1 : 5
   return [{ seeds: ownSeeds }, ...(exercise.trials ?? [])].map((trial: Trial) => {
     const { scenario = exercise.scenario, faults = [], crashPoints = false } = trial

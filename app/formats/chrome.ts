@@ -3,10 +3,11 @@
  * each instance (and more where an instance does several things at once), a complete slice for each
  * span, an arrow for each message, counters for what waits. Times are µs, as they are.
  */
-import { whatHappened } from '../trace/text/describe-event.ts'
+
 import { Kind, type Lane } from '../trace/format.ts'
 import { Queues } from '../trace/indexes/in-flight.ts'
 import type { TraceReader } from '../trace/reader.ts'
+import { whatHappened } from '../trace/text/describe-event.ts'
 import { toJson } from './json.ts'
 import { listed, type RunHead } from './otlp.ts'
 import { type Spans, spansOf } from './spans.ts'

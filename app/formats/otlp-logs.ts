@@ -3,10 +3,10 @@
  * carries the ids of the span it was written in, as the trace's own file has them.
  */
 
-import { spanId } from '../trace/traceparent.ts'
-import { whatHappened } from '../trace/text/describe-event.ts'
 import { Kind } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
+import { whatHappened } from '../trace/text/describe-event.ts'
+import { spanId } from '../trace/traceparent.ts'
 import { toJson } from './json.ts'
 import {
   byLane,

@@ -1,7 +1,8 @@
 /** A trace as OTLP/JSON: an ExportTraceServiceRequest, as collectors and Jaeger import it. */
-import { spanId } from '../trace/traceparent.ts'
+
 import { Kind } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
+import { spanId } from '../trace/traceparent.ts'
 import { toJson } from './json.ts'
 import {
   type Attributes,

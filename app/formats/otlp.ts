@@ -3,11 +3,12 @@
  * are lower-case hexadecimal instead of base64, and enumerations are numbers. 64-bit integers are
  * decimal text, field names lowerCamelCase.
  */
-import { runEpochMs } from '../postgres/wire/port.ts'
+
 import type { RunResult } from '../protocol/run.ts'
-import { spanId } from '../trace/traceparent.ts'
+import { runEpochMs } from '../protocol/run-epoch.ts'
 import type { Lane } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
+import { spanId } from '../trace/traceparent.ts'
 import type { Span } from './spans.ts'
 
 /** What a file tells of the run it is from. */

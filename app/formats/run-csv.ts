@@ -1,8 +1,8 @@
 /** What a run has to tell as CSV: its trace, its metrics by step and in total, its tables. */
 import type { MetricTotal } from '../protocol/run.ts'
 import type { MetricSeries } from '../trace/format.ts'
-import type { TraceReader } from '../trace/reader.ts'
 import type { TableAt } from '../trace/indexes/table-history.ts'
+import type { TraceReader } from '../trace/reader.ts'
 import { type Cell, csvPieces } from './csv.ts'
 import { toJson } from './json.ts'
 

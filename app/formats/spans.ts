@@ -6,9 +6,10 @@
  *   server      ├─ receive ───────────── reply ┤
  *   client          ├─ query ──── rows ┤
  */
-import { callOf } from '../trace/message-endpoints.ts'
+
 import { endsLife, Kind } from '../trace/format.ts'
 import { Handlers } from '../trace/indexes/handlers.ts'
+import { callOf } from '../trace/message-endpoints.ts'
 import type { TraceReader } from '../trace/reader.ts'
 
 /** One span. Rows are trace rows, times virtual µs. */

@@ -1,6 +1,7 @@
 /** Reads `cards.md`: questions as `## ` headings, answers below them. */
-import { type Parsed, parsed } from './parse-result.ts'
+
 import { normalizeText } from './normalize-text.ts'
+import { type Parsed, parsed } from './parse-result.ts'
 
 /** A question and its answer, both Markdown. */
 export interface Card {

@@ -9,8 +9,8 @@ import {
   variantsOf,
   versionsOf,
 } from './lab-files.ts'
-import { instead, listed, nearest } from './suggestions.ts'
 import { chaptersOf, readingOrder } from './reading-order.ts'
+import { instead, listed, nearest } from './suggestions.ts'
 
 const files = {
   'note.md': '',

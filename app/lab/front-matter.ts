@@ -4,8 +4,9 @@
  * item's text may go on, indented, on the lines below.
  * It is the part of YAML that notes need, and what it does not know it refuses.
  */
-import { type Parsed, parsed } from './parse-result.ts'
+
 import { normalizeText } from './normalize-text.ts'
+import { type Parsed, parsed } from './parse-result.ts'
 
 /** A list's item: a text, or named texts. */
 export type Item = string | ReadonlyMap<string, string>

@@ -1,7 +1,7 @@
 /** Reads a lab's note: its head, its live blocks, the footnotes it refers to, its length. */
 import { type FrontMatter, type Item, parseFrontMatter } from './front-matter.ts'
-import { instead } from './suggestions.ts'
 import { type Parsed, parsed } from './parse-result.ts'
+import { instead } from './suggestions.ts'
 
 /** A section of a course that a lab covers. */
 export interface Source {

@@ -1,6 +1,7 @@
 /** The order in which labs are read: what a lab builds on comes before it. */
-import { instead } from './suggestions.ts'
+
 import { type Parsed, parsed } from './parse-result.ts'
+import { instead } from './suggestions.ts'
 
 /** The chapters, in reading order. */
 export const chapters = [

@@ -1,6 +1,7 @@
 /** A text as HTML for other programs: what leads into the window stays as its words. */
-import type { Block } from './parse-blocks.ts'
+
 import type { Inline } from './inline-types.ts'
+import type { Block } from './parse-blocks.ts'
 
 const inlineTags = { strong: 'b', emphasis: 'i', struck: 's' } as const
 

@@ -1,7 +1,7 @@
 /** The links of a note's file that speak of runs: what each is, and where it stands. */
 import { textLines } from '../lab/parse-note.ts'
-import type { Block, Question } from './parse-blocks.ts'
 import type { Inline } from './inline-types.ts'
+import type { Block, Question } from './parse-blocks.ts'
 
 /** A link to an instant or to a number. */
 export type RunLink = Extract<Inline, { kind: 'number' | 'instant' }>

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { TraceWriter } from '../../tests/fixtures/trace.ts'
 import type { LabDescription } from '../protocol/lab-description.ts'
-import { parseBlocks } from './parse-blocks.ts'
-import { canStandFor, writtenAs } from './number-format.ts'
 import { linksIn } from './links.ts'
+import { canStandFor, writtenAs } from './number-format.ts'
+import { parseBlocks } from './parse-blocks.ts'
 import { type MeantRun, runInWords } from './resolve-run.ts'
-import { provedNote, withNumbers } from './verify-note.ts'
 import type { MakeRun } from './run-cache.ts'
+import { provedNote, withNumbers } from './verify-note.ts'
 
 /** Numbers of a text with the run each belongs to: `21 outage/pattern`. */
 const owners = (markdown: string) =>

@@ -1,11 +1,11 @@
 /** A note as a tree of our own: Markdown parsed, live blocks and footnotes found, no HTML kept. */
 import { lexer, type Token, type Tokens } from 'marked'
-import { slugOf } from './link-syntax.ts'
+import { TermFinder } from './glossary-terms.ts'
 import type { Inline } from './inline-types.ts'
+import { slugOf } from './link-syntax.ts'
 import { inlinesFrom, plainly, type Reader } from './parse-inline.ts'
 import type { Instant } from './resolve-instant.ts'
 import { type Live, Story } from './run-context.ts'
-import { TermFinder } from './glossary-terms.ts'
 
 /** A piece of a note, as high as it needs. */
 export type Block =

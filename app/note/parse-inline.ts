@@ -1,9 +1,9 @@
 /** Running text: emphasis, links, footnotes, terms. */
 import type { Token, Tokens } from 'marked'
-import { instantAddress } from './link-syntax.ts'
-import type { Inline } from './inline-types.ts'
-import type { Story } from './run-context.ts'
 import { TermFinder } from './glossary-terms.ts'
+import type { Inline } from './inline-types.ts'
+import { instantAddress } from './link-syntax.ts'
+import type { Story } from './run-context.ts'
 
 /** What is remembered while a note is read from top to bottom. */
 export interface Reader {

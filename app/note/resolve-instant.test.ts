@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { drawn, TraceWriter } from '../../tests/fixtures/trace.ts'
 import type { LabDescription } from '../protocol/lab-description.ts'
+import { linksIn } from './links.ts'
 import { parseBlocks } from './parse-blocks.ts'
 import { placeOf, type Traced } from './resolve-instant.ts'
-import { linksIn } from './links.ts'
-import { provedCards, provedNote } from './verify-note.ts'
 import type { MakeRun } from './run-cache.ts'
+import { provedCards, provedNote } from './verify-note.ts'
 
 /**
  * Two customers buy; the second's seat is slow to come, and payments is cut off:

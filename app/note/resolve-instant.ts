@@ -4,9 +4,9 @@ import type { LabDescription } from '../protocol/lab-description.ts'
 import type { RunResult } from '../protocol/run.ts'
 import { Kind, type KindCode } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
+import { firstFaults, firstRequests, stateWord, type Word, words } from './event-selectors.ts'
 import type { RunName } from './link-syntax.ts'
 import { checkOf } from './resolve-number.ts'
-import { firstFaults, firstRequests, stateWord, type Word, words } from './event-selectors.ts'
 
 /** `[killed](@crash:order)`: an instant of a run. */
 export interface Instant {

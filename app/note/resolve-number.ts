@@ -1,8 +1,8 @@
 /** Where a note's numbers come from: `(=openMs)`, `(=shoppers.checkout.max)`, `(=stillOut)`. */
 import { instead, listed, nearest } from '../lab/suggestions.ts'
 import type { LabDescription } from '../protocol/lab-description.ts'
-import type { SqlAnswer } from '../protocol/sql-query.ts'
 import type { CheckResult, RunResult } from '../protocol/run.ts'
+import type { SqlAnswer } from '../protocol/sql-query.ts'
 import { slugOf } from './link-syntax.ts'
 import type { Value } from './number-format.ts'
 

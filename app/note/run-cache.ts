@@ -1,11 +1,12 @@
 /** Makes the runs that a note means, each once. */
-import type { SqlAnswer } from '../protocol/sql-query.ts'
+
 import type { LabFiles, RunResult, RunSpec } from '../protocol/run.ts'
+import type { SqlAnswer } from '../protocol/sql-query.ts'
 import type { Supervisor } from '../supervisor/supervisor.ts'
 import { TraceReader } from '../trace/reader.ts'
 import type { Traced } from './resolve-instant.ts'
-import type { MeantRun } from './resolve-run.ts'
 import type { Askable } from './resolve-number.ts'
+import type { MeantRun } from './resolve-run.ts'
 
 /** Rows an answer is read to: one is right, more are counted. */
 const mostRows = 1_000

@@ -1,18 +1,18 @@
 /** Compares what a note says of its runs with those runs. */
 
 import { parseCards } from '../lab/cards.ts'
-import { instead } from '../lab/suggestions.ts'
 import { parseNote } from '../lab/parse-note.ts'
+import { instead } from '../lab/suggestions.ts'
 import type { LabDescription } from '../protocol/lab-description.ts'
 import { rowText } from '../trace/text/format-trace.ts'
-import { type Block, parseBlocks, parseCard, type Question } from './parse-blocks.ts'
-import { canStandFor, writtenAs } from './number-format.ts'
 import type { Inline } from './inline-types.ts'
+import { lineOf, linksIn, linksOf, type PlacedLink, questionsOf, spacedAddresses } from './links.ts'
+import { canStandFor, writtenAs } from './number-format.ts'
+import { type Block, parseBlocks, parseCard, type Question } from './parse-blocks.ts'
 import { plainText } from './parse-inline.ts'
 import { type Instant, placeOf } from './resolve-instant.ts'
-import { lineOf, linksIn, linksOf, type PlacedLink, questionsOf, spacedAddresses } from './links.ts'
-import { type MeantRun, meantRun, runInWords } from './resolve-run.ts'
 import { type Figures, numberOf } from './resolve-number.ts'
+import { type MeantRun, meantRun, runInWords } from './resolve-run.ts'
 import type { MakeRun } from './run-cache.ts'
 
 /** A place of a note that speaks of a run, and what that run says. */

@@ -2,9 +2,9 @@
 import { databaseOf, keeperOf } from '../engine/database-port.ts'
 import type { Instance } from '../engine/instances/instance.ts'
 import type { Run } from '../engine/simulation-context.ts'
-import type { Actor, Ask, Statement } from './pending-statement.ts'
 import type { Health } from './health.ts'
 import { Session } from './job.ts'
+import type { Actor, Ask, Statement } from './pending-statement.ts'
 
 /** A database of the run. */
 export interface Placed {

@@ -1,7 +1,7 @@
 /** What the engine asks of a database, and what the database asks of the engine. */
 import { serviceOf } from '../trace/target-names.ts'
-import type { DatabaseErrorFields, QueryResult } from './wire/response-parser.ts'
 import type { EncodedParams } from './wire/encode-params.ts'
+import type { DatabaseErrorFields, QueryResult } from './wire/response-parser.ts'
 
 /** One instance's connection: a life of its own, ended by {@link Job.control} `gone`. */
 export class Session {

@@ -1,11 +1,11 @@
 /** A statement on its way through a run, from the instance that asks to its database and back. */
 import type { Instance } from '../engine/instances/instance.ts'
-import type { ServerActor } from './server/actor.ts'
 import type { DatabaseActor } from './embedded/actor.ts'
-import type { DatabaseErrorFields, QueryResult } from './wire/response-parser.ts'
 import type { Health } from './health.ts'
 import type { Control, Job, Transaction } from './job.ts'
+import type { ServerActor } from './server/actor.ts'
 import type { EncodedParams } from './wire/encode-params.ts'
+import type { DatabaseErrorFields, QueryResult } from './wire/response-parser.ts'
 
 /** A database of one connection, or of several on a real server. */
 export type Actor = DatabaseActor<Statement> | ServerActor<Statement>

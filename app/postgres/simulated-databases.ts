@@ -1,18 +1,17 @@
 /**
  * The databases of a run: statements travel to their actor and back, and leave rows in the trace.
  */
-import { Act } from '../engine/scheduler/action-codes.ts'
+
 import type { Databases } from '../engine/database-port.ts'
-import type { Event } from '../engine/scheduler/event.ts'
 import type { Instance } from '../engine/instances/instance.ts'
+import { Act } from '../engine/scheduler/action-codes.ts'
+import type { Event } from '../engine/scheduler/event.ts'
 import type { Run } from '../engine/simulation-context.ts'
 import type { Remark } from '../protocol/run.ts'
-import { ServerActor } from './server/actor.ts'
 import { Kind, type RowChange } from '../trace/format.ts'
-import { DatabaseActor } from './embedded/actor.ts'
-import type { DatabaseErrorFields, QueryResult } from './wire/response-parser.ts'
-import type { Ask, Statement } from './pending-statement.ts'
 import { Clients, type Placed } from './clients.ts'
+import { DatabaseActor } from './embedded/actor.ts'
+import { LastTables } from './final-tables.ts'
 import { brokenOff, Health, undone, unreachable } from './health.ts'
 import {
   type ActorHost,
@@ -22,8 +21,10 @@ import {
   type TimeoutHost,
   Transaction,
 } from './job.ts'
-import { LastTables } from './final-tables.ts'
+import type { Ask, Statement } from './pending-statement.ts'
 import type { PreparedDatabase } from './prepared-database.ts'
+import { ServerActor } from './server/actor.ts'
+import type { DatabaseErrorFields, QueryResult } from './wire/response-parser.ts'
 
 /** What a run gives its databases. */
 export interface SimulatedOptions {

@@ -3,9 +3,10 @@
  * `RESET`, and savepoints work as usual, but its own timers never run: the simulation reads the
  * values back after each statement and enforces them.
  */
-import { type DatabaseErrorFields, refusal } from './wire/response-parser.ts'
-import type { Job } from './job.ts'
+
 import type { Statement } from './embedded/statement-info.ts'
+import type { Job } from './job.ts'
+import { type DatabaseErrorFields, refusal } from './wire/response-parser.ts'
 
 export const timeoutNames = [
   'statement_timeout',

@@ -1,8 +1,9 @@
 /** What a lab process is asked and what it answers: plain data over any process boundary. */
-import type { Described } from './lab-description.ts'
+import type { TracePart } from '../trace/format.ts'
 import type { Attempt, Judged } from './exercise.ts'
+import type { Described } from './lab-description.ts'
+import type { Done, LabFiles, Progress, RunPosition, RunSpec } from './run.ts'
 import type { Answered, QueryCommand } from './sql-query.ts'
-import type { Done, LabFiles, Progress, RunPosition, RunSpec, TracePart } from './run.ts'
 import type { SweepDone, SweepProgress, SweepSpec } from './sweep.ts'
 
 /** To a lab process. */

@@ -1,6 +1,6 @@
 /** What a run is made of, and all that is known of it: plain data. */
 import type { Fault, MissingRow } from '../sdk/orrery.d.ts'
-import type { Lane, MetricSeries, RowChange, TableShape, Told } from '../trace/format.ts'
+import type { MetricSeries, RowChange, TableShape, Told } from '../trace/format.ts'
 import type { Limits } from './limits.ts'
 
 /** A lab's files as they lie in its folder, or as a learner edited them. */
@@ -139,21 +139,6 @@ export interface RunResult {
   readonly remarks: readonly Remark[]
 }
 
-/** A slice of the trace, sent as it grows. Bytes are the columns' slices, in order, packed. */
-export interface TracePart {
-  readonly type: 'trace'
-  readonly run: number
-  /** First row of the slice, from 0, and how many; a slice never crosses a chunk. */
-  readonly from: number
-  readonly rows: number
-  readonly columns: Uint8Array
-  /** Payload bytes new since the last part: { at: position in the arena, bytes }. */
-  readonly payloads: readonly { readonly at: number; readonly bytes: Uint8Array }[]
-  /** Names and lanes new since the last part; `late`: a row sent before its payload had a place. */
-  readonly names: readonly string[]
-  readonly lanes: readonly Lane[]
-  readonly late?: { readonly row: number; readonly place: number }
-}
 /** A piece of work that is no event: a migration, a check. */
 export interface Doing {
   /** As in "the migration at order.ts:5": what a sentence may say. */

@@ -1,6 +1,7 @@
 /** What a lab ships that a run is made of, as a short digest: has the lab changed since? */
-import { servicesOf } from '../lab/lab-files.ts'
+
 import { fnv1a } from '../formats/fnv1a.ts'
+import { servicesOf } from '../lab/lab-files.ts'
 import type { LabFiles } from '../protocol/run.ts'
 
 /**

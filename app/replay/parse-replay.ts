@@ -1,8 +1,8 @@
 /** Reads a replay file, which may come from anybody: whatever is wrong with it is a sentence. */
 import { z } from 'zod'
+import { readLooseJson } from '../formats/lenient-json.ts'
 import { listed } from '../lab/suggestions.ts'
 import { fault, fileName, knobs, labId, seed, sourceText, variantId } from '../protocol/schemas.ts'
-import { readLooseJson } from '../formats/lenient-json.ts'
 import { type Replay, replayCharacters, replayFormat } from './replay.ts'
 
 const name = z.string().min(1).max(100)

@@ -5,10 +5,10 @@ import { drawn } from '../../tests/fixtures/trace.ts'
 import { firstDivergence } from '../compare/divergence.ts'
 import { TraceReader } from '../trace/reader.ts'
 import { traceText } from '../trace/text/format-trace.ts'
-import { Input, Output } from './varint.ts'
-import { packTrace, unpackTrace } from './trace-codec.ts'
 import { replayRows } from './replay.ts'
 import { packedRows, unpackedRows } from './rows-codec.ts'
+import { packTrace, unpackTrace } from './trace-codec.ts'
+import { Input, Output } from './varint.ts'
 
 function made(orders: number): TraceReader {
   const trace = new TraceReader()

@@ -3,8 +3,8 @@
  * held against them: columns of small differences, deflated, in base 64.
  */
 import { TraceReader } from '../trace/reader.ts'
-import { packTrace, unpackTrace } from './trace-codec.ts'
 import { replayRows } from './replay.ts'
+import { packTrace, unpackTrace } from './trace-codec.ts'
 
 /** Every host has these, though the language's own library does not. */
 interface Transform {

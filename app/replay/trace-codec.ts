@@ -12,8 +12,8 @@ import {
 } from '../trace/format.ts'
 import { PayloadWriter, payloadEnd, readPayload } from '../trace/payload.ts'
 import type { TraceReader } from '../trace/reader.ts'
-import { Input, Output } from './varint.ts'
 import { replayRows } from './replay.ts'
+import { Input, Output } from './varint.ts'
 
 /** The columns in the order they are packed: what a row's number is told as, and back. */
 const columns = [

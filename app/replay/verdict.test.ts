@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { outboxRun } from '../../tests/fixtures/outbox-run.ts'
-import { grouped } from '../trace/text/format-value.ts'
 import { TraceReader } from '../trace/reader.ts'
+import { grouped } from '../trace/text/format-value.ts'
 import { type Seen, verdictOf, verdictText } from './verdict.ts'
 
 function made(crashEvery: number): TraceReader {

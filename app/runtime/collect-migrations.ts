@@ -1,18 +1,12 @@
 /** A start of all services without load, to learn what their databases must hold before a run. */
+
 import { type Databases, keeperOf } from '../engine/database-port.ts'
-import type { Event } from '../engine/scheduler/event.ts'
 import type { Instance } from '../engine/instances/instance.ts'
 import type { RecorderPorts } from '../engine/recording/recorder-types.ts'
+import type { Event } from '../engine/scheduler/event.ts'
+import type { Migration } from '../postgres/prepared-database.ts'
 import type { Recording, RunParts } from './run-inputs.ts'
 import { Session } from './run-session.ts'
-
-/** Tables and first rows a service asks for at its start, and the line that asks. */
-export interface Migration {
-  /** Whose tables they are: see {@link keeperOf}. */
-  readonly service: string
-  readonly sql: string
-  readonly line: number
-}
 
 const ignoring = (bytes: (size: number) => ArrayBufferLike): RecorderPorts => ({
   allocate: (_kind, size) => bytes(size),

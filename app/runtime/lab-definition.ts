@@ -1,4 +1,6 @@
 /** A lab as its files define it: evaluated, checked for sense, described for a catalogue. */
+
+import type { LabDescription } from '../protocol/lab-description.ts'
 import type {
   Check,
   Exercise,
@@ -10,7 +12,6 @@ import type {
   ServiceSpec,
 } from '../sdk/orrery.d.ts'
 import { wrongRuns } from './checks/evaluate-comparison.ts'
-import type { LabDescription } from '../protocol/lab-description.ts'
 
 /** What `lab.ts`, `checks.ts` and `exercises.ts` export. */
 export interface Definition {

@@ -1,36 +1,48 @@
 /** What the lab's own realm offers its host: the only functions that cross between the two. */
+
 import { DatabaseActor } from '../postgres/embedded/actor.ts'
-import type { DatabaseErrorFields } from '../postgres/wire/response-parser.ts'
 import { bundlesIn } from '../postgres/embedded/extensions.ts'
-import { Session as Connection, type Costs, type Job } from '../postgres/job.ts'
-import { migrationTimeUs, type PostgresPort } from '../postgres/wire/port.ts'
-import { readsSequences } from '../postgres/sql/session-effects.ts'
-import type { PreparedDatabase } from '../postgres/prepared-database.ts'
-import { allowExtensionsSql } from '../postgres/sql/roles.ts'
-import { SimulatedDatabases } from '../postgres/simulated-databases.ts'
 import type { Tables, TablesOnDemand } from '../postgres/embedded/tables.ts'
-import { CallError, DatabaseError } from './sdk/errors.ts'
-import { labWords } from './sdk/lab-builders.ts'
-import type { LabSpec } from '../sdk/orrery.d.ts'
+import { Session as Connection, type Costs, type Job } from '../postgres/job.ts'
+import type { Migration, PreparedDatabase } from '../postgres/prepared-database.ts'
 import { migrateServer } from '../postgres/server/migrations.ts'
 import type { ServerPort } from '../postgres/server/port.ts'
+import { SimulatedDatabases } from '../postgres/simulated-databases.ts'
+import { allowExtensionsSql } from '../postgres/sql/roles.ts'
+import { readsSequences } from '../postgres/sql/session-effects.ts'
+import { migrationTimeUs, type PostgresPort } from '../postgres/wire/port.ts'
+import type { DatabaseErrorFields } from '../postgres/wire/response-parser.ts'
+import type { Compiled, MakeFunction } from '../protocol/compiled-module.ts'
+import type { LabDescription } from '../protocol/lab-description.ts'
+import type { Doing, Problem } from '../protocol/run.ts'
+import type { LabSpec } from '../sdk/orrery.d.ts'
 import type { RowChange } from '../trace/format.ts'
 import { instanceNames, serviceOf } from '../trace/target-names.ts'
-import { written } from './globals/builtin-isolation.ts'
-import { guardHostFunction, guardHostFunctions, guardPlatform } from './globals/guard-host-functions.ts'
-import type { Platform } from './globals/host-functions.ts'
-import { resetStackLimit } from './globals/stack.ts'
-import { enterLab, enterRun, installWorld, leaveCode } from './globals/install-globals.ts'
 import { judgeComparison } from './checks/evaluate-comparison.ts'
-import type { Compiled, MakeFunction } from '../protocol/compiled-module.ts'
-import { type Definition, define, describe, knobsOf, LabError, scenarioOf } from './lab-definition.ts'
-import type { LabDescription } from '../protocol/lab-description.ts'
+import { rehearse } from './collect-migrations.ts'
+import { written } from './globals/builtin-isolation.ts'
+import {
+  guardHostFunction,
+  guardHostFunctions,
+  guardPlatform,
+} from './globals/guard-host-functions.ts'
+import type { Platform } from './globals/host-functions.ts'
+import { enterLab, enterRun, installWorld, leaveCode } from './globals/install-globals.ts'
+import { resetStackLimit } from './globals/stack.ts'
+import {
+  type Definition,
+  define,
+  describe,
+  knobsOf,
+  LabError,
+  scenarioOf,
+} from './lab-definition.ts'
 import { freshTurns, labTurn } from './loop-budget.ts'
 import { databaseOf, hasOwnDisks } from './placement.ts'
-import { type Migration, rehearse } from './collect-migrations.ts'
-import type { Doing, Problem } from '../protocol/run.ts'
 import type { Recording, RunParts } from './run-inputs.ts'
 import { Session } from './run-session.ts'
+import { CallError, DatabaseError } from './sdk/errors.ts'
+import { labWords } from './sdk/lab-builders.ts'
 
 export { guardHostFunction, judgeComparison, leaveCode, rehearse }
 

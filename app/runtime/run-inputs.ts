@@ -1,9 +1,9 @@
 /** What a realm is given to make a run of. */
 import type { RecorderOptions, RecorderPorts } from '../engine/recording/recorder-types.ts'
-import type { Fault } from '../sdk/orrery.d.ts'
 import type { Compiled, MakeFunction } from '../protocol/compiled-module.ts'
-import type { Definition } from './lab-definition.ts'
 import type { Limits } from '../protocol/limits.ts'
+import type { Fault } from '../sdk/orrery.d.ts'
+import type { Definition } from './lab-definition.ts'
 
 /** Everything a run is made of but its databases. */
 export interface RunParts {

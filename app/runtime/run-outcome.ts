@@ -1,8 +1,9 @@
 /** How a run that is over is judged, and what comes of it. */
-import type { Fault } from '../sdk/orrery.d.ts'
-import type { MetricSeries } from '../trace/format.ts'
+
 import type { Measured } from '../protocol/exercise.ts'
 import type { CheckResult, Doing, MetricTotal, Problem, Remark } from '../protocol/run.ts'
+import type { Fault } from '../sdk/orrery.d.ts'
+import type { MetricSeries } from '../trace/format.ts'
 import type { AskSql } from './checks/sql-check.ts'
 
 /** How a finished run is judged. */

@@ -1,6 +1,7 @@
 /** Names in the loads and faults of a run: one that is nobody's would silently do nothing. */
-import type { Plan } from '../engine/simulation-config.ts'
+
 import { checkWish } from '../engine/instances/platform.ts'
+import type { Plan } from '../engine/simulation-config.ts'
 import {
   databaseNamed,
   databasePrefix,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { type Findable, Finder, type Kind } from './search-index.ts'
 import { textsOf } from './lab-documents.ts'
+import { type Findable, Finder, type Kind } from './search-index.ts'
 import { sentenceOf, termsIn } from './snippet.ts'
 
 const made = (kind: Kind, title: string, text: string, lab = 'retry'): Findable<string> => ({

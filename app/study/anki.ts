@@ -3,9 +3,9 @@
  * Imported again, a card takes the place of the one it was.
  */
 import { fnv1a } from '../formats/fnv1a.ts'
+import { blocksHtml, inlineHtml } from '../note/html.ts'
 import { slugOf } from '../note/link-syntax.ts'
 import { parseCard } from '../note/parse-blocks.ts'
-import { blocksHtml, inlineHtml } from '../note/html.ts'
 import { asAsked } from './schedule.ts'
 
 /** A card, and the lab it is from. */

@@ -1,6 +1,7 @@
 /** What is told of work that was taken away: the sentence, and a result with all that is known. */
-import type { Described } from '../protocol/lab-description.ts'
+
 import type { Attempt, Judged } from '../protocol/exercise.ts'
+import type { Described } from '../protocol/lab-description.ts'
 import type { Limits } from '../protocol/limits.ts'
 import type { Done, Problem, RunPosition, RunSpec } from '../protocol/run.ts'
 import type { SweepDone, SweepSpec } from '../protocol/sweep.ts'

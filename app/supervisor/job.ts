@@ -1,6 +1,7 @@
 /** One piece of work in a lab process: what was asked, who listens, how it is going. */
-import type { Described } from '../protocol/lab-description.ts'
+
 import type { Attempt, Judged } from '../protocol/exercise.ts'
+import type { Described } from '../protocol/lab-description.ts'
 import { defaultLimits, type Limits } from '../protocol/limits.ts'
 import type { Command, Report } from '../protocol/messages.ts'
 import type { Done, LabFiles, Problem, RunSpec } from '../protocol/run.ts'

@@ -2,8 +2,9 @@
  * Questions to finished runs: put to the process that holds the run, beside whatever that is doing.
  * A run whose process is gone, or has let go of it, is made again: it is a function of its spec.
  */
-import type { Answered, SqlAnswer, SqlQuestion } from '../protocol/sql-query.ts'
+
 import type { Done, RunSpec } from '../protocol/run.ts'
+import type { Answered, SqlAnswer, SqlQuestion } from '../protocol/sql-query.ts'
 import type { LabProcess } from './ports.ts'
 
 /** What questions need of the supervisor. */

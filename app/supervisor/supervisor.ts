@@ -3,15 +3,16 @@
  * dies, takes too long or is no longer wanted. It evaluates nothing itself and knows neither Node
  * nor Electron; processes and time are ports.
  */
-import type { Described } from '../protocol/lab-description.ts'
+
 import type { Attempt, Judged } from '../protocol/exercise.ts'
+import type { Described } from '../protocol/lab-description.ts'
 import type { Report } from '../protocol/messages.ts'
-import type { SqlAnswer, SqlQuestion } from '../protocol/sql-query.ts'
 import type { Done, LabFiles, Problem, RunSpec } from '../protocol/run.ts'
+import type { SqlAnswer, SqlQuestion } from '../protocol/sql-query.ts'
 import type { SweepDone, SweepSpec } from '../protocol/sweep.ts'
+import { exitProblem, problemOf, stoppedProblem } from './failure-results.ts'
 import { endedCleanly, type Final, isFinal, Job, type WorkCommand } from './job.ts'
 import type { Clock, Exit, LabProcess } from './ports.ts'
-import { exitProblem, problemOf, stoppedProblem } from './failure-results.ts'
 import { onlyProblem, Questions } from './sql-queries.ts'
 import { tickMs, type Verdict } from './watchdog.ts'
 

@@ -1,8 +1,8 @@
 /** A few faults of all kinds at once, drawn at random from what an undisturbed run did. */
 import { Random } from '../engine/random.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
-import type { Choice } from './order-choices.ts'
 import { sweepRestartMs } from './crash-points.ts'
+import type { Choice } from './order-choices.ts'
 
 /** What there is to disturb. */
 export interface Vocabulary {

@@ -3,11 +3,11 @@ import { databaseOf } from '../engine/database-port.ts'
 import { patienceMs } from '../engine/faults/reordering.ts'
 import type { Simulation } from '../engine/simulation.ts'
 import type { SweepMode, SweepSpec } from '../protocol/sweep.ts'
-import { choicesOf } from './order-choices.ts'
 import { findCrashTargets } from './crash-targets.ts'
+import { OrderSource } from './delivery-orders.ts'
 import { combinationCount, combinations, messageFaults, type UsedLink } from './message-faults.ts'
 import { mixedPlans } from './mixed-faults.ts'
-import { OrderSource } from './delivery-orders.ts'
+import { choicesOf } from './order-choices.ts'
 import { groupBy, interleave, sampleGroups } from './sampling.ts'
 import {
   ListSource,

@@ -10,12 +10,12 @@ import { headerFields, type Plan, type SimulationPorts } from '../engine/simulat
 import type { Problem } from '../protocol/run.ts'
 import { Kind, type Lane } from '../trace/format.ts'
 import type { Levers } from './control-flags.ts'
-import type { Post } from './message-batcher.ts'
 import { Remote } from './instance-proxy.ts'
-import type { SharedRecorder } from './shared-recorder.ts'
-import { awaitLine } from './trace-memory.ts'
-import { Unasked } from './stub-databases.ts'
+import type { Post } from './message-batcher.ts'
 import { type Drain, type WallAgenda, WallSimulation } from './real-time-simulation.ts'
+import type { SharedRecorder } from './shared-recorder.ts'
+import { Unasked } from './stub-databases.ts'
+import { awaitLine } from './trace-memory.ts'
 
 /** A service as an instance knows it. */
 export type Deployed = Pick<Service, 'name' | 'versions' | 'places'> & {

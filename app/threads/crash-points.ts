@@ -1,8 +1,8 @@
 /** Crashes bound to SDK calls, counted by the threads whose calls they are. */
 import { CrashPoints } from '../engine/faults/crash.ts'
 import type { Instance } from '../engine/instances/instance.ts'
-import type { Simulation } from '../engine/simulation.ts'
 import { usOf } from '../engine/instances/timers.ts'
+import type { Simulation } from '../engine/simulation.ts'
 import type { Levers } from './control-flags.ts'
 
 /** What a crash is, told to the hub. */

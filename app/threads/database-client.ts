@@ -1,12 +1,13 @@
 /** The database of a service from its own thread: statements leave by message and are answered. */
-import type { DatabaseErrorFields, QueryResult } from '../postgres/wire/response-parser.ts'
-import type { Ask } from '../postgres/pending-statement.ts'
-import { Session, Transaction } from '../postgres/job.ts'
-import { type EncodedParams, Twofold } from '../postgres/wire/encode-params.ts'
+
 import type { Instance } from '../engine/instances/instance.ts'
+import { Session, Transaction } from '../postgres/job.ts'
+import type { Ask } from '../postgres/pending-statement.ts'
+import { type EncodedParams, Twofold } from '../postgres/wire/encode-params.ts'
+import type { DatabaseErrorFields, QueryResult } from '../postgres/wire/response-parser.ts'
 import { Kind } from '../trace/format.ts'
-import { messagesIn, Outbox, type Post } from './message-batcher.ts'
 import type { StationRun } from './instance-context.ts'
+import { messagesIn, Outbox, type Post } from './message-batcher.ts'
 import { Unasked } from './stub-databases.ts'
 
 /** A parameter as it crosses: text, null, or both readings of a value that may be JSON. */

@@ -15,10 +15,10 @@ import type { PreparedDatabase } from '../postgres/prepared-database.ts'
 import type { Remark } from '../protocol/run.ts'
 import { Kind, type RowChange, type TableShape } from '../trace/format.ts'
 import type { Levers } from './control-flags.ts'
-import { messagesIn, Outbox, type Post } from './message-batcher.ts'
 import { receivedParams, type SentJob } from './database-client.ts'
-import type { SharedRecorder } from './shared-recorder.ts'
+import { messagesIn, Outbox, type Post } from './message-batcher.ts'
 import type { WallAgenda } from './real-time-simulation.ts'
+import type { SharedRecorder } from './shared-recorder.ts'
 
 /** One instance's connection, as it is opened. */
 export interface Opening {

@@ -1,20 +1,20 @@
 /** One life of an instance as the hub sees it: what it asks is done, what it is asked is sent. */
 
-import type { CallFailure } from '../engine/rpc/call-types.ts'
-import { send } from '../engine/rpc/send-request.ts'
-import { crash } from '../engine/faults/crash.ts'
 import type { Declaration } from '../engine/broker/declarations.ts'
-import { Deque } from '../engine/scheduler/deque.ts'
-import type { Asker, Instance } from '../engine/instances/instance.ts'
-import { launch, retire, type Wish } from '../engine/instances/platform.ts'
 import type { Sending } from '../engine/broker/outgoing-message.ts'
 import type { MessageInfo } from '../engine/broker/subscriber.ts'
+import { crash } from '../engine/faults/crash.ts'
+import type { Asker, Instance } from '../engine/instances/instance.ts'
+import { launch, retire, type Wish } from '../engine/instances/platform.ts'
+import type { CallFailure } from '../engine/rpc/call-types.ts'
+import { send } from '../engine/rpc/send-request.ts'
+import { Deque } from '../engine/scheduler/deque.ts'
 import type { Problem, Remark } from '../protocol/run.ts'
 import { type Taking, take } from '../runtime/sdk/messaging.ts'
 import { Kind } from '../trace/format.ts'
 import type { Levers } from './control-flags.ts'
-import { errorAgain, type ThrownError, toHub, toInstance } from './messages.ts'
 import { messagesIn, Outbox, type Post } from './message-batcher.ts'
+import { errorAgain, type ThrownError, toHub, toInstance } from './messages.ts'
 import type { WallSimulation } from './real-time-simulation.ts'
 
 /** The run on threads, as the end of one of them knows it. */

@@ -1,9 +1,28 @@
 /** The words of a service on a thread: those that reach others go by message, the rest is local. */
-import type { CallFailure } from '../engine/rpc/call-types.ts'
-import { copy } from '../engine/network/clone-payload.ts'
-import type { Instance } from '../engine/instances/instance.ts'
+
 import { placed } from '../engine/error-location.ts'
+import type { Instance } from '../engine/instances/instance.ts'
 import { usOf } from '../engine/instances/timers.ts'
+import { copy } from '../engine/network/clone-payload.ts'
+import type { CallFailure } from '../engine/rpc/call-types.ts'
+import { identityWords } from '../runtime/sdk/create-sdk.ts'
+import { databaseWords } from '../runtime/sdk/database.ts'
+import { CallError, DatabaseError, Nack } from '../runtime/sdk/errors.ts'
+import { promisedWords } from '../runtime/sdk/generator-adapter.ts'
+import { guards, requestGuards } from '../runtime/sdk/guards.ts'
+import {
+  consoleWords,
+  logWords,
+  metricWord,
+  type TakeNumber,
+} from '../runtime/sdk/log-and-metrics.ts'
+import { messageWords, type Post } from '../runtime/sdk/messaging.ts'
+import { type PlatformDesk, platformWords } from '../runtime/sdk/platform.ts'
+import { tellSecond } from '../runtime/sdk/rpc.ts'
+import { at0, never } from '../runtime/sdk/source-line.ts'
+import { timeWords } from '../runtime/sdk/time.ts'
+import { timerWords } from '../runtime/sdk/timers.ts'
+import { contextWords } from '../runtime/sdk/trace-context.ts'
 import { copyArgument } from '../runtime/sdk/validate-arguments.ts'
 import {
   type CallSettings,
@@ -11,22 +30,9 @@ import {
   checkHandle,
   type HandleSettings,
 } from '../runtime/sdk/validate-rpc-arguments.ts'
-import { tellSecond } from '../runtime/sdk/rpc.ts'
-import { contextWords } from '../runtime/sdk/trace-context.ts'
-import { databaseWords } from '../runtime/sdk/database.ts'
-import { CallError, DatabaseError, Nack } from '../runtime/sdk/errors.ts'
-import { guards, requestGuards } from '../runtime/sdk/guards.ts'
-import { at0, never } from '../runtime/sdk/source-line.ts'
-import { messageWords, type Post } from '../runtime/sdk/messaging.ts'
-import { type PlatformDesk, platformWords } from '../runtime/sdk/platform.ts'
-import { promisedWords } from '../runtime/sdk/generator-adapter.ts'
-import { consoleWords, logWords, metricWord, type TakeNumber } from '../runtime/sdk/log-and-metrics.ts'
-import { timeWords } from '../runtime/sdk/time.ts'
-import { timerWords } from '../runtime/sdk/timers.ts'
-import { identityWords } from '../runtime/sdk/create-sdk.ts'
+import type { StationRun } from './instance-context.ts'
 import { toHub } from './messages.ts'
 import type { Processor } from './processor.ts'
-import type { StationRun } from './instance-context.ts'
 
 type Words = Record<string, unknown>
 type Task = (payload: unknown, about: unknown) => unknown

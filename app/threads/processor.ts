@@ -1,8 +1,9 @@
 /** `work`: the thread's processor, used for real. */
-import { Deque } from '../engine/scheduler/deque.ts'
-import type { Instance } from '../engine/instances/instance.ts'
+
 import type { Job as AnyJob } from '../engine/instances/cpu.ts'
+import type { Instance } from '../engine/instances/instance.ts'
 import { usOf } from '../engine/instances/timers.ts'
+import { Deque } from '../engine/scheduler/deque.ts'
 import { Kind } from '../trace/format.ts'
 import type { Levers } from './control-flags.ts'
 import type { StationRun } from './instance-context.ts'

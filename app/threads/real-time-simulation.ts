@@ -1,8 +1,9 @@
 /** The engine by the clock on the wall: its agenda gives out what is due, rows tell real time. */
-import { Agenda } from '../engine/scheduler/scheduler.ts'
+
 import { type Awaited, Event } from '../engine/scheduler/event.ts'
-import type { Plan, SimulationPorts } from '../engine/simulation-config.ts'
+import { Agenda } from '../engine/scheduler/scheduler.ts'
 import { Simulation } from '../engine/simulation.ts'
+import type { Plan, SimulationPorts } from '../engine/simulation-config.ts'
 import type { SharedRecorder } from './shared-recorder.ts'
 
 /** Real time since the run's start, µs; 0 until it starts. Fractions are kept. */

@@ -1,19 +1,19 @@
 /** What the lab's realm offers a host of real threads: the hub of a run, and its stations. */
 import type { Plan } from '../engine/simulation-config.ts'
 import type { Compiled, MakeFunction } from '../protocol/compiled-module.ts'
+import { enterRun, nativeThen } from '../runtime/globals/install-globals.ts'
 import { LabError } from '../runtime/lab-definition.ts'
 import type { RunParts } from '../runtime/run-inputs.ts'
 import { Session } from '../runtime/run-session.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 import type { Lane } from '../trace/format.ts'
-import { enterRun, nativeThen } from '../runtime/globals/install-globals.ts'
-import { type Hub, type LifeSpec, makeHub, type Threads } from './coordinator.ts'
 import { allocateLevers, type LeverMemory, Levers } from './control-flags.ts'
-import type { Post } from './message-batcher.ts'
-import { SharedRecorder } from './shared-recorder.ts'
+import { type Hub, type LifeSpec, makeHub, type Threads } from './coordinator.ts'
 import { Station } from './instance-runtime.ts'
-import { maxThreads, SharedTrace, type TraceMemory } from './trace-memory.ts'
+import type { Post } from './message-batcher.ts'
 import { type Drain, WallAgenda, type WallClock } from './real-time-simulation.ts'
+import { SharedRecorder } from './shared-recorder.ts'
+import { maxThreads, SharedTrace, type TraceMemory } from './trace-memory.ts'
 
 /** Lanes are numbers of threads too; the last of these are the databases'. */
 export const mostLanes = maxThreads - 32

@@ -296,3 +296,19 @@ export interface Told {
   /** The log of its messages, for `messages.ts`. */
   readonly messages?: Uint8Array
 }
+
+/** A slice of the trace, sent as it grows. Bytes are the columns' slices, in order, packed. */
+export interface TracePart {
+  readonly type: 'trace'
+  readonly run: number
+  /** First row of the slice, from 0, and how many; a slice never crosses a chunk. */
+  readonly from: number
+  readonly rows: number
+  readonly columns: Uint8Array
+  /** Payload bytes new since the last part: { at: position in the arena, bytes }. */
+  readonly payloads: readonly { readonly at: number; readonly bytes: Uint8Array }[]
+  /** Names and lanes new since the last part; `late`: a row sent before its payload had a place. */
+  readonly names: readonly string[]
+  readonly lanes: readonly Lane[]
+  readonly late?: { readonly row: number; readonly place: number }
+}

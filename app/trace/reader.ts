@@ -1,5 +1,5 @@
 /** Reads a trace row by row, whether it lies in shared memory or arrived in parts. */
-import type { TracePart } from '../protocol/run.ts'
+import type { TracePart } from './format.ts'
 import {
   type Chunk,
   chunkBytes,

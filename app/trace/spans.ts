@@ -6,12 +6,13 @@
  *   order        commit       ▐███▌
  *   stock      order.created            ▐████▌
  */
-import { statementRow } from './text/describe-event.ts'
-import { callOf } from './message-endpoints.ts'
+
 import { Kind } from './format.ts'
 import type { Handlers } from './indexes/handlers.ts'
 import { isDown, type Outages } from './indexes/outages.ts'
+import { callOf } from './message-endpoints.ts'
 import type { TraceReader } from './reader.ts'
+import { statementRow } from './text/describe-event.ts'
 
 /** What a span is of. */
 export type SpanKind =

@@ -3,12 +3,13 @@
  * typing, external editors, and programs that send their own code need no approval. Code from a
  * replay or an import is recorded as pending before anything can run it.
  */
-import type { Files } from '../../app/lab/lab-files.ts'
-import { fail } from '../../app/contract/errors.ts'
+
 import type { Emit } from '../../app/contract/dispatcher.ts'
+import { fail } from '../../app/contract/errors.ts'
+import type { Files } from '../../app/lab/lab-files.ts'
 import type { LabFiles } from '../../app/protocol/run.ts'
-import type { ImportedFile } from '../transfer/import-hook.ts'
 import { reasonOf } from '../storage/fs-errors.ts'
+import type { ImportedFile } from '../transfer/import-hook.ts'
 import {
   backUpRecords,
   type ConsentRecords,

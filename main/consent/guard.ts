@@ -2,8 +2,9 @@
  * The consent check in front of the lab processes. The main process evaluates no code itself, so
  * wrapping the supervisor covers every feature that runs code.
  */
-import { listed } from '../../app/lab/suggestions.ts'
+
 import { fail, type OrreryError } from '../../app/contract/errors.ts'
+import { listed } from '../../app/lab/suggestions.ts'
 import type { RunSpec } from '../../app/protocol/run.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import type { Consent } from './consent.ts'

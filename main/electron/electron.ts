@@ -16,12 +16,12 @@ import {
 import { methodNames } from '../../app/contract/api.ts'
 import type { Host, Session as Line } from '../../app/contract/dispatcher.ts'
 import { version } from '../../package.json' with { type: 'json' }
-import { type App, startApp } from '../create-app.ts'
 import { type Asset, assetFor, listAssets, securityHeaders } from '../assets.ts'
-import { callChannel, eventChannel, methodsArgument } from './channels.ts'
-import { defaultDataFolder, placesFrom } from '../storage/paths.ts'
-import { isReplayWord } from '../pending-replays.ts'
+import { type App, startApp } from '../create-app.ts'
 import { takeLock } from '../instance-lock.ts'
+import { isReplayWord } from '../pending-replays.ts'
+import { defaultDataFolder, placesFrom } from '../storage/paths.ts'
+import { callChannel, eventChannel, methodsArgument } from './channels.ts'
 import { forkUtility } from './utility-process.ts'
 
 const origin = 'app://orrery'

@@ -6,10 +6,10 @@ import type { Readable } from 'node:stream'
 import { setTimeout } from 'node:timers/promises'
 import { utilityProcess } from 'electron'
 import type { Report } from '../../app/protocol/messages.ts'
-import { labProcessFlags } from '../../app/supervisor/v8-flags.ts'
 import { machineWord } from '../../app/supervisor/machine-info.ts'
 import type { Exit, LabProcess } from '../../app/supervisor/ports.ts'
-import { saidLength } from '../lab-process.ts'
+import { labProcessFlags } from '../../app/supervisor/v8-flags.ts'
+import { saidLength } from '../../workers/fork-lab-process.ts'
 
 /** A process that has ended closes what it wrote at once; longer than this nobody waits, ms. */
 const lastWordsMs = 500

@@ -1,13 +1,14 @@
 /** Lets a window review and approve code that arrived from outside. */
-import { type Files, servicesOf } from '../../app/lab/lab-files.ts'
+
 import type { consentMethods, PendingFile } from '../../app/contract/consent.ts'
 import type { Handlers } from '../../app/contract/dispatcher.ts'
 import { diffTexts } from '../../app/exercise/solution-diff.ts'
-import type { Catalogue } from '../labs/catalogue.ts'
-import { type Desk, mine } from '../labs/lab-service.ts'
+import { type Files, servicesOf } from '../../app/lab/lab-files.ts'
 import type { Consent } from '../consent/consent.ts'
 import { hashText } from '../consent/records.ts'
 import { extractLabCode } from '../consent/sources.ts'
+import type { Catalogue } from '../labs/catalogue.ts'
+import { type Desk, mine } from '../labs/lab-service.ts'
 
 /** Aligning two files takes memory in proportion to the product of their line counts. */
 const maxAlignedLinePairs = 4_000_000

@@ -1,11 +1,12 @@
 /** What a window does with labs of the reader's own. */
-import { fail } from '../../app/contract/errors.ts'
-import type { Handlers } from '../../app/contract/dispatcher.ts'
+
 import type { ownLabMethods } from '../../app/contract/custom-labs.ts'
+import type { Handlers } from '../../app/contract/dispatcher.ts'
+import { fail } from '../../app/contract/errors.ts'
 import type { Consent } from '../consent/consent.ts'
+import type { OwnLabs } from '../labs/custom-labs.ts'
 import type { Desk } from '../labs/lab-service.ts'
 import type { UserFiles } from '../storage/user-files.ts'
-import type { OwnLabs } from '../labs/custom-labs.ts'
 
 /** Makes the handlers. */
 export function ownLabHandlers(

@@ -1,14 +1,15 @@
 /** What a window asks about exercises. */
-import { servicesOf } from '../../app/lab/lab-files.ts'
-import type { exerciseMethods } from '../../app/contract/exercises.ts'
-import { fail } from '../../app/contract/errors.ts'
+
 import type { Handlers } from '../../app/contract/dispatcher.ts'
+import { fail } from '../../app/contract/errors.ts'
+import type { exerciseMethods } from '../../app/contract/exercises.ts'
 import { changesOf } from '../../app/exercise/solution-diff.ts'
+import { servicesOf } from '../../app/lab/lab-files.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import type { Desk } from '../labs/lab-service.ts'
-import type { UserFiles } from '../storage/user-files.ts'
 import type { Runs } from '../run-manager.ts'
 import type { Study } from '../storage/study.ts'
+import type { UserFiles } from '../storage/user-files.ts'
 
 /** Makes the handlers. */
 export function exerciseHandlers(

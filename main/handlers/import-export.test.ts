@@ -3,8 +3,8 @@ import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { isDataFile } from '../../app/contract/import-export.ts'
-import { belongingsHandlers } from './import-export.ts'
 import { Writer } from '../storage/atomic-writer.ts'
+import { belongingsHandlers } from './import-export.ts'
 
 const folders: string[] = []
 beforeEach(() => void folders.splice(0))

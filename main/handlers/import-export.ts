@@ -1,13 +1,18 @@
 /** The handlers that export and import the user's data. */
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import type { belongingsMethods, SkippedFile } from '../../app/contract/import-export.ts'
-import { fail } from '../../app/contract/errors.ts'
 import type { Caller, Handlers } from '../../app/contract/dispatcher.ts'
+import { fail } from '../../app/contract/errors.ts'
+import type { belongingsMethods, SkippedFile } from '../../app/contract/import-export.ts'
+import type { Writer } from '../storage/atomic-writer.ts'
 import { createExport, listDataFiles } from '../transfer/data-export.ts'
 import { DataImport, type ImportContext } from '../transfer/data-import.ts'
-import type { Writer } from '../storage/atomic-writer.ts'
-import { decodeDataFile, decodeExport, exportTooLarge, maxExportBytes } from '../transfer/export-format.ts'
+import {
+  decodeDataFile,
+  decodeExport,
+  exportTooLarge,
+  maxExportBytes,
+} from '../transfer/export-format.ts'
 import type { ImportHook } from '../transfer/import-hook.ts'
 
 const chunkBytes = 2 << 20

@@ -1,7 +1,8 @@
 /** What a window asks about replay files. */
+
+import type { Handlers } from '../../app/contract/dispatcher.ts'
 import { fail } from '../../app/contract/errors.ts'
 import type { historyMethods } from '../../app/contract/history.ts'
-import type { Handlers } from '../../app/contract/dispatcher.ts'
 import type { replayMethods } from '../../app/contract/replays.ts'
 import { readReplay } from '../../app/replay/parse-replay.ts'
 import {
@@ -15,11 +16,11 @@ import {
 } from '../../app/replay/replay.ts'
 import type { Consent } from '../consent/consent.ts'
 import type { Desk } from '../labs/lab-service.ts'
-import type { UserFiles } from '../storage/user-files.ts'
 import type { Given } from '../pending-replays.ts'
-import type { History } from '../storage/run-history.ts'
-import type { Replays } from '../storage/replays.ts'
 import type { Runs } from '../run-manager.ts'
+import type { Replays } from '../storage/replays.ts'
+import type { History } from '../storage/run-history.ts'
+import type { UserFiles } from '../storage/user-files.ts'
 
 export interface ReplayOptions {
   readonly replays: Replays

@@ -8,8 +8,8 @@ import { chaptersOf, readingOrder } from '../../app/lab/reading-order.ts'
 import type { Described, LabDescription } from '../../app/protocol/lab-description.ts'
 import type { LabFiles, Problem } from '../../app/protocol/run.ts'
 import { Writer } from '../storage/atomic-writer.ts'
-import { type Lab, LabFolders, unplaced } from './lab-folders.ts'
 import type { OwnLabs } from './custom-labs.ts'
+import { type Lab, LabFolders, unplaced } from './lab-folders.ts'
 
 /** All labs, in reading order. */
 export interface Shelf {

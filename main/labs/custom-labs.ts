@@ -2,11 +2,11 @@
 import { existsSync, mkdirSync, rmSync } from 'node:fs'
 import { mkdir, rename, writeFile } from 'node:fs/promises'
 import path from 'node:path'
-import { fail } from '../../app/contract/errors.ts'
 import type { Emit } from '../../app/contract/dispatcher.ts'
+import { fail } from '../../app/contract/errors.ts'
 import { labId } from '../../app/protocol/schemas.ts'
-import { backUpUnlessUtf8 } from '../storage/backup-copies.ts'
 import { temporaryEnd, Writer } from '../storage/atomic-writer.ts'
+import { backUpUnlessUtf8 } from '../storage/backup-copies.ts'
 import { reasonOf } from '../storage/fs-errors.ts'
 import { Texts } from '../storage/text-files.ts'
 

@@ -6,14 +6,14 @@ import { chmodSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { createSupervisor } from '../../app/supervisor/supervisor.ts'
-import { Catalogue } from './catalogue.ts'
+import { nodeFork, realClock } from '../../workers/fork-lab-process.ts'
 import { placesFrom } from '../storage/paths.ts'
-import { forkNode, realClock } from '../lab-process.ts'
+import { Catalogue } from './catalogue.ts'
 
 // No run will follow.
 process.env.ORRERY_COLD = '1'
 const places = placesFrom(path.dirname(fileURLToPath(import.meta.url)))
-const supervisor = createSupervisor({ fork: forkNode(places.labProcess), clock: realClock })
+const supervisor = createSupervisor({ fork: nodeFork(places.labProcess), clock: realClock })
 const catalogue = new Catalogue(places.patterns, places.descriptions, (lab) =>
   supervisor.describe(lab),
 )

@@ -1,22 +1,23 @@
 /** The labs on the reader's desk: as they ship, with the reader's own files, note and progress. */
+
+import type { LabContents, LabProgress, LabSummary, Result } from '../../app/contract/api.ts'
+import { definitionParts } from '../../app/contract/custom-labs.ts'
+import type { Emit, Handlers } from '../../app/contract/dispatcher.ts'
+import { fail } from '../../app/contract/errors.ts'
+import type { StudyCard } from '../../app/contract/study.ts'
 import {
   describeUnusedEdits,
   differingFiles,
   servicesOf,
   variantsOf,
 } from '../../app/lab/lab-files.ts'
-import type { LabContents, LabProgress, LabSummary, Result } from '../../app/contract/api.ts'
-import { fail } from '../../app/contract/errors.ts'
-import type { Emit, Handlers } from '../../app/contract/dispatcher.ts'
-import { definitionParts } from '../../app/contract/custom-labs.ts'
-import type { StudyCard } from '../../app/contract/study.ts'
-import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import type { Attempt } from '../../app/protocol/exercise.ts'
+import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import type { RunSpec } from '../../app/protocol/run.ts'
-import type { Catalogue, Description } from './catalogue.ts'
 import type { Consent } from '../consent/consent.ts'
 import { consentError } from '../consent/guard.ts'
 import type { UserFiles } from '../storage/user-files.ts'
+import type { Catalogue, Description } from './catalogue.ts'
 import type { Lab } from './lab-folders.ts'
 
 /** The reader's own set of files, among variants. */

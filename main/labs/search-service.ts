@@ -2,7 +2,6 @@
 import { createHash } from 'node:crypto'
 import { setImmediate, setTimeout } from 'node:timers/promises'
 import type { Params, Result } from '../../app/contract/api.ts'
-import { type Findable, Finder } from '../../app/search/search-index.ts'
 import {
   cardText,
   labText,
@@ -11,10 +10,11 @@ import {
   termsOf,
   textsOf,
 } from '../../app/search/lab-documents.ts'
-import type { Catalogue } from './catalogue.ts'
-import type { UserFiles } from '../storage/user-files.ts'
-import type { Lab } from './lab-folders.ts'
+import { type Findable, Finder } from '../../app/search/search-index.ts'
 import type { Study } from '../storage/study.ts'
+import type { UserFiles } from '../storage/user-files.ts'
+import type { Catalogue } from './catalogue.ts'
+import type { Lab } from './lab-folders.ts'
 
 /** While labs are read for the first time a search waits so long for them, ms. */
 const patienceMs = 150

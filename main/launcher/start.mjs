@@ -5,8 +5,8 @@
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build } from './build-if-stale.mjs'
-import { run } from './run-child.mjs'
 import { findElectron } from './find-electron.mjs'
+import { run } from './run-child.mjs'
 
 const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '../..')
 /** A window that fails does so at once: a missing library, no sandbox for root, ms. */

@@ -1,4 +1,5 @@
 /** Text files that survive a crash at any moment: whole and new, or whole and old. */
+
 import {
   closeSync,
   fsyncSync,
@@ -11,6 +12,7 @@ import {
 import { mkdir, open, rename, rm } from 'node:fs/promises'
 import path from 'node:path'
 import { fail } from '../../app/contract/errors.ts'
+import { realClock } from '../../workers/fork-lab-process.ts'
 import { reasonOf } from './fs-errors.ts'
 
 /** How long after the last change a file is written, ms. */
@@ -45,13 +47,6 @@ interface Pending {
 export interface WriterClock {
   now(): number
   after(ms: number, task: () => void): () => void
-}
-const realClock: WriterClock = {
-  now: () => performance.now(),
-  after: (ms, task) => {
-    const timer = setTimeout(task, ms)
-    return () => clearTimeout(timer)
-  },
 }
 
 /** The writers that have unsaved changes. Each part of the data folder has its own writer. */

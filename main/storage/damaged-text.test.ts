@@ -2,11 +2,11 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
+import { OwnLabs } from '../labs/custom-labs.ts'
+import { LabFolders } from '../labs/lab-folders.ts'
 import { Writer } from './atomic-writer.ts'
 import { Entries } from './json-file.ts'
 import { History } from './run-history.ts'
-import { LabFolders } from '../labs/lab-folders.ts'
-import { OwnLabs } from '../labs/custom-labs.ts'
 
 let folder: string
 beforeEach(() => {

@@ -1,8 +1,8 @@
 /** Decodes files of which only a part is valid text, so that the damage stays in its line. */
 import { isUtf8 } from 'node:buffer'
-import type { Json } from '../../app/protocol/schemas.ts'
 import { encodingOf, textOfFile } from '../../app/formats/decode-text.ts'
 import { type LooseJson, readLooseJson } from '../../app/formats/lenient-json.ts'
+import type { Json } from '../../app/protocol/schemas.ts'
 
 export interface Line {
   /** The first line of a file is line 1. */

@@ -14,9 +14,9 @@ import { afterEach, beforeEach, expect, test } from 'vitest'
 import type { FileConflict } from '../../app/contract/api.ts'
 import type { Emit } from '../../app/contract/dispatcher.ts'
 import { hashText } from '../../app/formats/text-hash.ts'
+import { OwnLabs } from '../labs/custom-labs.ts'
 import { Writer } from './atomic-writer.ts'
 import { UserFiles } from './user-files.ts'
-import { OwnLabs } from '../labs/custom-labs.ts'
 
 let folder: string
 let writer: Writer

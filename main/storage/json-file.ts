@@ -6,8 +6,8 @@ import { copyFileSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { fail } from '../../app/contract/errors.ts'
 import type { Json } from '../../app/protocol/schemas.ts'
-import { decodeLooseJson, isJsonObject } from './damaged-text.ts'
 import type { Writer } from './atomic-writer.ts'
+import { decodeLooseJson, isJsonObject } from './damaged-text.ts'
 import { isMissing, reasonOf } from './fs-errors.ts'
 
 /** Says something about a file to the reader: a sentence, and what a bug report needs. */

@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { fail } from '../../app/contract/errors.ts'
+import { Writer } from './atomic-writer.ts'
 import { backUpFile } from './backup-copies.ts'
 import { decodeLines } from './damaged-text.ts'
-import { Writer } from './atomic-writer.ts'
-import type { Say } from './json-file.ts'
 import { isMissing, reasonOf } from './fs-errors.ts'
+import type { Say } from './json-file.ts'
 
 /** What the entries of a file are. */
 export interface Entry<Value> {

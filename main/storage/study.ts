@@ -1,13 +1,10 @@
 /** What a reader has of cards, and what their answers to exercises came to. */
 import path from 'node:path'
 import { type ExerciseResult, isResult } from '../../app/contract/exercises.ts'
-import type { Handlers } from '../../app/contract/dispatcher.ts'
-import { isCard, isReview, type StudyCard, type studyMethods } from '../../app/contract/study.ts'
-import { cardKey, type Review } from '../../app/study/schedule.ts'
-import type { Desk } from '../labs/lab-service.ts'
+import { isCard, isReview, type StudyCard } from '../../app/contract/study.ts'
+import type { Review } from '../../app/study/schedule.ts'
 import { Writer } from './atomic-writer.ts'
 import type { Say } from './json-file.ts'
-import type { UserFiles } from './user-files.ts'
 import { type Entry, Lines } from './jsonl-file.ts'
 
 /** `reviews.jsonl`, `cards.jsonl` and `results.jsonl`. */
@@ -40,31 +37,3 @@ export class Study {
     this.#writer.flushNow()
   }
 }
-
-/** What the study methods do. */
-export const studyHandlers = (
-  desk: Desk,
-  files: UserFiles,
-  { cards, reviews }: Study,
-): Pick<Handlers, keyof typeof studyMethods> => ({
-  study: async () => ({ cards: [...(await desk.cards()), ...cards.all()], reviews: reviews.all() }),
-  addReview: async (review) => {
-    await reviews.add(review)
-    return {}
-  },
-  undoReview: async () => ({ review: await reviews.remove() }),
-  keepCard: async (card) => {
-    await cards.put(card, (one) => cardKey(one) === cardKey(card))
-    return {}
-  },
-  removeCard: async (meant) => ({
-    card: await cards.remove((one) => cardKey(one) === cardKey(meant)),
-  }),
-  saveAnswer: ({ lab, question, answer }) =>
-    // What the run decides is told right after what was chosen.
-    desk.inTurn(async () => {
-      await desk.lab(lab)
-      files.progress.answer(lab, question, answer)
-      return {}
-    }),
-})

@@ -6,8 +6,8 @@ import { fail } from '../../app/contract/errors.ts'
 import { textOfFile } from '../../app/formats/decode-text.ts'
 import { hashText } from '../../app/formats/text-hash.ts'
 import type { Writer } from './atomic-writer.ts'
-import type { Say } from './json-file.ts'
 import { isMissing, reasonOf } from './fs-errors.ts'
+import type { Say } from './json-file.ts'
 
 /** How a save deals with a version of the file that its author has not seen. */
 export interface SaveOptions {

@@ -5,15 +5,15 @@
 import { existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import path from 'node:path'
-import { expandFileName, oneForEach } from '../../app/lab/lab-files.ts'
 import type { FileSaved, Payload } from '../../app/contract/api.ts'
 import type { Emit } from '../../app/contract/dispatcher.ts'
-import { fileName, labId } from '../../app/protocol/schemas.ts'
 import { hashText } from '../../app/formats/text-hash.ts'
+import { expandFileName, oneForEach } from '../../app/lab/lab-files.ts'
+import { fileName, labId } from '../../app/protocol/schemas.ts'
 import { temporaryEnd, Writer } from './atomic-writer.ts'
+import { isMissing, reasonOf } from './fs-errors.ts'
 import { PreferencesFile } from './preferences.ts'
 import { ProgressFiles } from './progress.ts'
-import { isMissing, reasonOf } from './fs-errors.ts'
 import { Texts } from './text-files.ts'
 
 /** What a full disk has no room for any more: one block. */

@@ -1,15 +1,15 @@
 /** Collects the user's files for an export. */
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
-import type { SkippedFile, SkipReason } from '../../app/contract/import-export.ts'
 import { dataFolders, findPathProblem, jsonObjectFiles } from '../../app/contract/data-paths.ts'
 import { fail } from '../../app/contract/errors.ts'
-import { formatTimestamp } from '../storage/backup-copies.ts'
+import type { SkippedFile, SkipReason } from '../../app/contract/import-export.ts'
 import { temporaryEnd } from '../storage/atomic-writer.ts'
-import { encodeExport, exportTooLarge, maxExportBytes, maxFileBytes } from './export-format.ts'
-import { readJsonObject } from '../storage/merge-files.ts'
-import { findCollisions } from './name-collisions.ts'
+import { formatTimestamp } from '../storage/backup-copies.ts'
 import { reasonOf } from '../storage/fs-errors.ts'
+import { readJsonObject } from '../storage/merge-files.ts'
+import { encodeExport, exportTooLarge, maxExportBytes, maxFileBytes } from './export-format.ts'
+import { findCollisions } from './name-collisions.ts'
 
 /** These entries belong to one installation. They are not user data, so they are not reported. */
 const localEntries = ['cache', 'consent', 'electron', 'instance.json', 'lock']

@@ -1,17 +1,17 @@
 /** One import: its preview, and then its writes in batches. */
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import type { FileChange, ImportSummary, SkippedFile } from '../../app/contract/import-export.ts'
 import { findPathProblem, jsonLinesFiles } from '../../app/contract/data-paths.ts'
+import type { FileChange, ImportSummary, SkippedFile } from '../../app/contract/import-export.ts'
 import { textOfFile } from '../../app/formats/decode-text.ts'
+import { hasUnsavedChanges, type Writer } from '../storage/atomic-writer.ts'
 import { findBackupPath, findUnusedPath } from '../storage/backup-copies.ts'
 import { decodeIntactLines } from '../storage/damaged-text.ts'
-import { hasUnsavedChanges, type Writer } from '../storage/atomic-writer.ts'
+import { isMissing, reasonOf } from '../storage/fs-errors.ts'
 import { type DataFiles, maxFileBytes } from './export-format.ts'
 import type { ImportedFile, ImportHook } from './import-hook.ts'
 import { type FilePlan, planFile } from './import-plan.ts'
 import { findCollisions } from './name-collisions.ts'
-import { isMissing, reasonOf } from '../storage/fs-errors.ts'
 
 export interface ImportContext {
   readonly folder: string

@@ -1,10 +1,17 @@
 /** Decides what an import does with one file, without touching the disk. */
-import { parseNote } from '../../app/lab/parse-note.ts'
-import type { FileChange } from '../../app/contract/import-export.ts'
+
 import { jsonLinesFiles, jsonObjectFiles } from '../../app/contract/data-paths.ts'
+import type { FileChange } from '../../app/contract/import-export.ts'
+import { parseNote } from '../../app/lab/parse-note.ts'
 import type { Json } from '../../app/protocol/schemas.ts'
 import { isJsonObject } from '../storage/damaged-text.ts'
-import { findNewLines, mergeLines, mergeObjects, parseLine, readJsonObject } from '../storage/merge-files.ts'
+import {
+  findNewLines,
+  mergeLines,
+  mergeObjects,
+  parseLine,
+  readJsonObject,
+} from '../storage/merge-files.ts'
 
 export interface FilePlan {
   readonly change: FileChange

@@ -3,15 +3,15 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { version } from '../../package.json' with { type: 'json' }
-import { addressBefore, keepAddress } from './last-address.ts'
-import { type App, startApp } from '../create-app.ts'
+import { nodeFork } from '../../workers/fork-lab-process.ts'
 import { listAssets } from '../assets.ts'
-import { openBrowser } from './open-browser.ts'
-import { defaultDataFolder, placesFrom } from '../storage/paths.ts'
-import { isReplayWord } from '../pending-replays.ts'
-import { forkNode } from '../lab-process.ts'
+import { type App, startApp } from '../create-app.ts'
 import { type Held, takeLock } from '../instance-lock.ts'
+import { isReplayWord } from '../pending-replays.ts'
+import { defaultDataFolder, placesFrom } from '../storage/paths.ts'
 import { type Loopback, type LoopbackOptions, serveLoopback } from './http-server.ts'
+import { addressBefore, keepAddress } from './last-address.ts'
+import { openBrowser } from './open-browser.ts'
 
 const usage = `Usage: npm start -- [--web] [--port N] [--data DIR] [--no-open] [FILE.orrery]
   --port N    serve at this port of 127.0.0.1 (default: the last one, or one that is free)
@@ -67,7 +67,7 @@ async function start(settings: Settings): Promise<void> {
     dataFolder: settings.dataFolder,
     patternsFolder: places.patterns,
     descriptionsFile: places.descriptions,
-    fork: forkNode(places.labProcess),
+    fork: nodeFork(places.labProcess, process.env.ORRERY_COLD ? 'cold' : 'warm'),
   })
   const assets = listAssets(places.renderer, app.theme)
   const loopback = await serve(settings, { assets, host: app.host })

@@ -4,8 +4,8 @@ import type { Duplex } from 'node:stream'
 import { type WebSocket, WebSocketServer } from 'ws'
 import type { Event } from '../../app/contract/api.ts'
 import { pack, unpack } from '../../app/contract/codec.ts'
-import { type Failure, failureOf } from '../../app/contract/errors.ts'
 import type { Host } from '../../app/contract/dispatcher.ts'
+import { type Failure, failureOf } from '../../app/contract/errors.ts'
 
 /** What both ends of the socket must speak. */
 const protocol = 'orrery.1'

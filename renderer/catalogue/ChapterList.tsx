@@ -1,6 +1,6 @@
-import { catalogueStore } from '../store/lab.ts'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
+import { catalogueStore } from '../store/lab.ts'
 import { chaptersOf } from './chapters.ts'
 import { LabGrid, LabLinks } from './LabGrid.tsx'
 

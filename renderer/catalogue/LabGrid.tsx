@@ -1,10 +1,10 @@
 import type { LabProgress, LabSummary } from '../../app/contract/api.ts'
 import { Empty } from '../controls/Empty.tsx'
 import { Icon } from '../controls/Icon.tsx'
-import { printAddress } from '../store/url-state.ts'
-import { catalogueStore, labStore } from '../store/lab.ts'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
+import { catalogueStore, labStore } from '../store/lab.ts'
+import { printAddress } from '../store/url-state.ts'
 import { chaptersOf, type ShownChapter } from './chapters.ts'
 import './catalogue.css'
 

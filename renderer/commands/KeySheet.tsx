@@ -1,9 +1,9 @@
 import { Dialog } from '../controls/Dialog.tsx'
 import { Switch } from '../controls/Switch.tsx'
-import { prefer, usePreference } from '../store/preferences.ts'
 import { t } from '../i18n/translate.ts'
-import { onMac } from './command-registry.ts'
+import { prefer, usePreference } from '../store/preferences.ts'
 import { printChord } from './chord.ts'
+import { onMac } from './command-registry.ts'
 import { actions } from './command-table.ts'
 
 const groups = ['Run', 'Time', 'Code', 'Window', 'Help'] as const

@@ -1,7 +1,7 @@
 /** Who does an action now: panes register what they can do while they are there. */
 import { useEffect, useRef } from 'react'
-import { preferencesStore } from '../store/preferences.ts'
 import { createStore } from '../create-store.ts'
+import { preferencesStore } from '../store/preferences.ts'
 import { actionFor, chordOf, printChord } from './chord.ts'
 import { type ActionId, actionOf, actions } from './command-table.ts'
 

@@ -6,8 +6,8 @@ import type { Done, RunResult } from '../../app/protocol/run.ts'
 import { drawn, drawnBy } from '../../tests/fixtures/trace.ts'
 import { RunStore } from '../current-run/run-store.ts'
 import { KeptRuns } from '../run-history/finished-runs.ts'
-import { scheduleDifferences } from './compute-comparison.ts'
 import { Comparison } from './comparison-store.ts'
+import { scheduleDifferences } from './compute-comparison.ts'
 import { shownLines } from './lines.ts'
 
 const spec = (variant: string, seed = 1) =>

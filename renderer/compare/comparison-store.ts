@@ -4,17 +4,17 @@
  * was found, and of the line that is looked at.
  */
 import type { Params } from '../../app/contract/api.ts'
+import { createStore, type Store } from '../create-store.ts'
 import { type Frames, windowFrames } from '../current-run/frames.ts'
 import { endedOf } from '../current-run/run-state.ts'
 import { RunStore, runStore } from '../current-run/run-store.ts'
-import { measuredReason } from '../run-settings/threads-notice.ts'
+import { t } from '../i18n/translate.ts'
 import { type KeptRuns, keptRuns } from '../run-history/finished-runs.ts'
+import { measuredReason } from '../run-settings/threads-notice.ts'
 import { client } from '../store/client.ts'
-import { type Files, mine } from '../store/variant-files.ts'
 import { labStore } from '../store/lab.ts'
 import { signatureOf } from '../store/settings.ts'
-import { createStore, type Store } from '../create-store.ts'
-import { t } from '../i18n/translate.ts'
+import { type Files, mine } from '../store/variant-files.ts'
 import { type Comparable, comparing, type Found } from './compute-comparison.ts'
 
 /** What the shown run is compared with. */

@@ -1,7 +1,7 @@
-import { useRun } from '../current-run/use-run.ts'
 import { useStore } from '../create-store.ts'
-import type { Found } from './compute-comparison.ts'
+import { useRun } from '../current-run/use-run.ts'
 import { comparison } from './comparison-store.ts'
+import type { Found } from './compute-comparison.ts'
 
 /** What the shown run is compared with, if it is. */
 export function useCompared(): Found | null {

@@ -1,12 +1,12 @@
 /** Asks the user to approve code from a replay, a card, or an import. */
 import type { Params } from '../../app/contract/api.ts'
 import type { PendingFile } from '../../app/contract/consent.ts'
-import { followingStore } from '../note/follow-mode.ts'
+import { createStore } from '../create-store.ts'
 import { removeOwn } from '../custom-labs/own-lab.ts'
+import { t } from '../i18n/translate.ts'
+import { followingStore } from '../note/follow-mode.ts'
 import { client, tell, tellFailure } from '../store/client.ts'
 import { labStore, openLab } from '../store/lab.ts'
-import { createStore } from '../create-store.ts'
-import { t } from '../i18n/translate.ts'
 
 export interface ConsentRequest {
   readonly kind: 'replay' | 'card' | 'lab' | 'workspace'

@@ -1,6 +1,7 @@
 /** Files for the reader to keep: made in the window, handed to the browser. */
-import { tell } from '../store/client.ts'
+
 import { t } from '../i18n/translate.ts'
+import { tell } from '../store/client.ts'
 
 /** Kinds of content, by what a file's name ends in. */
 const types = {

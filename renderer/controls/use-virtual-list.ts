@@ -1,7 +1,6 @@
 import { type RefObject, useEffect, useRef, useState } from 'react'
-import { rowAtScroll, scrollOf, scrollToRow } from './virtual-scroll.ts'
-import { firstFor } from '../viewer/sequence/columns.ts'
 import { useSize } from './use-size.ts'
+import { firstFor, rowAtScroll, scrollOf, scrollToRow } from './virtual-scroll.ts'
 
 /** The scroll bar is behind the list by this much while it is wound. */
 const barMs = 80

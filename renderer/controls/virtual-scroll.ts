@@ -34,3 +34,11 @@ export function rowAtScroll(
 export function scrollToRow(scroll: Scroll, row: number, rowPx: number): number {
   return (row * rowPx) / scroll.ratio
 }
+
+/**
+ * First step to draw, so that the cursor's stands at 42 % of the pane: past before, future behind.
+ */
+export function firstFor(cursor: number, visible: number, count: number): number {
+  const wanted = cursor - Math.floor(visible * 0.42)
+  return Math.max(0, Math.min(wanted, count - visible))
+}

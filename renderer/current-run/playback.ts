@@ -1,6 +1,7 @@
 /** Playing a run: virtual time passes at a chosen speed, and waits for nothing that isn't seen. */
-import type { TraceReader } from '../../app/trace/reader.ts'
+
 import type { Steps } from '../../app/trace/indexes/sequence-steps.ts'
+import type { TraceReader } from '../../app/trace/reader.ts'
 
 /** Virtual time per real time, from fast to slow. */
 export const speeds = [10, 1, 0.1, 0.01, 0.001, 0.0001] as const

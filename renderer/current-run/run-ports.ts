@@ -1,7 +1,9 @@
 /** What a run is started and followed through, and what comes of it. */
+
 import type { Client } from '../../app/contract/client.ts'
 import { standing } from '../../app/contract/stall-message.ts'
-import type { Done, Problem, Progress, TracePart } from '../../app/protocol/run.ts'
+import type { Done, Problem, Progress } from '../../app/protocol/run.ts'
+import type { TracePart } from '../../app/trace/format.ts'
 import type { Frames } from './frames.ts'
 
 /** Ways to main and to the next frame. */

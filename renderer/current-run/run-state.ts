@@ -1,13 +1,14 @@
 /** What panes see of a run. */
+
 import type { Params } from '../../app/contract/api.ts'
-import type { Done, Problem, Progress, RunResult, TracePart } from '../../app/protocol/run.ts'
+import type { Done, Problem, Progress, RunResult } from '../../app/protocol/run.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
-import type { MetricSeries, RowChange, TableShape } from '../../app/trace/format.ts'
-import { Messages } from '../../app/trace/indexes/link-messages.ts'
-import type { TraceReader } from '../../app/trace/reader.ts'
+import type { MetricSeries, RowChange, TableShape, TracePart } from '../../app/trace/format.ts'
 import { Readings } from '../../app/trace/indexes/indexed-trace.ts'
-import type { RowsAt } from '../../app/trace/indexes/table-history.ts'
+import { Messages } from '../../app/trace/indexes/link-messages.ts'
 import { type StepFilter, usualShow } from '../../app/trace/indexes/sequence-steps.ts'
+import type { RowsAt } from '../../app/trace/indexes/table-history.ts'
+import type { TraceReader } from '../../app/trace/reader.ts'
 import { usualSpeed } from './playback.ts'
 import type { Arrival } from './run-ports.ts'
 

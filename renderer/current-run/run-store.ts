@@ -7,13 +7,13 @@ import type { Client } from '../../app/contract/client.ts'
 import { failureOf } from '../../app/contract/errors.ts'
 import type { Done, Problem } from '../../app/protocol/run.ts'
 import type { Readings } from '../../app/trace/indexes/indexed-trace.ts'
-import { RowsAt } from '../../app/trace/indexes/table-history.ts'
 import type { StepFilter } from '../../app/trace/indexes/sequence-steps.ts'
-import { client } from '../store/client.ts'
+import { RowsAt } from '../../app/trace/indexes/table-history.ts'
 import { createStore, type Store } from '../create-store.ts'
-import { covered, lifting, played, uncovered } from './spoiler-cover.ts'
+import { client } from '../store/client.ts'
 import { failuresOf } from './failures.ts'
 import { windowFrames } from './frames.ts'
+import { Winding } from './navigation.ts'
 import { type Arrival, listenTo, type RunPorts } from './run-ports.ts'
 import {
   asked,
@@ -30,7 +30,7 @@ import {
   shownAgain,
   timeAt,
 } from './run-state.ts'
-import { Winding } from './navigation.ts'
+import { covered, lifting, played, uncovered } from './spoiler-cover.ts'
 
 /** Time a frame may spend on taking in what arrived. */
 const budgetMs = 6

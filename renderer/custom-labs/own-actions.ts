@@ -1,7 +1,7 @@
 /** What keys, the palette and a lab's text do about labs of the reader's own. */
 import { useActions } from '../commands/command-registry.ts'
-import { labStore } from '../store/lab.ts'
 import { useStore } from '../create-store.ts'
+import { labStore } from '../store/lab.ts'
 import { viewStore } from '../store/view.ts'
 import { copyOpenLab } from './own-lab.ts'
 

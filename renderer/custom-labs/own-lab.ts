@@ -1,9 +1,10 @@
 /** What a reader does with a lab of their own, besides writing its files. */
+
+import { t } from '../i18n/translate.ts'
 import { client, tell, tellFailure } from '../store/client.ts'
 import { hashOf } from '../store/drafts.ts'
 import { reloadFiles } from '../store/file-sync.ts'
 import { catalogueStore, flushEdits, labStore, openLab, showFile } from '../store/lab.ts'
-import { t } from '../i18n/translate.ts'
 
 /** Copies the open lab, with the reader's edits, and opens the copy. */
 export async function copyOpenLab(): Promise<void> {

@@ -1,13 +1,14 @@
 import { useMemo } from 'react'
 import type { LabContents } from '../../app/contract/api.ts'
+import { useActions } from '../commands/command-registry.ts'
 import { isLocked } from '../consent/locked.ts'
 import { Empty } from '../controls/Empty.tsx'
 import { later } from '../controls/lazy-component.tsx'
-import { useActions } from '../commands/command-registry.ts'
+import { useStore } from '../create-store.ts'
+import { t } from '../i18n/translate.ts'
 import { footnoteAt } from '../note/footnotes.ts'
 import { showFootnote } from '../note/note-navigation.ts'
 import { tell, tellFailure } from '../store/client.ts'
-import { filesOf, mine, textOf } from '../store/variant-files.ts'
 import {
   editFile,
   flushEdits,
@@ -18,8 +19,7 @@ import {
   showNextVariant,
   undoReset,
 } from '../store/lab.ts'
-import { useStore } from '../create-store.ts'
-import { t } from '../i18n/translate.ts'
+import { filesOf, mine, textOf } from '../store/variant-files.ts'
 import { isCompared, toggleComparison, useRunsOf } from './compared-code.ts'
 import { marksOf } from './decorations.ts'
 import { useExecuting } from './executing.ts'

@@ -1,18 +1,24 @@
 import type { LabContents } from '../../app/contract/api.ts'
+import { act, keysOf } from '../commands/command-registry.ts'
 import { Button, IconButton } from '../controls/Button.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { Menu, MenuChoice, MenuItem, MenuLine, MenuSwitch } from '../controls/Menu.tsx'
 import { Select } from '../controls/Select.tsx'
-import { act, keysOf } from '../commands/command-registry.ts'
+import { useStore } from '../create-store.ts'
+import { t } from '../i18n/translate.ts'
 import { tellFailure } from '../store/client.ts'
-import { definitionOf, differingFiles, filesOf, serviceOf, variantsOf } from '../store/variant-files.ts'
+import { placeStore } from '../store/editor-position.ts'
 import { compareWith, type LabState, labStore, reset, showFile, undoReset } from '../store/lab.ts'
 import { prefer, usePreference } from '../store/preferences.ts'
-import { useStore } from '../create-store.ts'
+import {
+  definitionOf,
+  differingFiles,
+  filesOf,
+  serviceOf,
+  variantsOf,
+} from '../store/variant-files.ts'
 import { colourOf } from '../theme/colours.ts'
-import { t } from '../i18n/translate.ts'
 import { isCompared, toggleComparison } from './compared-code.ts'
-import { placeStore } from '../store/editor-position.ts'
 import { VariantChoice } from './VariantChoice.tsx'
 
 /** At the head of the code: which file, whose, compared with what, and whether it is kept. */

@@ -1,10 +1,10 @@
 import { useEffect, useRef, useState } from 'react'
 import { useActions } from '../commands/command-registry.ts'
 import { useStore } from '../create-store.ts'
+import { placeStore } from '../store/editor-position.ts'
 import { CodeView, type Shown, type Told } from './code-view.ts'
 import { fileOfModel, modelOf, modelsFor, type Text } from './models.ts'
 import { monaco } from './monaco.ts'
-import { placeStore } from '../store/editor-position.ts'
 import { typeProblemStore } from './problems.ts'
 
 /** The code of one file. Give `lab` so that models of the lab before are closed. */

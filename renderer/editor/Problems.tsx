@@ -2,8 +2,8 @@ import { useState } from 'react'
 import { Icon } from '../controls/Icon.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import type { PlacedProblem } from './decorations.ts'
 import { showPlace } from '../store/editor-position.ts'
+import type { PlacedProblem } from './decorations.ts'
 import { typeProblemStore, useRunProblems } from './problems.ts'
 
 const shownAtOnce = 50

@@ -2,9 +2,9 @@ import type { LabContents } from '../../app/contract/api.ts'
 import { Button } from '../controls/Button.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { Menu, MenuChoice } from '../controls/Menu.tsx'
-import { mine, variantsOf } from '../store/variant-files.ts'
-import { showVariant } from '../store/lab.ts'
 import { t } from '../i18n/translate.ts'
+import { showVariant } from '../store/lab.ts'
+import { mine, variantsOf } from '../store/variant-files.ts'
 
 /** Which code is shown: the shipped variants, and the reader's own. */
 export function VariantChoice({ contents, variant }: { contents: LabContents; variant: string }) {

@@ -2,8 +2,8 @@
 import { useEffect } from 'react'
 import { comparison } from '../compare/comparison-store.ts'
 import { useRun } from '../current-run/use-run.ts'
-import { differingFiles, oppositeOf } from '../store/variant-files.ts'
 import { compareWith, type LabState, labStore, showFile } from '../store/lab.ts'
+import { differingFiles, oppositeOf } from '../store/variant-files.ts'
 
 /** Compares the shown code with its opposite, in a file that differs; or ends the comparison. */
 export function toggleComparison(): void {

@@ -1,7 +1,7 @@
 /** What is drawn into the code besides the code: footnotes, the line that executes, problems. */
 import type { Problem, Remark } from '../../app/protocol/run.ts'
-import { footnotesIn } from '../note/footnotes.ts'
 import { t } from '../i18n/translate.ts'
+import { footnotesIn } from '../note/footnotes.ts'
 
 /** Where a file stands at the shown instant. */
 export interface Executing {

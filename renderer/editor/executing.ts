@@ -2,14 +2,14 @@
 import { useMemo } from 'react'
 import type { LabContents } from '../../app/contract/api.ts'
 import { causesOf } from '../../app/trace/causes.ts'
-import { whatHappened } from '../../app/trace/text/describe-event.ts'
 import { Kind } from '../../app/trace/format.ts'
 import type { Readings } from '../../app/trace/indexes/indexed-trace.ts'
+import { whatHappened } from '../../app/trace/text/describe-event.ts'
+import { useStore } from '../create-store.ts'
 import type { RunState } from '../current-run/run-state.ts'
 import { useRun } from '../current-run/use-run.ts'
-import { type Files, filesOf, mine, pattern, textOf } from '../store/variant-files.ts'
 import { labStore } from '../store/lab.ts'
-import { useStore } from '../create-store.ts'
+import { type Files, filesOf, mine, pattern, textOf } from '../store/variant-files.ts'
 import type { Executing } from './decorations.ts'
 
 const failures: ReadonlySet<number> = new Set([

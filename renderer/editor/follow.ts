@@ -1,10 +1,10 @@
 /** The editor goes where the run is, while nobody types in it. */
 import { useEffect } from 'react'
 import { runStore } from '../current-run/run-store.ts'
+import { placeStore } from '../store/editor-position.ts'
 import { labStore, showFile } from '../store/lab.ts'
 import { preferencesStore } from '../store/preferences.ts'
 import { fileAt } from './executing.ts'
-import { placeStore } from '../store/editor-position.ts'
 
 /** While the cursor is dragged files would flicker past: the editor goes where it comes to rest. */
 const restMs = 90

@@ -1,10 +1,10 @@
 /** What is wrong with the code: said by the types while it is written, and by the last run. */
 import { useMemo } from 'react'
 import type { Problem } from '../../app/protocol/run.ts'
-import { useRun } from '../current-run/use-run.ts'
-import { type Files, filesOf } from '../store/variant-files.ts'
-import { labStore } from '../store/lab.ts'
 import { createStore, useStore } from '../create-store.ts'
+import { useRun } from '../current-run/use-run.ts'
+import { labStore } from '../store/lab.ts'
+import { type Files, filesOf } from '../store/variant-files.ts'
 import { type PlacedProblem, placedProblems } from './decorations.ts'
 import { ranAs } from './executing.ts'
 

@@ -3,8 +3,8 @@ import type { ExerciseResult } from '../../app/contract/exercises.ts'
 import { bestOf, isReached } from '../../app/exercise/targets.ts'
 import type { Measured } from '../../app/protocol/exercise.ts'
 import { Button } from '../controls/Button.tsx'
-import { client, tellFailure } from '../store/client.ts'
 import { t } from '../i18n/translate.ts'
+import { client, tellFailure } from '../store/client.ts'
 import type { Verdict } from './grading-store.ts'
 
 /** Seeds on which an answer has to hold for each star. */

@@ -1,11 +1,11 @@
 import { useEffect, useMemo, useState } from 'react'
 import type { Result } from '../../app/contract/api.ts'
-import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { parseBlocks } from '../../app/note/parse-blocks.ts'
-import { showPlace } from '../store/editor-position.ts'
+import type { LabDescription } from '../../app/protocol/lab-description.ts'
+import { t } from '../i18n/translate.ts'
 import { Prose, type ProseWorld } from '../note/Prose.tsx'
 import { client, tellFailure } from '../store/client.ts'
-import { t } from '../i18n/translate.ts'
+import { showPlace } from '../store/editor-position.ts'
 
 type Shown = Result<'exerciseSolution'>
 type Change = Shown['changes'][number]

@@ -1,10 +1,10 @@
 import { Icon } from '../controls/Icon.tsx'
-import { showPlace } from '../store/editor-position.ts'
-import { faultText } from '../run-settings/fault-text.ts'
-import { mine } from '../store/variant-files.ts'
-import { labStore } from '../store/lab.ts'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
+import { faultText } from '../run-settings/fault-text.ts'
+import { showPlace } from '../store/editor-position.ts'
+import { labStore } from '../store/lab.ts'
+import { mine } from '../store/variant-files.ts'
 import { type Answer, isTried, type Verdict as Said, showFailure } from './grading-store.ts'
 
 type Failed = NonNullable<Said['failed']>

@@ -2,11 +2,11 @@
 import type { Params, Payload } from '../../app/contract/api.ts'
 import type { Client } from '../../app/contract/client.ts'
 import { failureOf } from '../../app/contract/errors.ts'
+import { createStore } from '../create-store.ts'
 import { showRun } from '../run-settings/actions.ts'
 import { client } from '../store/client.ts'
-import { type Files, mine } from '../store/variant-files.ts'
 import { flushEdits, labStore } from '../store/lab.ts'
-import { createStore } from '../create-store.ts'
+import { type Files, mine } from '../store/variant-files.ts'
 
 /** What is said of an answer. */
 export type Verdict = Payload<'judged'>['verdict']

@@ -1,16 +1,23 @@
 import { useRef } from 'react'
 import type { TraceFormat } from '../../app/formats/trace-files.ts'
+import { keysOf } from '../commands/command-registry.ts'
 import { comparison } from '../compare/comparison-store.ts'
 import { IconButton } from '../controls/Button.tsx'
 import { Menu, MenuItem, MenuLine, MenuSwitch } from '../controls/Menu.tsx'
-import type { RunStore } from '../current-run/run-store.ts'
-import { askingStore } from '../viewer/tables/query-store.ts'
-import { useRun, useRunStore } from '../current-run/use-run.ts'
-import { keysOf } from '../commands/command-registry.ts'
-import { tellFailure } from '../store/client.ts'
 import { createStore, useStore } from '../create-store.ts'
+import type { RunStore } from '../current-run/run-store.ts'
+import { useRun, useRunStore } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
-import { saveAnswer, saveMetrics, saveSeries, saveTables, saveTrace, tableNames } from './export-data.ts'
+import { tellFailure } from '../store/client.ts'
+import { askingStore } from '../viewer/tables/query-store.ts'
+import {
+  saveAnswer,
+  saveMetrics,
+  saveSeries,
+  saveTables,
+  saveTrace,
+  tableNames,
+} from './export-data.ts'
 import { type PictureAs, pictureStore, savePicture } from './export-image.ts'
 import { type PicturedView, viewName } from './views.ts'
 

@@ -4,10 +4,10 @@ import { seriesCsv, tableFiles, totalsCsv } from '../../app/formats/run-csv.ts'
 import { type TraceFormat, tracePieces } from '../../app/formats/trace-files.ts'
 import { zipped } from '../../app/formats/zip.ts'
 import type { SqlAnswer } from '../../app/protocol/sql-query.ts'
-import type { RunState } from '../current-run/run-state.ts'
-import { tell } from '../store/client.ts'
-import { t } from '../i18n/translate.ts'
 import { download, gathered } from '../controls/download.ts'
+import type { RunState } from '../current-run/run-state.ts'
+import { t } from '../i18n/translate.ts'
+import { tell } from '../store/client.ts'
 import { fileNameOf } from './file-name.ts'
 
 /** Saves the trace. A run that has not ended is told to wait for. */

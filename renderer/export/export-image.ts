@@ -1,15 +1,16 @@
 /** Views as picture files, or on the clipboard. */
+
+import { download } from '../controls/download.ts'
+import { createStore } from '../create-store.ts'
 import type { RunStore } from '../current-run/run-store.ts'
+import { t } from '../i18n/translate.ts'
+import { tell } from '../store/client.ts'
+import { fileNameOf } from './file-name.ts'
+import { withWhole } from './render-offscreen.tsx'
 import { captionOf } from './svg/caption.ts'
 import { type Picture, pictureOf } from './svg/picture.ts'
 import { pngOf } from './svg/raster.ts'
-import { tell } from '../store/client.ts'
-import { createStore } from '../create-store.ts'
-import { t } from '../i18n/translate.ts'
-import { download } from '../controls/download.ts'
-import { fileNameOf } from './file-name.ts'
 import { type PicturedView, picturedElement, titleOf } from './views.ts'
-import { withWhole } from './render-offscreen.tsx'
 
 /** How pictures are made: `light` also where the window is dark, for paper. */
 export const pictureStore = createStore<{ light: boolean }>({ light: false })

@@ -1,13 +1,14 @@
 /** Exports the user's data as one file, and imports such a file. */
-import type { ImportSummary, SkippedFile } from '../../app/contract/import-export.ts'
+
 import { failureOf } from '../../app/contract/errors.ts'
-import { client, tellFailure } from '../store/client.ts'
-import { flushEdits } from '../store/lab.ts'
-import { createStore } from '../create-store.ts'
-import { saveAll } from '../store/flush-on-leave.ts'
-import { viewStore } from '../store/view.ts'
+import type { ImportSummary, SkippedFile } from '../../app/contract/import-export.ts'
 import { chooseFile } from '../controls/choose-file.ts'
 import { download } from '../controls/download.ts'
+import { createStore } from '../create-store.ts'
+import { client, tellFailure } from '../store/client.ts'
+import { saveAll } from '../store/flush-on-leave.ts'
+import { flushEdits } from '../store/lab.ts'
+import { viewStore } from '../store/view.ts'
 
 export interface ImportResult extends ImportSummary {
   readonly step: 'result'

@@ -3,9 +3,9 @@
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
 import type { RunStore } from '../current-run/run-store.ts'
+import { RunContext } from '../current-run/use-run.ts'
 import { mostDrawn } from '../viewer/sequence/columns.ts'
 import { Sequence } from '../viewer/sequence/Sequence.tsx'
-import { RunContext } from '../current-run/use-run.ts'
 import { Waterfall } from '../viewer/waterfall/Waterfall.tsx'
 import type { PicturedView } from './views.ts'
 

@@ -1,7 +1,7 @@
 /** Saving by key and by the palette: of the view in front, and of the run. */
 
-import { useRunStore } from '../current-run/use-run.ts'
 import { useActions } from '../commands/command-registry.ts'
+import { useRunStore } from '../current-run/use-run.ts'
 import { frontOf, panesStore, views } from '../store/panes.ts'
 import { saveMetrics, saveTables, saveTrace } from './export-data.ts'
 import { savePicture } from './export-image.ts'

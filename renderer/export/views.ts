@@ -1,9 +1,9 @@
 /** Which part of the page each view's picture is of, and what its caption says of it. */
 import { grouped, timeText } from '../../app/trace/text/format-value.ts'
 import type { RunState } from '../current-run/run-state.ts'
-import { linesInSight } from './svg/picture.ts'
-import type { RunView } from '../store/panes.ts'
 import { t } from '../i18n/translate.ts'
+import type { RunView } from '../store/panes.ts'
+import { linesInSight } from './svg/picture.ts'
 
 /** What has a picture: a view of the run, or the time bar. */
 export type PicturedView = RunView | 'time-bar'

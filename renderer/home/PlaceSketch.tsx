@@ -1,6 +1,6 @@
+import { t } from '../i18n/translate.ts'
 import { type Sketch, sketchSize } from '../store/timeline-thumbnail.ts'
 import { serviceColour } from '../theme/colours.ts'
-import { t } from '../i18n/translate.ts'
 
 const pitchPx = 18
 const { columns } = sketchSize

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef } from 'react'
-import { executingAt } from '../editor/executing.ts'
 import { useRun } from '../current-run/use-run.ts'
+import { executingAt } from '../editor/executing.ts'
 import { t } from '../i18n/translate.ts'
 import { shopCode } from './shop-code.ts'
 

@@ -1,6 +1,6 @@
 import { useId, useMemo } from 'react'
-import { parseGraph } from './diagram/parse.ts'
 import { type PlacedNode, placeGraph } from './diagram/layout.ts'
+import { parseGraph } from './diagram/parse.ts'
 
 /** Smaller its words of 11.5 px would be hard to read. */
 const leastScale = 0.96

@@ -3,10 +3,10 @@ import type { LabContents } from '../../app/contract/api.ts'
 import type { Instant } from '../../app/note/resolve-instant.ts'
 import { Tip } from '../controls/Tooltip.tsx'
 import { useRun } from '../current-run/use-run.ts'
-import { printAddress } from '../store/url-state.ts'
 import { t } from '../i18n/translate.ts'
-import { leadTo } from './reading-position.ts'
+import { printAddress } from '../store/url-state.ts'
 import { differenceOf, placeIn, useMeantRun, useStageRun } from './current-run.ts'
+import { leadTo } from './reading-position.ts'
 
 /** `[killed](@crash:order)`: leads to that instant of the run on the stage, or makes its run. */
 export function InstantLink(props: { at: Instant; contents: LabContents; children: ReactNode }) {

@@ -2,10 +2,10 @@ import { useState } from 'react'
 import type { MeantRun } from '../../app/note/resolve-run.ts'
 import { Button } from '../controls/Button.tsx'
 import { Popover } from '../controls/Popover.tsx'
+import { t } from '../i18n/translate.ts'
 import { runAsMeant } from '../run-settings/actions.ts'
 import { Knob } from '../run-settings/Knob.tsx'
 import type { KnobOf } from '../store/settings.ts'
-import { t } from '../i18n/translate.ts'
 
 /** `[1 s](=openMs)`: a knob's value in the text, and the knob itself behind it. */
 export function KnobNumber(props: {

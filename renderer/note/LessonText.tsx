@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
-import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import type { Block } from '../../app/note/parse-blocks.ts'
+import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { useStore } from '../create-store.ts'
 import { Prose, type ProseWorld } from './Prose.tsx'
 import { useIsDeciding } from './QuestionBox.tsx'

@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'react'
 import { parseBlocks } from '../../app/note/parse-blocks.ts'
 import { Button } from '../controls/Button.tsx'
+import { t } from '../i18n/translate.ts'
+import { useSavedOnLeaving } from '../store/flush-on-leave.ts'
 import { keepOwnNote } from '../store/lab.ts'
 import { editNote, flushNotes, noteDrafts } from '../store/own-note.ts'
-import { useSavedOnLeaving } from '../store/flush-on-leave.ts'
-import { t } from '../i18n/translate.ts'
 import { Prose, plainWorld } from './Prose.tsx'
 
 /** The reader's own note on a lab, in Markdown; kept while it is typed. */

@@ -1,6 +1,6 @@
 import { Fragment, type ReactNode } from 'react'
-import type { Block, Question } from '../../app/note/parse-blocks.ts'
 import type { Inline } from '../../app/note/inline-types.ts'
+import type { Block, Question } from '../../app/note/parse-blocks.ts'
 import type { Instant } from '../../app/note/resolve-instant.ts'
 import type { Live } from '../../app/note/run-context.ts'
 import { Tip } from '../controls/Tooltip.tsx'

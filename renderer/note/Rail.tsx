@@ -1,11 +1,11 @@
 import { type KeyboardEvent, useMemo } from 'react'
-import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import type { Block } from '../../app/note/parse-blocks.ts'
+import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { goToMoment, readingStore } from './reading-position.ts'
 import { questionKey, saidStore } from './quiz-answers.ts'
 import { type Stop, stopFor, stopsIn } from './rail-stops.ts'
+import { goToMoment, readingStore } from './reading-position.ts'
 import './rail.css'
 
 /** Beside a lesson: a dot for each of its moments, the one that is read, and the way to each. */

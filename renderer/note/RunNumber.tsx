@@ -1,16 +1,16 @@
 import { useEffect, useState } from 'react'
 import type { LabContents } from '../../app/contract/api.ts'
-import type { LabDescription } from '../../app/protocol/lab-description.ts'
-import { writtenAs } from '../../app/note/number-format.ts'
 import type { Inline } from '../../app/note/inline-types.ts'
-import { type MeantRun, runInWords } from '../../app/note/resolve-run.ts'
+import { writtenAs } from '../../app/note/number-format.ts'
 import { numberOf } from '../../app/note/resolve-number.ts'
+import { type MeantRun, runInWords } from '../../app/note/resolve-run.ts'
+import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { Tip } from '../controls/Tooltip.tsx'
+import { t } from '../i18n/translate.ts'
 import { tellFailure } from '../store/client.ts'
 import { type KnobOf, knobValue } from '../store/settings.ts'
-import { t } from '../i18n/translate.ts'
-import { KnobNumber } from './KnobNumber.tsx'
 import { differenceOf, isAsMeant, type StageRun, useMeantRun, useStageRun } from './current-run.ts'
+import { KnobNumber } from './KnobNumber.tsx'
 
 type NumberLink = Inline & { kind: 'number' }
 

@@ -1,8 +1,8 @@
 import { useEffect, useMemo, useState } from 'react'
 import { parseBlocks } from '../../app/note/parse-blocks.ts'
 import { Dialog } from '../controls/Dialog.tsx'
-import { client, tellFailure } from '../store/client.ts'
 import { t } from '../i18n/translate.ts'
+import { client, tellFailure } from '../store/client.ts'
 import { Prose, plainWorld } from './Prose.tsx'
 
 const title = /^# (.*)\n/

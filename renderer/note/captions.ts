@@ -1,7 +1,7 @@
 /** A lesson as subtitles: a sentence at a time, each with the instant that it names. */
 import type { Inline } from '../../app/note/inline-types.ts'
-import type { Instant } from '../../app/note/resolve-instant.ts'
 import { linksIn } from '../../app/note/links.ts'
+import type { Instant } from '../../app/note/resolve-instant.ts'
 import type { Moment } from './moments.ts'
 
 /** What is read at once, with all panes open. */

@@ -1,18 +1,18 @@
 /** A card that stands at an instant: its stage waits there, and its answer is the run going on. */
 import type { BrokenRun } from '../../app/contract/study.ts'
-import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import type { CardText } from '../../app/note/parse-blocks.ts'
 import type { Instant } from '../../app/note/resolve-instant.ts'
 import { meantRun } from '../../app/note/resolve-run.ts'
+import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { whenCardApproved, withdrawRequest } from '../consent/consent.ts'
 import { runStore } from '../current-run/run-store.ts'
-import { showBorrowed } from '../store/replayed-code.ts'
 import { showOnly } from '../store/panes.ts'
+import { showBorrowed } from '../store/replayed-code.ts'
 import { signatureOf } from '../store/settings.ts'
-import { followingStore } from './follow-mode.ts'
-import { decide, lead, playTo, stand, withRunOfAnswer, withSpec } from './seek-to-moment.ts'
-import { instantsIn, isOfSameRun } from './moments.ts'
 import { finishedRun, type StageRun } from './current-run.ts'
+import { followingStore } from './follow-mode.ts'
+import { instantsIn, isOfSameRun } from './moments.ts'
+import { decide, lead, playTo, stand, withRunOfAnswer, withSpec } from './seek-to-moment.ts'
 
 /** What a card does with the stage. */
 interface CardStage {

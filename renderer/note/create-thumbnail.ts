@@ -1,8 +1,9 @@
 /** Makes the sketch of where the stage stands. */
-import { servicesOf } from '../../app/trace/indexes/lane-order.ts'
+
 import type { Readings } from '../../app/trace/indexes/indexed-trace.ts'
-import type { Span } from '../viewer/timeline/time-window.ts'
+import { servicesOf } from '../../app/trace/indexes/lane-order.ts'
 import { type Sketch, sketchSize } from '../store/timeline-thumbnail.ts'
+import type { Span } from '../viewer/timeline/time-window.ts'
 
 const { columns } = sketchSize
 /** Of a longer span only every so-manieth row is looked at. */

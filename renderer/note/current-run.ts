@@ -1,19 +1,19 @@
 /** The run on the stage, as a note reads its numbers and its instants from it. */
 import { useMemo } from 'react'
 import type { Params } from '../../app/contract/api.ts'
-import type { LabDescription } from '../../app/protocol/lab-description.ts'
-import type { RunResult } from '../../app/protocol/run.ts'
 import type { RunName } from '../../app/note/link-syntax.ts'
 import { type Instant, type Place, placeOf, type Traced } from '../../app/note/resolve-instant.ts'
-import { type MeantRun, meantRun } from '../../app/note/resolve-run.ts'
 import type { Askable } from '../../app/note/resolve-number.ts'
+import { type MeantRun, meantRun } from '../../app/note/resolve-run.ts'
+import type { LabDescription } from '../../app/protocol/lab-description.ts'
+import type { RunResult } from '../../app/protocol/run.ts'
 import type { RunState } from '../current-run/run-state.ts'
 import { useRun } from '../current-run/use-run.ts'
+import { t } from '../i18n/translate.ts'
 import { client } from '../store/client.ts'
-import { mine, originOf } from '../store/variant-files.ts'
 import { labStore } from '../store/lab.ts'
 import { runParams, signatureOf } from '../store/settings.ts'
-import { t } from '../i18n/translate.ts'
+import { mine, originOf } from '../store/variant-files.ts'
 
 /** A finished run that can be asked, and what it was made with. */
 export interface StageRun extends Askable, Traced {

@@ -2,10 +2,11 @@
  * Who has the stage: the text that is read, until the reader touches the stage, and again when it
  * is given back.
  */
+
+import { createStore } from '../create-store.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { labStore } from '../store/lab.ts'
 import { panesStore } from '../store/panes.ts'
-import { createStore } from '../create-store.ts'
 
 /** Whether the text has the stage. */
 export const followingStore = createStore<{ isLeading: boolean }>({ isLeading: true })

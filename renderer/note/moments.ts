@@ -1,7 +1,8 @@
 /** The moments of a lesson: what the stage shows while its text is read. */
+
+import { linksIn } from '../../app/note/links.ts'
 import type { Block, Question } from '../../app/note/parse-blocks.ts'
 import type { Instant } from '../../app/note/resolve-instant.ts'
-import { linksIn } from '../../app/note/links.ts'
 
 /** A piece of text that names instants of one run, or asks about it. */
 export interface Moment {

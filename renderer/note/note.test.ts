@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { LabContents } from '../../app/contract/api.ts'
-import { liveFrom, parseBlocks, parseInline, takenOut } from '../../app/note/parse-blocks.ts'
 import type { Inline } from '../../app/note/inline-types.ts'
+import { liveFrom, parseBlocks, parseInline, takenOut } from '../../app/note/parse-blocks.ts'
 import { footnoteAt, footnotesIn, placeOf } from './footnotes.ts'
 
 const textOfInline = (inside: readonly Inline[]): string =>

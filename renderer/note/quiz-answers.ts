@@ -2,9 +2,9 @@
 import type { LessonAnswer } from '../../app/contract/study.ts'
 import type { Question } from '../../app/note/parse-blocks.ts'
 import { wordsOf } from '../../app/note/questions.ts'
+import { createStore } from '../create-store.ts'
 import { client, tellFailure } from '../store/client.ts'
 import { labStore } from '../store/lab.ts'
-import { createStore } from '../create-store.ts'
 
 /** What was said, and what the run said to it. Answers are called by their words. */
 export interface Said {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { parseBlocks } from '../../app/note/parse-blocks.ts'
+import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { momentsIn } from './moments.ts'
 import { type Stop, stopFor, stopsIn } from './rail-stops.ts'
 

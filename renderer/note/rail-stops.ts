@@ -1,7 +1,8 @@
 /** The moments of a lesson as stops on its rail: where each stands, and what it waits for. */
-import type { LabDescription } from '../../app/protocol/lab-description.ts'
+
 import type { Block, Question } from '../../app/note/parse-blocks.ts'
 import { plainText } from '../../app/note/parse-inline.ts'
+import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { momentsIn } from './moments.ts'
 import { textParts } from './spoilers.ts'
 

@@ -1,20 +1,20 @@
 /** Winds the stage to the instants that a lesson speaks of. */
 import type { Params } from '../../app/contract/api.ts'
+import type { Instant } from '../../app/note/resolve-instant.ts'
+import { checkOf } from '../../app/note/resolve-number.ts'
+import { type MeantRun, meantRun } from '../../app/note/resolve-run.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import type { CheckResult } from '../../app/protocol/run.ts'
-import type { Instant } from '../../app/note/resolve-instant.ts'
-import { type MeantRun, meantRun } from '../../app/note/resolve-run.ts'
-import { checkOf } from '../../app/note/resolve-number.ts'
 import { runStore } from '../current-run/run-store.ts'
-import { showWholeTime } from '../viewer/timeline/time-window.ts'
 import { keptOrMade } from '../run-history/background-runs.ts'
 import { keptRuns } from '../run-history/finished-runs.ts'
 import { adopt } from '../run-history/select-run.ts'
 import { showOnly } from '../store/panes.ts'
 import { runParams } from '../store/settings.ts'
+import { showWholeTime } from '../viewer/timeline/time-window.ts'
+import { placeIn, type StageRun, stageRun } from './current-run.ts'
 import { asText, followingStore } from './follow-mode.ts'
 import type { Moment } from './moments.ts'
-import { placeIn, type StageRun, stageRun } from './current-run.ts'
 
 /** What a text tells of a run. */
 type Told = Pick<Moment, 'instants'>

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { parseBlocks } from '../../app/note/parse-blocks.ts'
 import { wordsOf } from '../../app/note/questions.ts'
+import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { textParts } from './spoilers.ts'
 
 const scenario = { id: 'crash', title: '', about: '', variant: 'naive', seed: 1, knobs: {} }

@@ -1,7 +1,8 @@
 /** Which text of a lesson would give an answer away: what follows a question, up to a heading. */
-import type { LabDescription } from '../../app/protocol/lab-description.ts'
+
 import type { Block, Question } from '../../app/note/parse-blocks.ts'
 import { type MeantRun, meantRun } from '../../app/note/resolve-run.ts'
+import type { LabDescription } from '../../app/protocol/lab-description.ts'
 
 /** Blocks that are seen together, once something was said to each of the questions. */
 export interface TextPart {

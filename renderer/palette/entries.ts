@@ -1,11 +1,11 @@
 /** What the window itself has to be found: actions, and settings of the open lab. */
 import type { LabContents } from '../../app/contract/api.ts'
-import type { Findable } from '../../app/search/search-index.ts'
 import type { Place } from '../../app/search/lab-documents.ts'
+import type { Findable } from '../../app/search/search-index.ts'
 import { type ActionId, actions } from '../commands/command-table.ts'
-import { variantsOf } from '../store/variant-files.ts'
 import { languages, nameOf } from '../i18n/languages.ts'
 import { t } from '../i18n/translate.ts'
+import { variantsOf } from '../store/variant-files.ts'
 
 /** Where a hit leads: into a lab, or to something that is done at once. */
 export type Goal =

@@ -1,7 +1,7 @@
 import type { Verdict } from '../../app/replay/verdict.ts'
+import type { TraceReader } from '../../app/trace/reader.ts'
 import { partnersOf, whatHappened } from '../../app/trace/text/describe-event.ts'
 import { grouped, timeText } from '../../app/trace/text/format-value.ts'
-import type { TraceReader } from '../../app/trace/reader.ts'
 import { Button } from '../controls/Button.tsx'
 import { Dialog } from '../controls/Dialog.tsx'
 import { runStore } from '../current-run/run-store.ts'

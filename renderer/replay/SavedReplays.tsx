@@ -1,15 +1,15 @@
 import { useEffect, useState } from 'react'
 import type { Result } from '../../app/contract/api.ts'
+import { keysOf } from '../commands/command-registry.ts'
 import { Button, IconButton } from '../controls/Button.tsx'
 import { Dialog } from '../controls/Dialog.tsx'
-import { keysOf } from '../commands/command-registry.ts'
+import { useStore } from '../create-store.ts'
 import { shortFingerprint } from '../current-run/format-fingerprint.ts'
+import { t } from '../i18n/translate.ts'
 import { client, tell, tellFailure } from '../store/client.ts'
 import { catalogueStore } from '../store/lab.ts'
-import { useStore } from '../create-store.ts'
-import { t } from '../i18n/translate.ts'
-import { chooseReplay, keepRun, saveRun } from './save-replay.ts'
 import { openFile, openReplay } from './replay-store.ts'
+import { chooseReplay, keepRun, saveRun } from './save-replay.ts'
 
 type Kept = Result<'keptReplays'>
 

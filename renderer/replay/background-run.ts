@@ -1,6 +1,8 @@
 /** A run made beside the one that is looked at, which stays where it is. */
+
 import type { Params } from '../../app/contract/api.ts'
-import type { Done, TracePart } from '../../app/protocol/run.ts'
+import type { Done } from '../../app/protocol/run.ts'
+import type { TracePart } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
 import { client } from '../store/client.ts'
 

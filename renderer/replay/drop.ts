@@ -1,6 +1,7 @@
 /** A replay file dropped on the window. */
-import { tell } from '../store/client.ts'
+
 import { t } from '../i18n/translate.ts'
+import { tell } from '../store/client.ts'
 import { openFile } from './replay-store.ts'
 
 const holdsFiles = ({ dataTransfer }: DragEvent) => dataTransfer?.types.includes('Files') === true

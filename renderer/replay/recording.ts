@@ -1,8 +1,8 @@
 /** Shows the events that a replay file recorded, without running anything. */
 import type { Params } from '../../app/contract/api.ts'
+import { Readings } from '../../app/trace/indexes/indexed-trace.ts'
 import { Messages } from '../../app/trace/indexes/link-messages.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
-import { Readings } from '../../app/trace/indexes/indexed-trace.ts'
 import { blankRun } from '../current-run/run-state.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { takeStage } from '../note/follow-mode.ts'

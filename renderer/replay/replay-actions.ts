@@ -1,8 +1,8 @@
 /** Making the shown run again, keeping it, and opening kept ones, by key and by the palette. */
 import { useActions } from '../commands/command-registry.ts'
 import { viewStore } from '../store/view.ts'
-import { chooseReplay, keepRun, saveRun } from './save-replay.ts'
 import { openFile, replayTwice } from './replay-store.ts'
+import { chooseReplay, keepRun, saveRun } from './save-replay.ts'
 
 /** Registers them. */
 export function useReplayActions(): void {

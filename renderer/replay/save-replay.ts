@@ -1,10 +1,10 @@
 /** Keeping the shown run: as a file to hand on, and among the kept runs of the data folder. */
 import { packedRows } from '../../app/replay/rows-codec.ts'
-import { runStore } from '../current-run/run-store.ts'
 import { chooseFile } from '../controls/choose-file.ts'
 import { download } from '../controls/download.ts'
-import { client, tell, tellFailure } from '../store/client.ts'
+import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
+import { client, tell, tellFailure } from '../store/client.ts'
 
 /** The shown run as the text of a replay file, with its rows where they are few. */
 async function textOfShown(): Promise<{ name: string; text: string } | null> {

@@ -1,12 +1,12 @@
 import { Fragment } from 'react'
-import { grouped } from '../../app/trace/text/format-value.ts'
 import { isDown } from '../../app/trace/indexes/outages.ts'
-import { MenuAt, MenuHead, MenuItem, MenuLine } from '../controls/Menu.tsx'
-import { runStore } from '../current-run/run-store.ts'
+import { grouped } from '../../app/trace/text/format-value.ts'
 import { useActions } from '../commands/command-registry.ts'
-import { tell } from '../store/client.ts'
+import { MenuAt, MenuHead, MenuItem, MenuLine } from '../controls/Menu.tsx'
 import { useStore } from '../create-store.ts'
+import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
+import { tell } from '../store/client.ts'
 import { branchOff, openWhatIf, whatIfStore, whatIfsHere } from './branch.ts'
 
 /** The menu of what could have gone otherwise at the event at the cursor. */

@@ -1,9 +1,9 @@
 /** The runs of other days: kept as they end, opened again as replays. */
 import type { PastRun } from '../../app/contract/history.ts'
 import { isViolated } from '../../app/protocol/run.ts'
+import { t } from '../i18n/translate.ts'
 import { openReplay } from '../replay/replay-store.ts'
 import { client, tellFailure } from '../store/client.ts'
-import { t } from '../i18n/translate.ts'
 import type { KeptRun } from './finished-runs.ts'
 import { verdictText } from './tree.ts'
 

@@ -1,13 +1,13 @@
 /** Going from one kept run to another, with the settings that made it. */
 import { failuresOf, nextFailure } from '../current-run/failures.ts'
 import { runStore } from '../current-run/run-store.ts'
+import { t } from '../i18n/translate.ts'
 import { forgetPlans } from '../run-settings/fault-plan.ts'
-import type { Address } from '../store/url-state.ts'
 import { tell } from '../store/client.ts'
-import { variantsOf } from '../store/variant-files.ts'
 import { labStore, showVariant } from '../store/lab.ts'
 import { settingsStore } from '../store/settings.ts'
-import { t } from '../i18n/translate.ts'
+import type { Address } from '../store/url-state.ts'
+import { variantsOf } from '../store/variant-files.ts'
 import { type KeptRun, keptRuns } from './finished-runs.ts'
 import { rootOf } from './tree.ts'
 

@@ -1,8 +1,8 @@
 /** What a run is called before its reader names it. */
 import type { Params } from '../../app/contract/api.ts'
+import { t } from '../i18n/translate.ts'
 import { faultText } from '../run-settings/fault-text.ts'
 import { labStore } from '../store/lab.ts'
-import { t } from '../i18n/translate.ts'
 
 /**
  * `naive · seed 42 · rate 150 · order crashes at 1 s · Dies just before it publishes`: what tells

@@ -2,11 +2,11 @@
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import { Kind } from '../../app/trace/format.ts'
 import type { Messages, SentMessage } from '../../app/trace/indexes/link-messages.ts'
-import { ownName } from '../../app/trace/target-names.ts'
 import { isDown, type Outages } from '../../app/trace/indexes/outages.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
-import { lasting } from '../run-settings/fault-text.ts'
+import { ownName } from '../../app/trace/target-names.ts'
 import { t } from '../i18n/translate.ts'
+import { lasting } from '../run-settings/fault-text.ts'
 
 /** One thing that could have gone otherwise. */
 export interface WhatIf {

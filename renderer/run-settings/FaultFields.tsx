@@ -1,11 +1,11 @@
 import { databasePrefix, ownName, placePrefix } from '../../app/trace/target-names.ts'
 import { NumberField } from '../controls/NumberField.tsx'
 import { Select } from '../controls/Select.tsx'
+import { useStore } from '../create-store.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { useRun } from '../current-run/use-run.ts'
-import { labStore } from '../store/lab.ts'
-import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
+import { labStore } from '../store/lab.ts'
 import { choicesOf, type FaultForm, type Values } from './fault-forms.ts'
 
 /** Names faults can be about: from the lab, and from the trace where there is one. */

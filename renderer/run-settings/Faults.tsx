@@ -1,16 +1,17 @@
 import { useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
+import { keysOf } from '../commands/command-registry.ts'
 import { Button, IconButton } from '../controls/Button.tsx'
 import { Select } from '../controls/Select.tsx'
+import { useStore } from '../create-store.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { useRun } from '../current-run/use-run.ts'
-import { keysOf } from '../commands/command-registry.ts'
+import { t } from '../i18n/translate.ts'
 import { tell } from '../store/client.ts'
 import { settingsStore } from '../store/settings.ts'
-import { useStore } from '../create-store.ts'
-import { t } from '../i18n/translate.ts'
 import { FaultFields, useParts } from './FaultFields.tsx'
 import { faultsCode } from './fault-code.ts'
+import { choicesOf, type FaultForm, faultForms, formOf, type Values } from './fault-forms.ts'
 import {
   addFault,
   clearFaults,
@@ -24,7 +25,6 @@ import {
   undoFaults,
 } from './fault-plan.ts'
 import { faultText } from './fault-text.ts'
-import { choicesOf, type FaultForm, faultForms, formOf, type Values } from './fault-forms.ts'
 import { useIsIdle } from './unmatched-faults.ts'
 
 /** The faults of the next run, drawn again when they change. */

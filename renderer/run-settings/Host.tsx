@@ -1,9 +1,9 @@
+import { keysOf } from '../commands/command-registry.ts'
 import { Button } from '../controls/Button.tsx'
 import { Menu, MenuChoice } from '../controls/Menu.tsx'
-import { keysOf } from '../commands/command-registry.ts'
-import { type Scenario, settingsStore } from '../store/settings.ts'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
+import { type Scenario, settingsStore } from '../store/settings.ts'
 
 type HostName = 'simulation' | 'threads'
 

@@ -2,8 +2,8 @@ import { IconButton } from '../controls/Button.tsx'
 import { NumberField } from '../controls/NumberField.tsx'
 import { Select } from '../controls/Select.tsx'
 import { Slider } from '../controls/Slider.tsx'
-import type { KnobOf } from '../store/settings.ts'
 import { t } from '../i18n/translate.ts'
+import type { KnobOf } from '../store/settings.ts'
 
 type Value = number | string
 

@@ -1,8 +1,8 @@
+import { keysOf } from '../commands/command-registry.ts'
 import { IconButton } from '../controls/Button.tsx'
 import { NumberField } from '../controls/NumberField.tsx'
-import { keysOf } from '../commands/command-registry.ts'
-import { drawSeed, type Scenario, settingsStore } from '../store/settings.ts'
 import { t } from '../i18n/translate.ts'
+import { drawSeed, type Scenario, settingsStore } from '../store/settings.ts'
 
 /** The seed of the next run, another one by chance, and the way back to the scenario's. */
 export function SeedField({ seed, scenario }: { seed: number; scenario: Scenario }) {

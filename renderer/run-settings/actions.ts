@@ -1,13 +1,13 @@
 /** Starting and stopping runs, from wherever the window offers it. */
 import type { Params } from '../../app/contract/api.ts'
 import { runStore } from '../current-run/run-store.ts'
-import { borrowedStore, replayed } from '../store/replayed-code.ts'
-import { tell } from '../store/client.ts'
-import { mine, pattern, variantsOf } from '../store/variant-files.ts'
-import { flushEdits, labStore, scenarioNamed, showVariant } from '../store/lab.ts'
-import { type KnobValues, runParams, settingsStore } from '../store/settings.ts'
-import { showView } from '../store/view.ts'
 import { t } from '../i18n/translate.ts'
+import { tell } from '../store/client.ts'
+import { flushEdits, labStore, scenarioNamed, showVariant } from '../store/lab.ts'
+import { borrowedStore, replayed } from '../store/replayed-code.ts'
+import { type KnobValues, runParams, settingsStore } from '../store/settings.ts'
+import { mine, pattern, variantsOf } from '../store/variant-files.ts'
+import { showView } from '../store/view.ts'
 import { changePlan, forgetPlans } from './fault-plan.ts'
 
 /** What a run of the shown code with the chosen settings would be; null while no lab is open. */

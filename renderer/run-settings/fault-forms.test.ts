@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { fault as faultSchema } from '../../app/protocol/schemas.ts'
-import { faultText } from './fault-text.ts'
 import { choicesOf, faultForms, formOf } from './fault-forms.ts'
+import { faultText } from './fault-text.ts'
 
 const parts = {
   instances: ['order#1'],

@@ -1,9 +1,9 @@
 /** The faults of the next run as one list that is edited, undone and redone. */
 import type { Fault } from '../../app/sdk/orrery.d.ts'
+import { createStore } from '../create-store.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { labStore } from '../store/lab.ts'
 import { type Settings, settingsStore } from '../store/settings.ts'
-import { createStore } from '../create-store.ts'
 import { changed, emptyHistory, type History, redone, undone } from './undo.ts'
 
 /** What a run is asked with. */

@@ -1,10 +1,11 @@
 /** Choosing a scenario, and with it the code it is meant to be seen with. */
-import { replayed } from '../store/replayed-code.ts'
-import { hush, tell } from '../store/client.ts'
-import { mine } from '../store/variant-files.ts'
-import { labStore, labTopic, scenarioNamed, showVariant } from '../store/lab.ts'
-import { setScenario, settingsStore } from '../store/settings.ts'
+
 import { t } from '../i18n/translate.ts'
+import { hush, tell } from '../store/client.ts'
+import { labStore, labTopic, scenarioNamed, showVariant } from '../store/lab.ts'
+import { replayed } from '../store/replayed-code.ts'
+import { setScenario, settingsStore } from '../store/settings.ts'
+import { mine } from '../store/variant-files.ts'
 
 /** Chooses a scenario of the open lab. Shipped code follows it; the reader's own stays. */
 export function chooseScenario(id: string): void {

@@ -2,8 +2,8 @@
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { useRun } from '../current-run/use-run.ts'
-import { tell } from '../store/client.ts'
 import { t } from '../i18n/translate.ts'
+import { tell } from '../store/client.ts'
 import { faultText } from './fault-text.ts'
 
 const none: readonly Fault[] = []

@@ -2,10 +2,10 @@ import { useEffect, useState } from 'react'
 import type { Result } from '../../app/contract/api.ts'
 import { Button } from '../controls/Button.tsx'
 import { Dialog } from '../controls/Dialog.tsx'
-import { restoreBelongings, saveBelongings } from '../export/import-export.ts'
 import { DataDialog } from '../export/ImportDialog.tsx'
-import { client, tellFailure } from '../store/client.ts'
+import { restoreBelongings, saveBelongings } from '../export/import-export.ts'
 import { t } from '../i18n/translate.ts'
+import { client, tellFailure } from '../store/client.ts'
 
 /** The About dialog, and the dialog that takes its place during an import or after an export. */
 export function About(props: { open: boolean; onClose: () => void }) {

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react'
 import { Button, IconButton } from '../controls/Button.tsx'
-import { closeNotice, noticeStore, type Notice as Sentence } from '../store/client.ts'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
+import { closeNotice, noticeStore, type Notice as Sentence } from '../store/client.ts'
 
 /** Twice what a slow reader takes for two lines, ms. */
 const readMs = 8_000

@@ -1,14 +1,14 @@
 import { useEffect } from 'react'
 import { chapterOf, titleOf } from '../catalogue/chapters.ts'
+import { act, keysOf } from '../commands/command-registry.ts'
 import { Button, IconButton } from '../controls/Button.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { Menu, MenuChoice, MenuHead, MenuItem, MenuLine, MenuSwitch } from '../controls/Menu.tsx'
-import { act, keysOf } from '../commands/command-registry.ts'
-import { catalogueStore, labStore } from '../store/lab.ts'
-import { prefer, type Theme, usePreference } from '../store/preferences.ts'
 import { useStore } from '../create-store.ts'
 import { languages, nameOf } from '../i18n/languages.ts'
 import { t } from '../i18n/translate.ts'
+import { catalogueStore, labStore } from '../store/lab.ts'
+import { prefer, type Theme, usePreference } from '../store/preferences.ts'
 import { connectionStore } from './connection.ts'
 
 /** The window's head: the way home, the open lab, search, appearance and help. */

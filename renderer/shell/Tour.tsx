@@ -1,8 +1,8 @@
 import { Popover } from '@base-ui/react/popover'
 import { useCallback, useEffect, useRef, useState, useSyncExternalStore } from 'react'
 import { Button } from '../controls/Button.tsx'
-import { prefer } from '../store/preferences.ts'
 import { t } from '../i18n/translate.ts'
+import { prefer } from '../store/preferences.ts'
 
 interface Stop {
   /** The part of the window it points at; where that is not drawn, the head of the window. */

@@ -1,6 +1,7 @@
 /** What main says beside answering: that it is there, and notices. */
-import { client, tell } from '../store/client.ts'
+
 import { createStore } from '../create-store.ts'
+import { client, tell } from '../store/client.ts'
 import { findOrrery, rememberOrrery } from './reconnect.ts'
 
 /** Whether main can be reached. */

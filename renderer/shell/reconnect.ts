@@ -3,8 +3,8 @@
  * finds it, gives it what was not saved, and goes there.
  */
 import { giveClient } from '../store/client.ts'
-import { labStore } from '../store/lab.ts'
 import { saveAll } from '../store/flush-on-leave.ts'
+import { labStore } from '../store/lab.ts'
 import { connect } from '../transport.ts'
 import { unseal } from './decrypt-message.ts'
 

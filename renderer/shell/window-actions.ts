@@ -1,16 +1,17 @@
 /** What the window itself does when a key or the palette asks for it. */
+
+import { useActions } from '../commands/command-registry.ts'
 import { nextSpeed } from '../current-run/playback.ts'
 import { runStore } from '../current-run/run-store.ts'
-import { useActions } from '../commands/command-registry.ts'
-import { runNow, stopRun } from '../run-settings/actions.ts'
 import { restoreBelongings, saveBelongings } from '../export/import-export.ts'
+import { t } from '../i18n/translate.ts'
+import { runNow, stopRun } from '../run-settings/actions.ts'
 import { tell } from '../store/client.ts'
 import { prefer, preferencesStore } from '../store/preferences.ts'
 import { drawSeed } from '../store/settings.ts'
 import { type DialogId, showView, type View, viewStore, views } from '../store/view.ts'
 import { saveForAnki } from '../study/save-cards.ts'
 import { startRound } from '../study/study.ts'
-import { t } from '../i18n/translate.ts'
 import type { Layout } from './layout.ts'
 
 /** Registers the window's actions, and those of its run's cursor. */

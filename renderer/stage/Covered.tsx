@@ -1,7 +1,7 @@
+import { act } from '../commands/command-registry.ts'
 import { Button } from '../controls/Button.tsx'
 import { Empty } from '../controls/Empty.tsx'
 import { useRun } from '../current-run/use-run.ts'
-import { act } from '../commands/command-registry.ts'
 import { t } from '../i18n/translate.ts'
 
 /** In place of what would answer the question of the text. */

@@ -1,19 +1,19 @@
+import { keysOf, useActions } from '../commands/command-registry.ts'
 import { Bar } from '../controls/Bar.tsx'
 import { Button } from '../controls/Button.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { Menu, MenuChoice } from '../controls/Menu.tsx'
+import { useStore } from '../create-store.ts'
 import { useRun } from '../current-run/use-run.ts'
-import { keysOf, useActions } from '../commands/command-registry.ts'
+import { t } from '../i18n/translate.ts'
 import { followingStore } from '../note/follow-mode.ts'
+import { keptRuns } from '../run-history/finished-runs.ts'
 import { nextRun, runNow, stopRun } from '../run-settings/actions.ts'
 import { usePlannedFaults } from '../run-settings/Faults.tsx'
 import { chooseScenario } from '../run-settings/scenario.ts'
-import { keptRuns } from '../run-history/finished-runs.ts'
 import { labStore } from '../store/lab.ts'
 import { panesStore, toggleTool } from '../store/panes.ts'
 import { type Scenario, settingsStore, signatureOf } from '../store/settings.ts'
-import { useStore } from '../create-store.ts'
-import { t } from '../i18n/translate.ts'
 
 /** What is run: the button, what happens in it, and where more can be changed. */
 export function StageHead() {

@@ -6,9 +6,17 @@ import { later } from '../controls/lazy-component.tsx'
 import { Menu, MenuItem } from '../controls/Menu.tsx'
 import { Split } from '../controls/Split.tsx'
 import { type TabItem, Tabs } from '../controls/Tabs.tsx'
+import { useStore } from '../create-store.ts'
+import { useRun } from '../current-run/use-run.ts'
 import { CodePane } from '../editor/CodePane.tsx'
 import { CodeTools } from '../editor/CodeTools.tsx'
 import { isCompared } from '../editor/compared-code.ts'
+import { ChartSaveMenu, SaveMenu } from '../export/SaveMenu.tsx'
+import { viewName } from '../export/views.ts'
+import { t } from '../i18n/translate.ts'
+import { labStore } from '../store/lab.ts'
+import { frontOf, panesStore, type RunView, showRunView } from '../store/panes.ts'
+import { draftCard } from '../study/own-cards.ts'
 import { CheckCount, Checks } from '../viewer/checks/Checks.tsx'
 import { Log } from '../viewer/log/Log.tsx'
 import { SystemMap } from '../viewer/map/SystemMap.tsx'
@@ -16,14 +24,7 @@ import { Detail } from '../viewer/sequence/Detail.tsx'
 import { Sequence } from '../viewer/sequence/Sequence.tsx'
 import { StepTools } from '../viewer/sequence/StepFilter.tsx'
 import { SqlSwitch, TablesPane } from '../viewer/tables/TablesPane.tsx'
-import { useRun } from '../current-run/use-run.ts'
 import { Waterfall } from '../viewer/waterfall/Waterfall.tsx'
-import { SaveMenu } from '../export/SaveMenu.tsx'
-import { viewName } from '../export/views.ts'
-import { labStore } from '../store/lab.ts'
-import { frontOf, panesStore, type RunView, showRunView } from '../store/panes.ts'
-import { useStore } from '../create-store.ts'
-import { t } from '../i18n/translate.ts'
 import { Covered } from './Covered.tsx'
 
 // Their libraries weigh as much as all the rest: fetched when first looked at.
@@ -134,7 +135,7 @@ function ViewItself({ id }: { id: RunView }) {
     case 'sequence':
       return <SequenceWithDetail />
     case 'charts':
-      return <Charts />
+      return <Charts SaveMenu={ChartSaveMenu} />
     case 'trace':
       return <Waterfall />
     case 'log':
@@ -144,7 +145,7 @@ function ViewItself({ id }: { id: RunView }) {
     case 'tables':
       return <TablesPane />
     case 'checks':
-      return <Checks />
+      return <Checks onMakeCard={draftCard} />
   }
 }
 

@@ -1,8 +1,8 @@
 /** The window's one client, given once at the start. */
 import type { Client } from '../../app/contract/client.ts'
 import { OrreryError } from '../../app/contract/errors.ts'
-import { t } from '../i18n/translate.ts'
 import { createStore } from '../create-store.ts'
+import { t } from '../i18n/translate.ts'
 
 let current: Client | null = null
 

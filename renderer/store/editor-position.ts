@@ -1,6 +1,7 @@
 /** Where in the code the reader is, and where the window wants to lead them. */
-import { showFile, showVariant } from './lab.ts'
+
 import { createStore } from '../create-store.ts'
+import { showFile, showVariant } from './lab.ts'
 import { showView } from './view.ts'
 
 /** State of the editor that other panes read or ask for. */

@@ -2,10 +2,10 @@
 import type { FileSaved, LabContents } from '../../app/contract/api.ts'
 import { t } from '../i18n/translate.ts'
 import { client, tell } from './client.ts'
-import { type Files, filesOf } from './variant-files.ts'
 import { codeDrafts, draftKey, labStore, nextRevision } from './lab.ts'
 import { noteDrafts } from './own-note.ts'
 import { definitionStore } from './settings.ts'
+import { type Files, filesOf } from './variant-files.ts'
 
 /** Reloads files when another window saves them or this one gets the focus; reports conflicts. */
 export function watchFiles(): void {

@@ -3,15 +3,6 @@ import type { LabContents } from '../../app/contract/api.ts'
 import type { Client } from '../../app/contract/client.ts'
 import { giveClient } from './client.ts'
 import {
-  adopted,
-  differingFiles,
-  filesOf,
-  oppositeOf,
-  originOf,
-  textOf,
-  variantsOf,
-} from './variant-files.ts'
-import {
   editFile,
   flushEdits,
   labStore,
@@ -23,6 +14,15 @@ import {
   undoReset,
 } from './lab.ts'
 import { runParams, settingsStore } from './settings.ts'
+import {
+  adopted,
+  differingFiles,
+  filesOf,
+  oppositeOf,
+  originOf,
+  textOf,
+  variantsOf,
+} from './variant-files.ts'
 
 const contents = {
   summary: {

@@ -2,15 +2,15 @@
 import type { Catalogue, LabContents, LabSummary } from '../../app/contract/api.ts'
 import { hashText } from '../../app/formats/text-hash.ts'
 import { isLocked } from '../consent/locked.ts'
+import { createStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import type { Address } from './url-state.ts'
 import { client, hush, tell, tellFailure } from './client.ts'
-import { adopted, type Files, filesOf, mine, pattern, textOf, variantsOf } from './variant-files.ts'
 import { Drafts } from './drafts.ts'
 import { flushNotes, noteDrafts } from './own-note.ts'
 import { prefer } from './preferences.ts'
 import { chooseFor, definitionStore, fitsSettings, type Scenario } from './settings.ts'
-import { createStore } from '../create-store.ts'
+import type { Address } from './url-state.ts'
+import { adopted, type Files, filesOf, mine, pattern, textOf, variantsOf } from './variant-files.ts'
 
 /** The catalogue, and why there is none. */
 export const catalogueStore = createStore<{ catalogue: Catalogue | null; problem: string | null }>({

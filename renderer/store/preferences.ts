@@ -1,8 +1,8 @@
 /** What the window remembers between starts; kept by main as one JSON object. */
 import type { Params } from '../../app/contract/api.ts'
+import { createStore, useStore } from '../create-store.ts'
 import { client, tellFailure } from './client.ts'
 import { isSketch, type Sketch } from './timeline-thumbnail.ts'
-import { createStore, useStore } from '../create-store.ts'
 
 /** Colours: dark, light, or whatever the system says. */
 export type Theme = 'dark' | 'light' | 'system'

@@ -4,9 +4,9 @@
  */
 import type { LabContents } from '../../app/contract/api.ts'
 import { lockedStore } from '../consent/locked.ts'
-import type { Files } from './variant-files.ts'
-import { labStore, showContents, showVariant } from './lab.ts'
 import { createStore } from '../create-store.ts'
+import { labStore, showContents, showVariant } from './lab.ts'
+import type { Files } from './variant-files.ts'
 
 /** The variant under which such code is shown. */
 export const replayed = 'replay'

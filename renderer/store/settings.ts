@@ -2,9 +2,9 @@
 import type { Params } from '../../app/contract/api.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
+import { createStore } from '../create-store.ts'
 import type { Address } from './url-state.ts'
 import { type Files, mine } from './variant-files.ts'
-import { createStore } from '../create-store.ts'
 
 /** One scenario, as a lab's description has it. */
 export type Scenario = LabDescription['scenarios'][number]

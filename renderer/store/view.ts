@@ -1,6 +1,7 @@
 /** Which view the single column shows, and the one dialog that may be open. */
-import { showRunView } from './panes.ts'
+
 import { createStore } from '../create-store.ts'
+import { showRunView } from './panes.ts'
 
 /** Views of a small window, in the order of their tabs. */
 export const views = ['note', 'code', 'run'] as const

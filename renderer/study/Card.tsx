@@ -1,12 +1,12 @@
 import { type KeyboardEvent, type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
 import type { StudyCard } from '../../app/contract/study.ts'
-import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { parseCard } from '../../app/note/parse-blocks.ts'
+import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { type Grade, intervalText } from '../../app/study/schedule.ts'
 import { Button } from '../controls/Button.tsx'
+import { t } from '../i18n/translate.ts'
 import { openCard, turnCard } from '../note/card.ts'
 import { Prose, type ProseWorld, Text } from '../note/Prose.tsx'
-import { t } from '../i18n/translate.ts'
 import { grade, nextFor, undoGrade } from './study.ts'
 
 const grades = (): readonly (readonly [Grade, string])[] => [

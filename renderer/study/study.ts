@@ -8,13 +8,13 @@ import {
   memories,
   type Review,
 } from '../../app/study/schedule.ts'
+import { createStore } from '../create-store.ts'
+import { t } from '../i18n/translate.ts'
 import { followingStore } from '../note/follow-mode.ts'
 import { showNotePart } from '../note/note-navigation.ts'
 import { client, tell, tellFailure } from '../store/client.ts'
 import { catalogueStore, labStore, openLab } from '../store/lab.ts'
 import { preferencesStore } from '../store/preferences.ts'
-import { createStore } from '../create-store.ts'
-import { t } from '../i18n/translate.ts'
 
 /** Where in a round one is. */
 export interface Round {

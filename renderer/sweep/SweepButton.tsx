@@ -1,8 +1,8 @@
-import { Button } from '../controls/Button.tsx'
 import { keysOf } from '../commands/command-registry.ts'
+import { Button } from '../controls/Button.tsx'
 import { useStore } from '../create-store.ts'
-import { viewStore } from '../store/view.ts'
 import { t } from '../i18n/translate.ts'
+import { viewStore } from '../store/view.ts'
 import { searchStore } from './sweep-store.ts'
 
 /** Opens the search; says how far one is that goes on behind the panes. */

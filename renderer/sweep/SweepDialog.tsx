@@ -4,14 +4,15 @@ import { Button } from '../controls/Button.tsx'
 import { Dialog } from '../controls/Dialog.tsx'
 import { NumberField } from '../controls/NumberField.tsx'
 import { Segments } from '../controls/Segments.tsx'
+import { useStore } from '../create-store.ts'
+import { t } from '../i18n/translate.ts'
 import { nextRun } from '../run-settings/actions.ts'
 import { usePlannedFaults } from '../run-settings/Faults.tsx'
 import { faultText } from '../run-settings/fault-text.ts'
 import { labStore } from '../store/lab.ts'
 import { settingsStore } from '../store/settings.ts'
-import { useStore } from '../create-store.ts'
-import { t } from '../i18n/translate.ts'
 import { Coverage } from './SweepCoverage.tsx'
+import { resultText, searchedText } from './status-text.ts'
 import {
   choose,
   chooseMode,
@@ -22,7 +23,6 @@ import {
   startSearch,
   stopSearch,
 } from './sweep-store.ts'
-import { resultText, searchedText } from './status-text.ts'
 import './search.css'
 
 const modes = (): readonly { value: SweepMode; label: string; about: string }[] => [

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
-import { isOf, searchStore, sweepOf } from './sweep-store.ts'
 import { resultText } from './status-text.ts'
+import { isOf, searchStore, sweepOf } from './sweep-store.ts'
 
 test('search: faults of the run stay out of it, but not where only seeds differ', () => {
   const crash: Fault = { kind: 'crash', target: 'order', when: { atMs: 1 } }

@@ -3,11 +3,11 @@ import type { Params, Payload } from '../../app/contract/api.ts'
 import type { Client } from '../../app/contract/client.ts'
 import { failureOf } from '../../app/contract/errors.ts'
 import type { SweepMode, SweepProgress, SweepResult, Violation } from '../../app/protocol/sweep.ts'
+import { createStore } from '../create-store.ts'
 import { nextRun, showRun } from '../run-settings/actions.ts'
 import { client } from '../store/client.ts'
 import { flushEdits } from '../store/lab.ts'
 import { signatureOf } from '../store/settings.ts'
-import { createStore } from '../create-store.ts'
 import { viewStore } from '../store/view.ts'
 
 /** What the reader chose to vary. */

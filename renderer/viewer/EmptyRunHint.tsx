@@ -1,9 +1,9 @@
 import { keysOf } from '../commands/command-registry.ts'
-import { besideRuns } from '../run-history/background-runs.ts'
 import { useStore } from '../create-store.ts'
-import { t } from '../i18n/translate.ts'
 import type { RunState } from '../current-run/run-state.ts'
 import { useRun } from '../current-run/use-run.ts'
+import { t } from '../i18n/translate.ts'
+import { besideRuns } from '../run-history/background-runs.ts'
 
 const isGoing = ({ phase }: RunState) => phase === 'starting' || phase === 'running'
 

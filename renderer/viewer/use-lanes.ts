@@ -1,8 +1,8 @@
 import { useMemo } from 'react'
 import type { Lane } from '../../app/trace/format.ts'
 import { servicesOf } from '../../app/trace/indexes/lane-order.ts'
-import { laneColour } from '../theme/colours.ts'
 import { useRun } from '../current-run/use-run.ts'
+import { laneColour } from '../theme/colours.ts'
 
 /** A lane that has a column. */
 export interface ShownLane {

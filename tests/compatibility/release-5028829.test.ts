@@ -7,15 +7,15 @@ import os from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { readReplay } from '../../app/replay/parse-replay.ts'
-import { reasonOf } from '../../app/replay/version-changes.ts'
 import { type Replay, simulationVersion, specOf } from '../../app/replay/replay.ts'
 import { unpackedRows } from '../../app/replay/rows-codec.ts'
+import { reasonOf } from '../../app/replay/version-changes.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
-import { UserFiles } from '../../main/storage/user-files.ts'
 import { Replays } from '../../main/storage/replays.ts'
+import { UserFiles } from '../../main/storage/user-files.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import released from './data-folder.json' with { type: 'json' }
 import { root } from '../support/source-files.ts'
+import released from './data-folder.json' with { type: 'json' }
 
 const stored: Readonly<Record<string, string>> = released
 let folder: string

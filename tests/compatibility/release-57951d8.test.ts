@@ -7,8 +7,8 @@ import os from 'node:os'
 import path from 'node:path'
 import { beforeAll, expect, onTestFinished, test } from 'vitest'
 import type { Method, Params, Result } from '../../app/contract/api.ts'
-import { reasonOf } from '../../app/replay/version-changes.ts'
 import { unpackedRows } from '../../app/replay/rows-codec.ts'
+import { reasonOf } from '../../app/replay/version-changes.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
 import { startApp } from '../../main/create-app.ts'
 import { nodeFork } from '../../workers/fork-lab-process.ts'
@@ -125,7 +125,11 @@ test.each(['with-code', 'without-code'])('57951d8: the replay %s opens whole', a
 })
 
 async function replaySample(name: string) {
-  const { code, out } = await orrery('replay', `tests/compatibility/57951d8/${name}.orrery`, '--json')
+  const { code, out } = await orrery(
+    'replay',
+    `tests/compatibility/57951d8/${name}.orrery`,
+    '--json',
+  )
   return { code, reason: JSON.parse(out).reason }
 }
 

@@ -4,10 +4,10 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
-import { build, orrery, startOrrery } from '../support/build.ts'
 import { chromeProblems } from '../formats/chrome.ts'
 import { readCsv } from '../formats/csv.ts'
 import { otlpProblems, spansIn } from '../formats/otlp.ts'
+import { build, orrery, startOrrery } from '../support/build.ts'
 import { root } from '../support/source-files.ts'
 
 // Each of these is a process that starts a process; a busy machine may take its time.

@@ -3,7 +3,13 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { WebSocket as NodeWebSocket } from 'ws'
-import { type Event, events, type LabSummary, methodNames, methods } from '../../app/contract/api.ts'
+import {
+  type Event,
+  events,
+  type LabSummary,
+  methodNames,
+  methods,
+} from '../../app/contract/api.ts'
 import { type Client, createClient } from '../../app/contract/client.ts'
 import { connectInMemory } from '../../app/contract/memory-transport.ts'
 import { reference } from '../../app/contract/reference.ts'

@@ -5,8 +5,8 @@ import type { RunSpec } from '../../app/protocol/run.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { Kind } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
-import { build, realSupervisor } from '../support/build.ts'
 import { programs } from '../fixtures/server.ts'
+import { build, realSupervisor } from '../support/build.ts'
 
 vi.setConfig({ testTimeout: 300_000 })
 

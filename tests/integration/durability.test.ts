@@ -4,12 +4,12 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node
 import os from 'node:os'
 import path from 'node:path'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest'
-import { UserFiles } from '../../main/storage/user-files.ts'
-import { History } from '../../main/storage/run-history.ts'
 import { takeLock } from '../../main/instance-lock.ts'
 import { OwnLabs } from '../../main/labs/custom-labs.ts'
 import { Replays } from '../../main/storage/replays.ts'
+import { History } from '../../main/storage/run-history.ts'
 import { Study } from '../../main/storage/study.ts'
+import { UserFiles } from '../../main/storage/user-files.ts'
 import { bundled, type Program } from '../fixtures/bundled.ts'
 
 let typist: Program

@@ -12,11 +12,11 @@ import type { Done, LabFiles, RunSpec } from '../../app/protocol/run.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { Kind } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
-import { build, realSupervisor } from '../support/build.ts'
 import { labOf, type Meeting, meetings } from '../fixtures/schedules.ts'
 import { programs } from '../fixtures/server.ts'
-import { root } from '../support/source-files.ts'
+import { build, realSupervisor } from '../support/build.ts'
 import { isDeep } from '../support/result-cache.ts'
+import { root } from '../support/source-files.ts'
 
 vi.setConfig({ testTimeout: 300_000 })
 const withServer = describe.skipIf(programs === null)

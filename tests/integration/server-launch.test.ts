@@ -12,8 +12,8 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { superuser } from '../../workers/postgres/server/accounts.ts'
-import { launch, type Place } from '../../workers/postgres/server/launch.ts'
 import { Line } from '../../workers/postgres/server/connection.ts'
+import { launch, type Place } from '../../workers/postgres/server/launch.ts'
 import { programs } from '../fixtures/server.ts'
 
 vi.setConfig({ testTimeout: 300_000, hookTimeout: 300_000 })

@@ -4,8 +4,8 @@
  */
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
-import type { SqlAnswer, SqlQuestion } from '../../app/protocol/sql-query.ts'
 import type { Done, LabFiles, RunSpec } from '../../app/protocol/run.ts'
+import type { SqlAnswer, SqlQuestion } from '../../app/protocol/sql-query.ts'
 import { createSupervisor, type Supervisor } from '../../app/supervisor/supervisor.ts'
 import { RowsAt } from '../../app/trace/indexes/table-history.ts'
 import { nodeFork, realClock } from '../../workers/fork-lab-process.ts'

@@ -4,8 +4,8 @@ import type { Done, LabFiles, RunSpec } from '../../app/protocol/run.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { Kind } from '../../app/trace/format.ts'
-import { TraceReader } from '../../app/trace/reader.ts'
 import { RowsAt } from '../../app/trace/indexes/table-history.ts'
+import { TraceReader } from '../../app/trace/reader.ts'
 import { build, realSupervisor } from '../support/build.ts'
 
 vi.setConfig({ testTimeout: 120_000 })

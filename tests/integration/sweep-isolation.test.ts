@@ -2,8 +2,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { RunSpec } from '../../app/protocol/run.ts'
 import type { Host } from '../../workers/simulation/simulation-runner.ts'
-import { build } from '../support/build.ts'
 import { closeHost, observeRun, observeSweep, openHost } from '../fixtures/parity.ts'
+import { build } from '../support/build.ts'
 
 const seeds = 3
 

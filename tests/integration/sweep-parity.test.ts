@@ -1,13 +1,12 @@
 /** For every lab with a database, a sweep produces the same traces and verdicts as single runs. */
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import { databasesOf } from '../../app/runtime/realm-api.ts'
 import type { LabFiles, RunSpec } from '../../app/protocol/run.ts'
-import { labIds, readLabFiles } from '../../workers/read-labs.ts'
+import { databasesOf } from '../../app/runtime/realm-api.ts'
 import { Database } from '../../workers/postgres/embedded/database.ts'
-import type { Host } from '../../workers/simulation/simulation-runner.ts'
+import { labIds, readLabFiles } from '../../workers/read-labs.ts'
 import { definitionOf, isProblem } from '../../workers/simulation/compile-lab.ts'
-import { build } from '../support/build.ts'
+import type { Host } from '../../workers/simulation/simulation-runner.ts'
 import {
   closeHost,
   type Observation,
@@ -16,8 +15,9 @@ import {
   openHost,
 } from '../fixtures/parity.ts'
 import { canRun } from '../fixtures/server.ts'
-import { root } from '../support/source-files.ts'
+import { build } from '../support/build.ts'
 import { isDeep } from '../support/result-cache.ts'
+import { root } from '../support/source-files.ts'
 
 const seeds = isDeep ? 10 : 3
 const timeout = isDeep ? 0 : 600_000

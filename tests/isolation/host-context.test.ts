@@ -5,7 +5,6 @@ import path from 'node:path'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { LabFiles, RunSpec } from '../../app/protocol/run.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
-import { forkNode } from '../../main/lab-process.ts'
 import { nodeFork } from '../../workers/fork-lab-process.ts'
 import { build, realSupervisor } from '../support/build.ts'
 import { root } from '../support/source-files.ts'
@@ -125,13 +124,10 @@ const report = (rest) => (isMainThread ? process.send([outcome, ...rest]) : pare
 if (workerData === 2) report([])
 else new Worker(__filename, { workerData: (workerData ?? 0) + 1, env: {} }).on('message', report)`
 
-test.each([
-  ['command line', nodeFork],
-  ['app', forkNode],
-])('hostile: no thread of a lab process of the %s can compile strings', async (_, createFork) => {
+test('hostile: no thread of a lab process can compile strings', async () => {
   const program = path.join(marker.path, 'reporter.cjs')
   writeFileSync(program, reporter)
-  const child = createFork(program)()
+  const child = nodeFork(program)()
   const outcomes = await new Promise((resolve) => child.onReport(resolve))
   child.kill()
   expect(outcomes).toEqual(['EvalError', 'EvalError', 'EvalError'])

@@ -2,8 +2,8 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { RunSpec } from '../../app/protocol/run.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
-import { build, realSupervisor } from '../support/build.ts'
 import { programs } from '../fixtures/server.ts'
+import { build, realSupervisor } from '../support/build.ts'
 import { MarkerFolder, runWithLog } from './fixtures.ts'
 
 vi.setConfig({ testTimeout: 300_000 })

@@ -4,8 +4,8 @@
  */
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { servicesOf } from '../../app/lab/lab-files.ts'
 import { editedFiles } from '../../app/exercise/edits.ts'
+import { servicesOf } from '../../app/lab/lab-files.ts'
 import type { Edit } from '../../app/sdk/orrery.d.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'

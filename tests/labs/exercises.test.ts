@@ -1,19 +1,19 @@
 /** What every lab's exercises have to fulfil: they are judged as a reader's answers are. */
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { servicesOf } from '../../app/lab/lab-files.ts'
 import { editedFiles } from '../../app/exercise/edits.ts'
 import { failureIn, suspendedFor } from '../../app/exercise/failure.ts'
 import { isReached } from '../../app/exercise/targets.ts'
+import { servicesOf } from '../../app/lab/lab-files.ts'
 import type { ExerciseVerdict } from '../../app/protocol/exercise.ts'
 import type { Edit, Exercise } from '../../app/sdk/orrery.d.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { labIds, readLabFiles } from '../../workers/read-labs.ts'
-import { eventsFor } from '../support/event-budget.ts'
-import { build, realSupervisor } from '../support/build.ts'
 import { canRun, isOnServer } from '../fixtures/server.ts'
-import { root } from '../support/source-files.ts'
+import { build, realSupervisor } from '../support/build.ts'
+import { eventsFor } from '../support/event-budget.ts'
 import { allWrong, findingsKept, isDeep, programsOf } from '../support/result-cache.ts'
+import { root } from '../support/source-files.ts'
 
 const folder = path.join(root, 'patterns')
 const holds = findingsKept(import.meta.url)

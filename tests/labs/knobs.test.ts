@@ -3,10 +3,10 @@ import path from 'node:path'
 import { afterAll, beforeAll } from 'vitest'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { labIds, readLabFiles } from '../../workers/read-labs.ts'
-import { build, realSupervisor } from '../support/build.ts'
 import { canRun } from '../fixtures/server.ts'
-import { root } from '../support/source-files.ts'
+import { build, realSupervisor } from '../support/build.ts'
 import { allWrong, findingsKept, isDeep, programsOf } from '../support/result-cache.ts'
+import { root } from '../support/source-files.ts'
 
 const folder = path.join(root, 'patterns')
 const holds = findingsKept(import.meta.url)

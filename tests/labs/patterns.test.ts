@@ -4,21 +4,28 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { parseCards } from '../../app/lab/cards.ts'
 import { folderProblems, servicesOf, variantsOf } from '../../app/lab/lab-files.ts'
 import { codeFootnotes, type Note, parseNote } from '../../app/lab/parse-note.ts'
+import { parseCard } from '../../app/note/parse-blocks.ts'
+import { type MakeRun, runsOf } from '../../app/note/run-cache.ts'
+import { type Proof, provedCards, provedNote } from '../../app/note/verify-note.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { type CheckResult, isViolated, type RunSpec } from '../../app/protocol/run.ts'
 import type { SweepResult, SweepSpec } from '../../app/protocol/sweep.ts'
-import { parseCard } from '../../app/note/parse-blocks.ts'
-import { type Proof, provedCards, provedNote } from '../../app/note/verify-note.ts'
-import { type MakeRun, runsOf } from '../../app/note/run-cache.ts'
 import type { LabSpec } from '../../app/sdk/orrery.d.ts'
 import { spreadSweep } from '../../app/supervisor/parallel-sweep.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { labIds, readLabFiles, readPatterns } from '../../workers/read-labs.ts'
-import { seedsFor } from '../support/event-budget.ts'
-import { build, realSupervisor } from '../support/build.ts'
 import { canRun, isOnServer } from '../fixtures/server.ts'
+import { build, realSupervisor } from '../support/build.ts'
+import { seedsFor } from '../support/event-budget.ts'
+import {
+  allWrong,
+  cores,
+  findingsKept,
+  isDeep,
+  programsOf,
+  programText,
+} from '../support/result-cache.ts'
 import { root } from '../support/source-files.ts'
-import { allWrong, cores, findingsKept, isDeep, programsOf, programText } from '../support/result-cache.ts'
 
 const folder = path.join(root, 'patterns')
 const ids = ['_template', ...labIds(folder)]

@@ -1,6 +1,7 @@
 /** The broker's core with consumers that keep what they are given until they are told. */
-import { Refusal } from '../../app/engine/broker/broker-error.ts'
+
 import { BrokerCore } from '../../app/engine/broker/broker-core.ts'
+import { Refusal } from '../../app/engine/broker/broker-error.ts'
 import { deadSuffix } from '../../app/engine/broker/consumer-dispatch.ts'
 import { type Declaration, declare } from '../../app/engine/broker/declarations.ts'
 import type { Consumer, Delivery, Stored } from '../../app/engine/broker/queue-types.ts'

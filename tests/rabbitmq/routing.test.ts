@@ -1,8 +1,8 @@
 /** Exchanges beside a RabbitMQ: `routing.json` holds where that one sent messages in 69 cases. */
 import { expect, test } from 'vitest'
-import { type Binding, Exchanges, type ExchangeType } from '../../app/engine/broker/exchanges.ts'
 import { fitsTopic, type Headers } from '../../app/engine/broker/binding-match.ts'
 import { Refusal } from '../../app/engine/broker/broker-error.ts'
+import { type Binding, Exchanges, type ExchangeType } from '../../app/engine/broker/exchanges.ts'
 import observed from './routing.json' with { type: 'json' }
 
 interface Bound {

@@ -1,8 +1,9 @@
 /** The real Postgres behind the programs that query: one, put back to its snapshot for each. */
-import type { PreparedDatabase } from '../../app/postgres/prepared-database.ts'
-import { SimulatedDatabases } from '../../app/postgres/simulated-databases.ts'
+
 import type { Databases } from '../../app/engine/database-port.ts'
 import type { Run } from '../../app/engine/simulation-context.ts'
+import type { PreparedDatabase } from '../../app/postgres/prepared-database.ts'
+import { SimulatedDatabases } from '../../app/postgres/simulated-databases.ts'
 import { prepareDatabase } from '../../app/runtime/realm-api.ts'
 import { bootPostgres, type Database } from '../../workers/postgres/embedded/database.ts'
 import { testImage } from '../../workers/postgres/embedded/test-fixtures.ts'

@@ -1,7 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 
-const tokenSource = readFileSync(new URL('../../renderer/theme/tokens.css', import.meta.url), 'utf8')
+const tokenSource = readFileSync(
+  new URL('../../renderer/theme/tokens.css', import.meta.url),
+  'utf8',
+)
 
 test('tokens: ink on every surface has a contrast of 4.5, marks have 3, in both themes', () => {
   const tokens = new Map<string, [light: string, dark: string]>()

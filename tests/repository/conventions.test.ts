@@ -1,7 +1,14 @@
 /** The house rules that a test can say. What it can't say is in the review of a change. */
 import path from 'node:path'
 import { expect, test } from 'vitest'
-import { filesEnding, lineAt, nodesOf, parsed, sourceFiles, textOf } from '../support/source-files.ts'
+import {
+  filesEnding,
+  lineAt,
+  nodesOf,
+  parsed,
+  sourceFiles,
+  textOf,
+} from '../support/source-files.ts'
 
 const isTest = (file: string) => /\.test\.tsx?$/.test(file)
 const programs = sourceFiles.filter((file) => !isTest(file))

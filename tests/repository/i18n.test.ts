@@ -4,7 +4,14 @@
  */
 import { IntlMessageFormat } from 'intl-messageformat'
 import { expect, test } from 'vitest'
-import { filesEnding, lineAt, type Node, parsed, sourceFiles, textOf } from '../support/source-files.ts'
+import {
+  filesEnding,
+  lineAt,
+  type Node,
+  parsed,
+  sourceFiles,
+  textOf,
+} from '../support/source-files.ts'
 
 const programs = sourceFiles.filter((file) => /^renderer\/.*(?<!\.test)\.tsx?$/.test(file))
 

@@ -33,7 +33,7 @@ const layers: readonly Layer[] = [
   // The window's other half. It reaches workers by path only: none of their code runs in it.
   {
     files: 'main/',
-    from: ['app/', 'main/', 'package.json'],
+    from: ['app/', 'main/', 'package.json', 'workers/fork-lab-process.ts'],
     packages: ['node:', 'electron', 'ws', 'zod'],
   },
   // The window: no Node, and of the application only what crosses to it.
@@ -85,12 +85,9 @@ const layers: readonly Layer[] = [
   // Questions about the whole, and what builds it.
   { files: 'tests/', from: [''], packages: ['*'] },
   { files: 'bench/', from: [''], packages: ['*'] },
-  ...[
-    'scripts/',
-    'vitest.config.ts',
-    'electron.vite.config.ts',
-    'playwright.config.ts',
-  ].map((files) => ({ files, from: [''], packages: ['*'] })),
+  ...['scripts/', 'vitest.config.ts', 'electron.vite.config.ts', 'playwright.config.ts'].map(
+    (files) => ({ files, from: [''], packages: ['*'] }),
+  ),
 ]
 
 /** The row for a file; a lab's folder is any folder of `patterns`. Tests may look at everything. */
@@ -110,7 +107,8 @@ const packageOf = (name: string) =>
 /** What is wrong with an import, in a sentence; nothing if it is allowed. */
 function violation(file: string, imported: string): string | undefined {
   const layer = layerOf(file)
-  if (layer === undefined) return `${file} is in no row of the table in tests/repository/layers.test.ts.`
+  if (layer === undefined)
+    return `${file} is in no row of the table in tests/repository/layers.test.ts.`
   if (imported.startsWith('.')) {
     // A query (`?worker`) is the bundler's.
     const target = path.posix.join(path.posix.dirname(file), imported.split('?')[0]!)
@@ -165,7 +163,9 @@ test('layers: the table refuses what it should', () => {
     'app/lab/x.ts imports workers/cli.ts, but app/ may import only app/.',
   )
   expect(told('main/x.ts', '../../workers/compile.ts')).toMatch(/main\/ may import only app\//)
-  expect(told('renderer/x.tsx', '../../app/engine/scheduler/scheduler.ts')).toMatch(/^renderer\/x.tsx imports/)
+  expect(told('renderer/x.tsx', '../../app/engine/scheduler/scheduler.ts')).toMatch(
+    /^renderer\/x.tsx imports/,
+  )
   expect(told('patterns/a/services/x.ts', '../../b/lab.ts')).toBe(
     'patterns/a/services/x.ts imports patterns/b/lab.ts, but patterns/*/ may import only patterns/a/.',
   )
@@ -208,6 +208,22 @@ test('layers: no file imports itself by way of others; in tests, types may', () 
   })
   expect(imports.flatMap(([, targets]) => targets).length).toBeGreaterThan(2_000)
   expect(circleIn(new Map(imports)).join(' → ')).toBe('')
+})
+
+test('layers: the subfolders of app, workers, main, and renderer have no import cycles', () => {
+  const folderOf = (file: string) => /^((?:app|workers|main|renderer)\/[^/]+)\//.exec(file)?.[1]
+  const imports = new Map<string, string[]>()
+  for (const file of sourceFiles.filter((name) => !/\.test\.tsx?$/.test(name))) {
+    const folder = folderOf(file)
+    if (folder === undefined) continue
+    const targets = importsOf(file)
+      .filter((imported) => imported.startsWith('.'))
+      .flatMap((imported) => folderOf(path.posix.join(path.posix.dirname(file), imported)) ?? [])
+      .filter((target) => target !== folder)
+    imports.set(folder, [...new Set([...(imports.get(folder) ?? []), ...targets])])
+  }
+  expect(imports.size).toBeGreaterThan(40)
+  expect(circleIn(imports).join(' → ')).toBe('')
 })
 
 test('layers: a circle is found and told', () => {

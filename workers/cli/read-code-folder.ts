@@ -1,9 +1,9 @@
 /** Reads the folder of `--code`: service files, as people save and keep them. */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
+import { lostAt, textOfFile } from '../../app/formats/decode-text.ts'
 import { expandFileName, servicesOf } from '../../app/lab/lab-files.ts'
 import { instead, listed, nearest } from '../../app/lab/suggestions.ts'
-import { lostAt, textOfFile } from '../../app/formats/decode-text.ts'
 import type { LabFiles } from '../../app/protocol/run.ts'
 import { UsageError } from './args/usage-error.ts'
 

@@ -1,16 +1,16 @@
 /** From words to a run: finds the lab, asks it what it has, and refuses what it does not. */
 import { existsSync } from 'node:fs'
 import path from 'node:path'
-import { instead, listed, nearest } from '../../app/lab/suggestions.ts'
 import { parseNote } from '../../app/lab/parse-note.ts'
+import { instead, listed, nearest } from '../../app/lab/suggestions.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import type { LabFiles, Problem, RunSpec } from '../../app/protocol/run.ts'
 import type { Supervisor, Work } from '../../app/supervisor/supervisor.ts'
 import { labIds, readLabFiles } from '../read-labs.ts'
-import { readCode } from './read-code-folder.ts'
 import type { RunWords } from './args/request.ts'
-import type { Terminal } from './output/terminal.ts'
 import { UsageError } from './args/usage-error.ts'
+import type { Terminal } from './output/terminal.ts'
+import { readCode } from './read-code-folder.ts'
 
 /** What a command works with. */
 export interface Bench {

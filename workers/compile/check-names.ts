@@ -1,6 +1,16 @@
 /** Refuses names that are not there, and those that belong to the compiler. */
 import type { AnyNode, Identifier, MemberExpression } from 'acorn'
-import { coroutineWords, guardNames, locatedMethods, locatedWords } from '../../app/protocol/compiled-module.ts'
+import {
+  coroutineWords,
+  guardNames,
+  locatedMethods,
+  locatedWords,
+} from '../../app/protocol/compiled-module.ts'
+import { eachChild } from './ast.ts'
+import { strangeCharacter } from './paste-errors.ts'
+import type { Names } from './scopes.ts'
+import { labWords, serviceWords } from './sdk-exports.ts'
+import type { Draft } from './source-file.ts'
 import {
   absentInLabs,
   absentMembers,
@@ -8,11 +18,6 @@ import {
   absentNames,
   partialGlobals,
 } from './unavailable-globals.ts'
-import type { Draft } from './source-file.ts'
-import { strangeCharacter } from './paste-errors.ts'
-import type { Names } from './scopes.ts'
-import { eachChild } from './ast.ts'
-import { labWords, serviceWords } from './sdk-exports.ts'
 
 /** Names the compiler's output declares or takes as parameters. */
 export const reservedNames: ReadonlySet<string> = new Set([

@@ -5,9 +5,9 @@
  */
 import type { AnyNode, ArrowFunctionExpression, CallExpression, Program } from 'acorn'
 import { coroutineWords } from '../../app/protocol/compiled-module.ts'
-import type { Draft } from './source-file.ts'
-import type { Meaning } from './sdk-bindings.ts'
 import { eachChild, type FunctionNode, isFunction } from './ast.ts'
+import type { Meaning } from './sdk-bindings.ts'
+import type { Draft } from './source-file.ts'
 
 /** What the one pass writes as generators. */
 export interface Coroutines {

@@ -10,9 +10,9 @@ import type {
   Pattern,
 } from 'acorn'
 import type { Compiled } from '../../app/protocol/compiled-module.ts'
-import { absentModules } from './unavailable-globals.ts'
-import type { Draft } from './source-file.ts'
 import { labWords, sdkTypes, serviceWords } from './sdk-exports.ts'
+import type { Draft } from './source-file.ts'
+import { absentModules } from './unavailable-globals.ts'
 
 type Imports = { name: string; as: string }[]
 

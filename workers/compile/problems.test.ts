@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import type { CompileResult } from '../../app/protocol/compiled-module.ts'
 import type { Problem } from '../../app/protocol/run.ts'
 import { compileLab, compileService } from '../compile.ts'
+import { reservedNames } from './check-names.ts'
 import {
   absentInLabs,
   absentMembers,
@@ -9,7 +10,6 @@ import {
   absentModules,
   absentNames,
 } from './unavailable-globals.ts'
-import { reservedNames } from './check-names.ts'
 
 function problem(result: CompileResult): Problem {
   if (result.ok) throw new Error(`compiled: ${result.module.code}`)

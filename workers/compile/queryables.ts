@@ -1,7 +1,7 @@
 /** Which names surely hold a database connection, so that their statements can carry a line. */
 import type { CallExpression, Expression, Pattern, SpreadElement } from 'acorn'
-import type { Binding, Names } from './scopes.ts'
 import { type FunctionNode, isFunction } from './ast.ts'
+import type { Binding, Names } from './scopes.ts'
 
 type Argument = Expression | SpreadElement
 

@@ -15,11 +15,11 @@ import {
   locatedWords,
   platformMethods,
 } from '../../app/protocol/compiled-module.ts'
-import { type Coroutines, findCoroutines, writeGenerator } from './coroutines.ts'
-import type { Draft } from './source-file.ts'
-import type { Meaning } from './sdk-bindings.ts'
 import { eachChild, extent, type FunctionNode, isFunction } from './ast.ts'
+import { type Coroutines, findCoroutines, writeGenerator } from './coroutines.ts'
 import { writtenObjects } from './find-writes.ts'
+import type { Meaning } from './sdk-bindings.ts'
+import type { Draft } from './source-file.ts'
 
 /** One function while the pass is inside it. */
 interface Activation {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { absentInLabs, absentModules, absentNames } from './unavailable-globals.ts'
 import { labWords, sdkTypes, serviceWords } from './sdk-exports.ts'
+import { absentInLabs, absentModules, absentNames } from './unavailable-globals.ts'
 
 const sdk = readFileSync(new URL('../../app/sdk/orrery.d.ts', import.meta.url), 'utf8')
 const declared = (kinds: string) =>

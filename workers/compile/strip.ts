@@ -4,8 +4,8 @@ import { type Program, parse } from 'acorn'
 import type { transformSync } from 'amaro'
 import type { Problem } from '../../app/protocol/run.ts'
 import { compileSparingly } from '../v8-flags.ts'
-import { problemAt } from './source-file.ts'
 import { fenceIn, fenceReason } from './paste-errors.ts'
+import { problemAt } from './source-file.ts'
 import { parserProblem, place, stripperProblem } from './syntax-errors.ts'
 
 /** The text without its types, and its tree; or why it has none. */

@@ -1,8 +1,8 @@
 /** The two parsers' complaints in plain words: what is wrong, where, and what to do. */
 import { tokenizer } from 'acorn'
 import type { Problem } from '../../app/protocol/run.ts'
-import { Lines, problemAt } from './source-file.ts'
 import { fenceIn, fenceReason, strangeCharacter } from './paste-errors.ts'
+import { Lines, problemAt } from './source-file.ts'
 
 /** The TypeScript that makes code at run time instead of vanishing → what to write instead. */
 const notErasable: readonly (readonly [RegExp, string])[] = [

@@ -1,8 +1,8 @@
 /** Tables taken from one Postgres to another, by files in memory and COPY. */
 import { ownSchema } from '../../app/postgres/sql/bootstrap-sql.ts'
 import { quotedName, schemaOf } from '../../app/postgres/sql/roles.ts'
-import { executeText, type TextAnswer } from '../../app/postgres/wire/text-result.ts'
 import { Wire } from '../../app/postgres/wire/message-writer.ts'
+import { executeText, type TextAnswer } from '../../app/postgres/wire/text-result.ts'
 import type { Database } from './embedded/database.ts'
 import type { PglitePort } from './embedded/port.ts'
 import { command } from './internal-query.ts'

@@ -1,6 +1,7 @@
 /** Statements of our own to a database that is only looked at. */
-import { errorAt } from '../../app/postgres/wire/response-parser.ts'
+
 import { message, Wire } from '../../app/postgres/wire/message-writer.ts'
+import { errorAt } from '../../app/postgres/wire/response-parser.ts'
 import type { PglitePort } from './embedded/port.ts'
 
 /** Executes a statement whose rows don't matter. Throws when Postgres refuses it. */

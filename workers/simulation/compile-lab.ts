@@ -1,9 +1,9 @@
 /** From a lab's files to a definition and compiled services; mistakes are problems. */
 import { servicesOf, variantsOf } from '../../app/lab/lab-files.ts'
 import type { Compiled } from '../../app/protocol/compiled-module.ts'
-import type { Definition } from '../../app/runtime/lab-definition.ts'
 import { defaultLimits } from '../../app/protocol/limits.ts'
 import type { LabFiles, Problem, RunSpec } from '../../app/protocol/run.ts'
+import type { Definition } from '../../app/runtime/lab-definition.ts'
 import type { RunParts } from '../../app/runtime/run-inputs.ts'
 import { compileLab, compileService } from '../compile.ts'
 import type { Realm } from './realm.ts'

@@ -2,14 +2,14 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import type { PostgresPort } from '../../app/postgres/wire/port.ts'
 import type { PreparedDatabase } from '../../app/postgres/prepared-database.ts'
-import { executeText } from '../../app/postgres/wire/text-result.ts'
 import { Wire } from '../../app/postgres/wire/message-writer.ts'
+import type { PostgresPort } from '../../app/postgres/wire/port.ts'
+import { executeText } from '../../app/postgres/wire/text-result.ts'
 import * as realm from '../../app/runtime/realm-api.ts'
 import { testImage } from '../postgres/embedded/test-fixtures.ts'
-import { DatabasePool } from './database-pool.ts'
 import { isProblem } from './compile-lab.ts'
+import { DatabasePool } from './database-pool.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'orrery-pool-'))
 const image = path.join(folder, 'image.bin')

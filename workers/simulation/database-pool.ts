@@ -1,11 +1,9 @@
 /** Postgres instances of this thread: started once, prepared for a lab, restored between runs. */
 import { readFileSync } from 'node:fs'
 import type { PreparedDatabase } from '../../app/postgres/prepared-database.ts'
+import type { Problem } from '../../app/protocol/run.ts'
 import type * as api from '../../app/runtime/realm-api.ts'
 import type { DatabasePlan } from '../../app/runtime/realm-api.ts'
-import type { Problem } from '../../app/protocol/run.ts'
-import { bootPostgres, type Database } from '../postgres/embedded/database.ts'
-import { type MigratingServer, ServerPool } from '../postgres/server/server-pool.ts'
 import {
   type CopiedTable,
   copyEnded,
@@ -13,6 +11,8 @@ import {
   listForCopies,
   type Owners,
 } from '../postgres/copy-tables.ts'
+import { bootPostgres, type Database } from '../postgres/embedded/database.ts'
+import { type MigratingServer, ServerPool } from '../postgres/server/server-pool.ts'
 import type { Unnamed } from '../sql/archived-run.ts'
 import { WireLog } from '../sql/wire-log.ts'
 import type { ThreadData } from './messages.ts'

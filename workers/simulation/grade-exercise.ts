@@ -3,15 +3,15 @@ import type { CallSite } from '../../app/engine/faults/crash.ts'
 import { failureIn, suspendedFor } from '../../app/exercise/failure.ts'
 import { worseOf } from '../../app/exercise/targets.ts'
 import { type PlannedTrial, trialsOf } from '../../app/exercise/trials.ts'
-import type { Definition } from '../../app/runtime/lab-definition.ts'
 import type { Attempt, ExerciseVerdict, FailedRun, Measured } from '../../app/protocol/exercise.ts'
-import type { Outcome } from '../../app/runtime/run-outcome.ts'
 import type { Problem, RunSpec } from '../../app/protocol/run.ts'
+import type { Definition } from '../../app/runtime/lab-definition.ts'
+import type { Outcome } from '../../app/runtime/run-outcome.ts'
 import type { Exercise, Fault } from '../../app/sdk/orrery.d.ts'
 import { crashSites } from '../../app/sweep/crash-points.ts'
-import type { Host, Prepared } from './simulation-runner.ts'
 import { definitionOf, isProblem } from './compile-lab.ts'
 import type { ThreadMessage } from './messages.ts'
+import type { Host, Prepared } from './simulation-runner.ts'
 import { brokeOff, one } from './sweep/run-schedule.ts'
 import { SweepMemory } from './sweep/trace-buffer-pool.ts'
 
@@ -33,7 +33,7 @@ export async function judge(host: Host, run: number, spec: Attempt, tell: Tell):
   } else {
     const { exercises } = definition as Definition
     const judging = new Judging(host, run, spec, exercise, suspendedFor(exercises, exercise), tell)
-    const trials = trialsOf(definition as Definition, exercise, spec.seeds)
+    const trials = trialsOf((definition as Definition).spec, exercise, spec.seeds)
     const { failed, error } = await judging.all(trials)
     const { variant, runs, measured } = judging
     const solved = failed === null && error === null

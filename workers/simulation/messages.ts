@@ -1,8 +1,8 @@
 /** What the simulation thread tells its process, besides the reports that go on as they are. */
 import type { Command, Report } from '../../app/protocol/messages.ts'
-import type { Machine } from '../../app/supervisor/machine-info.ts'
 import type { TraceMemory } from '../../app/threads/trace-memory.ts'
 import type { Lane } from '../../app/trace/format.ts'
+import type { ServerPoolOptions } from '../postgres/server/server-pool.ts'
 import type { Sealed, SealedResult } from '../sql/archived-run.ts'
 
 /** From the simulation thread to its process. */
@@ -33,7 +33,7 @@ export interface ThreadData {
   readonly realm: string
   readonly image: string
   /** Program of the thread that talks to a PostgreSQL server, and what it finds here. */
-  readonly servers?: { readonly program: string; readonly machine: Machine }
+  readonly servers?: ServerPoolOptions
   /** Start a Postgres before there is a run that needs one. */
   readonly isWarm: boolean
 }

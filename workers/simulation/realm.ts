@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs'
 import vm from 'node:vm'
 import type { Compiled, MakeFunction } from '../../app/protocol/compiled-module.ts'
+import { aroundFile } from '../../app/runtime/globals/stack.ts'
 import type * as api from '../../app/runtime/realm-api.ts'
 import type * as threads from '../../app/threads/realm-api.ts'
-import { aroundFile } from '../../app/runtime/globals/stack.ts'
 import { nodePlatform } from './host-functions.ts'
 
 /** Functions kept, by their code: a sweep makes each once. */

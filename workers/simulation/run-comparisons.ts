@@ -1,5 +1,5 @@
 /** The runs that a lab's comparisons are about: each made, measured, and judged together. */
-import type { Definition } from '../../app/runtime/lab-definition.ts'
+
 import type { Problem, RunSpec } from '../../app/protocol/run.ts'
 import type {
   ComparisonResult,
@@ -9,11 +9,12 @@ import type {
   Unfinished,
   Violation,
 } from '../../app/protocol/sweep.ts'
+import type { Definition } from '../../app/runtime/lab-definition.ts'
 import type { ComparedRun, NamedComparison } from '../../app/sdk/orrery.d.ts'
 import { joinedComparisons } from '../../app/sweep/comparisons.ts'
-import type { Host } from './simulation-runner.ts'
 import { definitionOf, isProblem } from './compile-lab.ts'
 import type { ThreadMessage } from './messages.ts'
+import type { Host } from './simulation-runner.ts'
 import { printed } from './sweep/run-schedule.ts'
 import { SweepMemory } from './sweep/trace-buffer-pool.ts'
 

@@ -3,13 +3,13 @@
 import type { RecorderOptions } from '../../app/engine/recording/recorder-types.ts'
 import type { Simulation } from '../../app/engine/simulation.ts'
 import { defaultLimits, type Limits } from '../../app/protocol/limits.ts'
-import type { Outcome } from '../../app/runtime/run-outcome.ts'
 import type { Doing, Done, Problem, Progress, RunResult, RunSpec } from '../../app/protocol/run.ts'
 import type { Recording } from '../../app/runtime/run-inputs.ts'
+import type { Outcome } from '../../app/runtime/run-outcome.ts'
 import type { TableShape } from '../../app/trace/format.ts'
-import { type Host, sha256 } from './simulation-runner.ts'
 import { isProblem } from './compile-lab.ts'
 import type { ThreadMessage } from './messages.ts'
+import { type Host, sha256 } from './simulation-runner.ts'
 
 /** Numbers in the header shared with the process. */
 const headerNumbers = 8

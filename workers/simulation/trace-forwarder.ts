@@ -1,6 +1,8 @@
 /** Reads a run's trace out of shared memory while it grows and sends it on in parts. */
+
 import { headerFields } from '../../app/engine/simulation-config.ts'
-import type { RunPosition, TracePart } from '../../app/protocol/run.ts'
+import type { RunPosition } from '../../app/protocol/run.ts'
+import type { TracePart } from '../../app/trace/format.ts'
 import {
   type Chunk,
   chunkOf,
@@ -10,8 +12,8 @@ import {
 } from '../../app/trace/format.ts'
 import { packRows, rowsTold, TraceReader } from '../../app/trace/reader.ts'
 import type { SealedTrace } from '../sql/archived-run.ts'
-import type { ThreadMessage } from './messages.ts'
 import { type Whereabouts, whereaboutsOf } from './locate-stall.ts'
+import type { ThreadMessage } from './messages.ts'
 
 /** Heartbeats without an event until the trace is searched for where the run stands. */
 const beatsUntilStanding = 6

@@ -4,8 +4,8 @@
  */
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
-import type { Host } from './simulation-runner.ts'
 import { simulate } from './run.ts'
+import type { Host } from './simulation-runner.ts'
 import { warmLab } from './warm-up-lab.ts'
 
 /** Somebody may read for so long and run then, ms. */

@@ -4,11 +4,11 @@
  */
 import type { RunSource } from '../../app/runtime/checks/copy-format.ts'
 import { type RunTable, runTables } from '../../app/trace/sql-schema.ts'
+import { type CopiedTable, copyIn, createTables, placeOf } from '../postgres/copy-tables.ts'
 import type { Database } from '../postgres/embedded/database.ts'
 import type { State, States } from '../postgres/embedded/snapshots.ts'
-import { ask, nothing, type Told } from './execute-query.ts'
 import { command } from '../postgres/internal-query.ts'
-import { type CopiedTable, copyIn, createTables, placeOf } from '../postgres/copy-tables.ts'
+import { ask, nothing, type Told } from './execute-query.ts'
 import { fillTable, namesIn, reader, readerSql, tableSql, whole } from './trace-database.ts'
 
 /** Witnesses of one check; more only raise the count. */

@@ -1,9 +1,10 @@
 /** Puts the queries of a lab's checks to the run that has just ended, in its own thread. */
-import type { Session } from '../../app/runtime/run-session.ts'
+
 import type { AskSql } from '../../app/runtime/checks/sql-check.ts'
+import type { Session } from '../../app/runtime/run-session.ts'
+import type { CopiedTable } from '../postgres/copy-tables.ts'
 import type { Database } from '../postgres/embedded/database.ts'
 import { CheckDatabase } from './check-database.ts'
-import type { CopiedTable } from '../postgres/copy-tables.ts'
 import { namesIn } from './trace-database.ts'
 
 const queriesOf = (session: Session, exercise?: string): string[] =>

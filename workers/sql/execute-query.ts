@@ -1,8 +1,13 @@
 /** A question asked of a Postgres: limits, types by name, errors with their place. */
-import type { DatabaseErrorFields } from '../../app/postgres/wire/response-parser.ts'
-import type { PostgresPort } from '../../app/postgres/wire/port.ts'
-import { executeText, type TextAnswer, type TextColumn } from '../../app/postgres/wire/text-result.ts'
+
 import { Wire } from '../../app/postgres/wire/message-writer.ts'
+import type { PostgresPort } from '../../app/postgres/wire/port.ts'
+import type { DatabaseErrorFields } from '../../app/postgres/wire/response-parser.ts'
+import {
+  executeText,
+  type TextAnswer,
+  type TextColumn,
+} from '../../app/postgres/wire/text-result.ts'
 import type { SqlAnswer, SqlProblem } from '../../app/protocol/sql-query.ts'
 
 /** All cells of an answer together, bytes. */

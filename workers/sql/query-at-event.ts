@@ -2,12 +2,12 @@
 import type { SqlAnswer, SqlQuestion } from '../../app/protocol/sql-query.ts'
 import type { RunSource } from '../../app/runtime/checks/copy-format.ts'
 import { serviceOf } from '../../app/trace/target-names.ts'
-import { ServerSpare } from '../postgres/server/replay-server.ts'
-import { ask, nothing, type Told } from './execute-query.ts'
 import { type CopiedTable, copyOut } from '../postgres/copy-tables.ts'
-import { namesIn, RunDatabase } from './trace-database.ts'
+import { ServerSpare } from '../postgres/server/replay-server.ts'
 import { readerOf, type SealedDatabase, type SealedRun } from './archived-run.ts'
+import { ask, nothing, type Told } from './execute-query.ts'
 import { Spare } from './replay-database.ts'
+import { namesIn, RunDatabase } from './trace-database.ts'
 
 /** Postgres instances kept at once; each holds some 60 MB. */
 const mostSpares = 4

@@ -5,8 +5,8 @@
 import { Worker } from 'node:worker_threads'
 import type { SqlAnswer, SqlQuestion } from '../../app/protocol/sql-query.ts'
 import type { SqlCommand, SqlWord } from '../sql.worker.ts'
-import { nothing } from './execute-query.ts'
 import { type SealedRun, sealedBytes } from './archived-run.ts'
+import { nothing } from './execute-query.ts'
 
 /** Runs kept at most, and their memory together; the oldest are let go, the newest never. */
 const mostRuns = 4

@@ -4,11 +4,11 @@
  */
 import { copyText, type RunSource } from '../../app/runtime/checks/copy-format.ts'
 import { type RunTable, runTables, wholeRunTables } from '../../app/trace/sql-schema.ts'
+import { type CopiedTable, copyIn, createTables, placeOf } from '../postgres/copy-tables.ts'
 import { bootPostgres, type Database } from '../postgres/embedded/database.ts'
 import type { State, States } from '../postgres/embedded/snapshots.ts'
-import { ask, type Told } from './execute-query.ts'
 import { command } from '../postgres/internal-query.ts'
-import { type CopiedTable, copyIn, createTables, placeOf } from '../postgres/copy-tables.ts'
+import { ask, type Told } from './execute-query.ts'
 
 // Names no service can have, since they hold a blank.
 /** The schema of the whole run's tables. */

@@ -1,12 +1,14 @@
 /** Reads the trace that a run's threads write together, and sends it on in parts. */
+
 import { headerFields } from '../../app/engine/simulation-config.ts'
-import type { RunPosition, TracePart } from '../../app/protocol/run.ts'
+import type { RunPosition } from '../../app/protocol/run.ts'
 import {
   awaitLine,
   maxThreads,
   SharedTrace,
   type TraceMemory,
 } from '../../app/threads/trace-memory.ts'
+import type { TracePart } from '../../app/trace/format.ts'
 import { chunkRows, type Lane, payloadChunkBytes } from '../../app/trace/format.ts'
 import { packRows, rowsTold } from '../../app/trace/reader.ts'
 

@@ -1,11 +1,12 @@
 /** What the threads of a run are started with. */
+
 import type { MessagePort } from 'node:worker_threads'
+import type { Migration } from '../../app/postgres/prepared-database.ts'
 import type { Compiled } from '../../app/protocol/compiled-module.ts'
 import type { DatabasePlan } from '../../app/runtime/realm-api.ts'
-import type { Migration } from '../../app/runtime/collect-migrations.ts'
-import type { DeskResult } from '../../app/threads/database-runtime.ts'
-import type { LifeSpec } from '../../app/threads/coordinator.ts'
 import type { LeverMemory } from '../../app/threads/control-flags.ts'
+import type { LifeSpec } from '../../app/threads/coordinator.ts'
+import type { DeskResult } from '../../app/threads/database-runtime.ts'
 import type { TraceMemory } from '../../app/threads/trace-memory.ts'
 import type { CopiedTable } from '../postgres/copy-tables.ts'
 

@@ -1,11 +1,12 @@
 /** The threads of one run: started, listened to, watched, ended. */
+
 import { MessageChannel, Worker } from 'node:worker_threads'
+import type { Migration } from '../../app/postgres/prepared-database.ts'
 import type { Compiled } from '../../app/protocol/compiled-module.ts'
-import type { DatabasePlan } from '../../app/runtime/realm-api.ts'
-import type { Migration } from '../../app/runtime/collect-migrations.ts'
 import type { Problem } from '../../app/protocol/run.ts'
-import type { LifeSpec, Threads } from '../../app/threads/coordinator.ts'
+import type { DatabasePlan } from '../../app/runtime/realm-api.ts'
 import type { Levers } from '../../app/threads/control-flags.ts'
+import type { LifeSpec, Threads } from '../../app/threads/coordinator.ts'
 import type { Remote } from '../../app/threads/instance-proxy.ts'
 import { maxThreads, type SharedTrace } from '../../app/threads/trace-memory.ts'
 import { programOf, serviceOf } from '../../app/trace/target-names.ts'

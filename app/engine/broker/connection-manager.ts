@@ -3,17 +3,17 @@
  * nothing gets through any more, and made anew as soon as that is possible.
  */
 import { Kind } from '../../trace/format.ts'
-import { Act } from '../scheduler/action-codes.ts'
+import type { Instance } from '../instances/instance.ts'
+import { type Cut, type Decision, givenUpAfterUs } from '../network/retransmission.ts'
 import type { CallFailure } from '../rpc/call-types.ts'
-import { Connection, type Joining } from './connection.ts'
-import { type Broker, carryOut, type Declaring } from './declarations.ts'
+import { Act } from '../scheduler/action-codes.ts'
 import { Deque } from '../scheduler/deque.ts'
 import type { Event } from '../scheduler/event.ts'
-import { GroupRemarks } from './consumer-group-warnings.ts'
-import type { Instance } from '../instances/instance.ts'
 import type { Run } from '../simulation-context.ts'
+import { Connection, type Joining } from './connection.ts'
+import { GroupRemarks } from './consumer-group-warnings.ts'
+import { type Broker, carryOut, type Declaring } from './declarations.ts'
 import type { Subscriber } from './subscriber.ts'
-import { type Cut, type Decision, givenUpAfterUs } from '../network/retransmission.ts'
 
 /** The connections of all instances. */
 export class Connections {

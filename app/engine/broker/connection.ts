@@ -1,6 +1,7 @@
 /** An instance's connection to the broker. */
-import type { Declaring } from './declarations.ts'
+
 import type { Instance } from '../instances/instance.ts'
+import type { Declaring } from './declarations.ts'
 import type { Consumer, Queue } from './queue-types.ts'
 
 /** Who wants to consume from what: a consumer as its channel will make it. */

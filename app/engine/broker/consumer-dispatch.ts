@@ -4,9 +4,9 @@
  * time loses its channel, with all that was delivered over it.
  */
 import type { BrokerHost } from './broker-host.ts'
+import { heldByGone, nextConsumer } from './consumer-selection.ts'
 import type { Consumer, Delivery, Group, Place, Queue, Stored } from './queue-types.ts'
 import { Routing } from './routing.ts'
-import { heldByGone, nextConsumer } from './consumer-selection.ts'
 
 /** Suffix of the queue that gets messages delivered too often. */
 export const deadSuffix = '.dead'

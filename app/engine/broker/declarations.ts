@@ -1,12 +1,13 @@
 /** What services ask the broker to have: exchanges, queues, and bindings between them. */
-import type { ExchangeSpec, Target } from './exchanges.ts'
-import type { Headers } from './binding-match.ts'
-import { Refusal } from './broker-error.ts'
+
 import { Kind } from '../../trace/format.ts'
-import type { BrokerCore } from './broker-core.ts'
-import type { CallFailure } from '../rpc/call-types.ts'
 import type { Instance } from '../instances/instance.ts'
+import type { CallFailure } from '../rpc/call-types.ts'
 import type { Run } from '../simulation-context.ts'
+import type { Headers } from './binding-match.ts'
+import type { BrokerCore } from './broker-core.ts'
+import { Refusal } from './broker-error.ts'
+import type { ExchangeSpec, Target } from './exchanges.ts'
 
 /** A queue as a service declares it. */
 export interface QueueSpec {

@@ -1,16 +1,16 @@
 /** Messages from the broker to their consumers, and what becomes of them. */
 import { Kind } from '../../trace/format.ts'
-import { Act } from '../scheduler/action-codes.ts'
-import type { BrokerHost } from './broker-host.ts'
-import { BrokerRows } from './trace-writer.ts'
-import type { Connections } from './connection-manager.ts'
-import { copy } from '../network/clone-payload.ts'
-import type { Event } from '../scheduler/event.ts'
 import { leaveWhenDone } from '../instances/shutdown.ts'
+import { copy } from '../network/clone-payload.ts'
+import { Act } from '../scheduler/action-codes.ts'
+import type { Event } from '../scheduler/event.ts'
+import type { Run } from '../simulation-context.ts'
+import type { BrokerHost } from './broker-host.ts'
+import type { Connections } from './connection-manager.ts'
 import type { TopicLog } from './partitioned-log.ts'
 import type { Delivery, Place } from './queue-types.ts'
-import type { Run } from '../simulation-context.ts'
 import type { Subscriber } from './subscriber.ts'
+import { BrokerRows } from './trace-writer.ts'
 
 /** Payload of an acknowledgement that reaches nobody. */
 const tooLate = 'too late: the broker has taken it back'

@@ -1,9 +1,10 @@
 /** What services send to the broker. */
-import type { Headers } from './binding-match.ts'
-import type { CallFailure } from '../rpc/call-types.ts'
-import type { Connection } from './connection.ts'
-import type { Awaited } from '../scheduler/event.ts'
+
 import type { Instance } from '../instances/instance.ts'
+import type { CallFailure } from '../rpc/call-types.ts'
+import type { Awaited } from '../scheduler/event.ts'
+import type { Headers } from './binding-match.ts'
+import type { Connection } from './connection.ts'
 
 /** What a service asks to be sent. */
 export interface Sending {

@@ -3,8 +3,9 @@
  * own pace. A group has a queue a partition, and each is read by one member at a time, a record
  * after the other: that keeps the order.
  */
-import { dealt, partitionOf } from './partitioner.ts'
+
 import { Deque } from '../scheduler/deque.ts'
+import { dealt, partitionOf } from './partitioner.ts'
 import type { Group, Queue, Stored } from './queue-types.ts'
 
 /** A topic that is a log, as it is planned. */

@@ -1,6 +1,7 @@
 /** What the broker's queues hold. */
-import type { Headers } from './binding-match.ts'
+
 import type { Awaited } from '../scheduler/event.ts'
+import type { Headers } from './binding-match.ts'
 import type { Waiting } from './ready-queue.ts'
 
 /** A message in a queue. */

@@ -1,6 +1,7 @@
 /** The queues there are, and which of them get a copy of what is published. */
-import { Exchanges } from './exchanges.ts'
+
 import { Refusal } from './broker-error.ts'
+import { Exchanges } from './exchanges.ts'
 import { LogGroup, type TopicLog } from './partitioned-log.ts'
 import type { Delivery, Group, Queue, QueueProperties, Stored } from './queue-types.ts'
 import { Waiting } from './ready-queue.ts'

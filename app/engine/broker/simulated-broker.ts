@@ -1,19 +1,20 @@
 /** Joins the broker's core to the simulation: its lane, its links, its rows in the trace. */
-import { Refusal } from './broker-error.ts'
+
 import { Kind } from '../../trace/format.ts'
-import { Act } from '../scheduler/action-codes.ts'
-import { BrokerCore } from './broker-core.ts'
-import type { CallFailure } from '../rpc/call-types.ts'
-import { Connections } from './connection-manager.ts'
-import { copy } from '../network/clone-payload.ts'
-import { Deliveries } from './deliveries.ts'
-import type { Event } from '../scheduler/event.ts'
 import type { Instance } from '../instances/instance.ts'
+import { usOf } from '../instances/timers.ts'
+import { copy } from '../network/clone-payload.ts'
+import type { CallFailure } from '../rpc/call-types.ts'
+import { Act } from '../scheduler/action-codes.ts'
+import type { Event } from '../scheduler/event.ts'
+import type { Run } from '../simulation-context.ts'
+import { BrokerCore } from './broker-core.ts'
+import { Refusal } from './broker-error.ts'
+import { Connections } from './connection-manager.ts'
+import { Deliveries } from './deliveries.ts'
+import type { Outgoing, Sending } from './outgoing-message.ts'
 import type { TopicPlan } from './partitioned-log.ts'
 import type { Stored } from './queue-types.ts'
-import type { Run } from '../simulation-context.ts'
-import type { Outgoing, Sending } from './outgoing-message.ts'
-import { usOf } from '../instances/timers.ts'
 
 /** A publisher that says nothing waits this long for the broker's confirmation, ms. */
 const confirmTimeoutMs = 5_000

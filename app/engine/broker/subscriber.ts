@@ -1,8 +1,9 @@
 /** A handler of an instance as the broker's consumer. */
+
+import type { Instance } from '../instances/instance.ts'
+import type { Deque } from '../scheduler/deque.ts'
 import type { Headers } from './binding-match.ts'
 import type { Connection } from './connection.ts'
-import type { Deque } from '../scheduler/deque.ts'
-import type { Instance } from '../instances/instance.ts'
 import type { Consumer, Delivery, Died } from './queue-types.ts'
 
 /** What a subscriber's handler is given. */

@@ -1,7 +1,7 @@
 /** What the broker does of its own, as rows of the trace. */
 import { Kind } from '../../trace/format.ts'
-import type { Delivery, Queue, Stored } from './queue-types.ts'
 import type { Run } from '../simulation-context.ts'
+import type { Delivery, Queue, Stored } from './queue-types.ts'
 import type { Subscriber } from './subscriber.ts'
 
 /** Writes them in the broker's lane, or in that of the consumer it is about. */

@@ -3,8 +3,8 @@
  * means the same event in both: the exact place to part from a run that was seen.
  */
 import type { Fault } from '../../sdk/orrery.d.ts'
-import { type CrashRun, strike } from './crash.ts'
 import type { Instance, Replica } from '../instances/instance.ts'
+import { type CrashRun, strike } from './crash.ts'
 
 type CrashFault = Extract<Fault, { kind: 'crash' }>
 

@@ -2,17 +2,17 @@
 import type { Fault } from '../../sdk/orrery.d.ts'
 import { Kind } from '../../trace/format.ts'
 import { databaseNamed } from '../../trace/target-names.ts'
-import { Act } from '../scheduler/action-codes.ts'
-import { abandon } from '../rpc/pending-requests.ts'
-import { type BrokerRun, crashBroker, isBroker } from './broker-outage.ts'
-import { bounce, type CallRun, unansweredAt } from '../rpc/send-request.ts'
-import { crashDatabase } from './database-outage.ts'
 import { type Databases, databaseOf } from '../database-port.ts'
 import { isOf } from '../instances/deployment.ts'
-import type { Event } from '../scheduler/event.ts'
 import type { Instance, Replica } from '../instances/instance.ts'
 import { gone, tellAskers } from '../instances/shutdown.ts'
 import { usOf } from '../instances/timers.ts'
+import { abandon } from '../rpc/pending-requests.ts'
+import { bounce, type CallRun, unansweredAt } from '../rpc/send-request.ts'
+import { Act } from '../scheduler/action-codes.ts'
+import type { Event } from '../scheduler/event.ts'
+import { type BrokerRun, crashBroker, isBroker } from './broker-outage.ts'
+import { crashDatabase } from './database-outage.ts'
 
 /** A run whose instances can die: who has to be told of it. */
 export interface CrashRun extends CallRun, BrokerRun {

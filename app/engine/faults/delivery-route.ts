@@ -1,10 +1,11 @@
 /** Which events are deliveries, and where they come from and go. */
-import { Act } from '../scheduler/action-codes.ts'
-import { databaseOf } from '../database-port.ts'
-import type { Event } from '../scheduler/event.ts'
-import type { Call, Instance } from '../instances/instance.ts'
+
 import type { Delivery } from '../broker/queue-types.ts'
 import type { Subscriber } from '../broker/subscriber.ts'
+import { databaseOf } from '../database-port.ts'
+import type { Call, Instance } from '../instances/instance.ts'
+import { Act } from '../scheduler/action-codes.ts'
+import type { Event } from '../scheduler/event.ts'
 
 /** A delivery's way: whose state it touches, and over which connection it comes. */
 export interface Way {

@@ -10,12 +10,12 @@
  */
 import type { Fault } from '../../sdk/orrery.d.ts'
 import { Kind } from '../../trace/format.ts'
+import { usOf } from '../instances/timers.ts'
 import { Act } from '../scheduler/action-codes.ts'
 import { Deque } from '../scheduler/deque.ts'
 import type { Event } from '../scheduler/event.ts'
-import { type Due, OrderLog } from './delivery-log.ts'
 import type { Run } from '../simulation-context.ts'
-import { usOf } from '../instances/timers.ts'
+import { type Due, OrderLog } from './delivery-log.ts'
 import { type Way, wayOf } from './delivery-route.ts'
 
 /** An overtaken delivery waits so long for others when nothing is said, virtual ms. */

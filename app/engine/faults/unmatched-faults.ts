@@ -1,8 +1,8 @@
 /** Finds the faults of a finished run that were never triggered. */
 import type { Fault } from '../../sdk/orrery.d.ts'
-import type { FaultRun } from './schedule-faults.ts'
-import type { Orders } from './reordering.ts'
 import { usOf } from '../instances/timers.ts'
+import type { Orders } from './reordering.ts'
+import type { FaultRun } from './schedule-faults.ts'
 
 /** What a run that is over knows of its faults. */
 export interface EndedRun extends FaultRun {

@@ -1,11 +1,11 @@
 /** Who is in a run: services, their replicas, one life of a replica, and the calls it has. */
 import { programOf } from '../../trace/target-names.ts'
+import type { Distribution } from '../metrics/metrics.ts'
+import { Random, streams } from '../random.ts'
 import type { Attempt, Caller, CallFailure, Outcomes } from '../rpc/call-types.ts'
 import { Deque } from '../scheduler/deque.ts'
 import type { Awaited, Event, Held } from '../scheduler/event.ts'
-import type { Distribution } from '../metrics/metrics.ts'
 import { Processor } from './cpu.ts'
-import { Random, streams } from '../random.ts'
 
 /** A method's handler as one instance registered it. */
 export interface Handler {

@@ -2,16 +2,16 @@
 import type { Fault } from '../../sdk/orrery.d.ts'
 import { Kind } from '../../trace/format.ts'
 import { databaseNamed } from '../../trace/target-names.ts'
-import { Act } from '../scheduler/action-codes.ts'
+import { databaseOf } from '../database-port.ts'
 import { isBroker, restartBroker } from '../faults/broker-outage.ts'
 import { type CrashRun, crash, isDown } from '../faults/crash.ts'
 import { restartDatabase } from '../faults/database-outage.ts'
-import { databaseOf } from '../database-port.ts'
+import { explainStartupFailure } from '../rpc/startup-hints.ts'
+import { Act } from '../scheduler/action-codes.ts'
 import type { Event } from '../scheduler/event.ts'
+import type { ServicePlan } from '../simulation-config.ts'
 import { Instance, type Replica, type Service } from './instance.ts'
 import { tellAskers } from './shutdown.ts'
-import type { ServicePlan } from '../simulation-config.ts'
-import { explainStartupFailure } from '../rpc/startup-hints.ts'
 
 /** Makes a service and its replicas; their code is loaded by the events of {@link startLife}. */
 export function declare(sim: CrashRun, plan: ServicePlan): void {

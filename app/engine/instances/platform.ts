@@ -1,11 +1,11 @@
 /** The platform that instances run on: it starts and stops them while the run goes on. */
 import { Kind } from '../../trace/format.ts'
-import { Act } from '../scheduler/action-codes.ts'
 import { type CrashRun, endLife } from '../faults/crash.ts'
+import { Act } from '../scheduler/action-codes.ts'
 import type { Event } from '../scheduler/event.ts'
 import type { Asker, Instance, Replica, Service } from './instance.ts'
-import { gone, leaveWhenDone, tellAskers } from './shutdown.ts'
 import { addReplica, startLife } from './lifecycle.ts'
+import { gone, leaveWhenDone, tellAskers } from './shutdown.ts'
 
 /** Which instance is wished for; what is left out is the platform's to choose. */
 export interface Wish {

@@ -1,10 +1,10 @@
 /** How instances leave, and how those who asked the platform for something learn of it. */
 import { Kind } from '../../trace/format.ts'
-import { Act } from '../scheduler/action-codes.ts'
 import type { CallFailure } from '../rpc/call-types.ts'
+import { Act } from '../scheduler/action-codes.ts'
 import type { Event } from '../scheduler/event.ts'
-import type { Asker, Instance, Replica } from './instance.ts'
 import type { Run } from '../simulation-context.ts'
+import type { Asker, Instance, Replica } from './instance.ts'
 
 /** Whoever waits for this instance is told, because of what a row says. */
 export function tellAskers(

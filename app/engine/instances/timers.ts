@@ -1,10 +1,10 @@
 /** Waiting and working: sleep, timers, the processor. */
 import { Kind } from '../../trace/format.ts'
+import { type CoroutineRun, wake } from '../rpc/wake.ts'
 import { Act } from '../scheduler/action-codes.ts'
 import type { Event } from '../scheduler/event.ts'
-import type { Instance, Waiter } from './instance.ts'
 import type { Run } from '../simulation-context.ts'
-import { type CoroutineRun, wake } from '../rpc/wake.ts'
+import type { Instance, Waiter } from './instance.ts'
 
 /** Virtual µs of a time in ms a learner gave; negative and NaN count as 0, at least 0. */
 export function usOf(ms: number): number {

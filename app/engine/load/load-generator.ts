@@ -1,15 +1,15 @@
 /** Load generators: who calls, how often, with what. */
 import type { Chance, Load } from '../../sdk/orrery.d.ts'
 import { Kind } from '../../trace/format.ts'
-import { Act } from '../scheduler/action-codes.ts'
-import type { Caller, CallFailure } from '../rpc/call-types.ts'
-import { type CallRun, send, watch } from '../rpc/send-request.ts'
-import { copy } from '../network/clone-payload.ts'
-import type { Event } from '../scheduler/event.ts'
-import { receive } from '../rpc/handle-request.ts'
 import type { Distribution } from '../metrics/metrics.ts'
+import { copy } from '../network/clone-payload.ts'
 import { Random, streams } from '../random.ts'
 import type { RunRecorder } from '../recording/recorder.ts'
+import type { Caller, CallFailure } from '../rpc/call-types.ts'
+import { receive } from '../rpc/handle-request.ts'
+import { type CallRun, send, watch } from '../rpc/send-request.ts'
+import { Act } from '../scheduler/action-codes.ts'
+import type { Event } from '../scheduler/event.ts'
 
 /** A run with loads. */
 interface LoadRun extends CallRun {

@@ -2,8 +2,9 @@
  * Requests of the load that a cut trace knows nothing of, or not how they ended: a few numbers
  * each, so that checks can still ask what came of all of them.
  */
-import type { FailureCode } from '../rpc/call-types.ts'
+
 import type { Call } from '../instances/instance.ts'
+import type { FailureCode } from '../rpc/call-types.ts'
 
 /** How a request ended; the place of each is its number. */
 const outcomes = ['pending', 'ok', 'refused', 'failed', 'timeout', 'lost'] as const

@@ -2,9 +2,9 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { LinkSpec } from '../../sdk/orrery.d.ts'
+import { Random } from '../random.ts'
 import { Link, type LinkFault } from './link.ts'
 import { LinkModel } from './link-model.ts'
-import { Random } from '../random.ts'
 import type { Decision } from './retransmission.ts'
 
 const fixed = { seed: 20260101, numRuns: 200 }

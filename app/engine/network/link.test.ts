@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import type { LinkSpec } from '../../sdk/orrery.d.ts'
+import { Random } from '../random.ts'
 import { Link, type LinkFault } from './link.ts'
 import { LinkModel } from './link-model.ts'
-import { Random } from '../random.ts'
 
 const none = { arrival: 0, leaves: 0, second: -1, brokenAt: -1, why: '' }
 const linkOf = (spec: Partial<LinkSpec>, faults: LinkFault[] = []) =>

@@ -1,6 +1,7 @@
 /** One direction of a link: how long a message takes, and what befalls it on its way. */
-import type { LinkModel } from './link-model.ts'
+
 import type { Random } from '../random.ts'
+import type { LinkModel } from './link-model.ts'
 import { type Cut, type Decision, type Over, Transmission } from './retransmission.ts'
 
 /** One fault bound to the n-th message of a link, counted from 1. */

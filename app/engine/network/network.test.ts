@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import type { LinkSpec } from '../../sdk/orrery.d.ts'
 import type { Lane } from '../../trace/format.ts'
-import { type NamedCut, Network } from './network.ts'
 import { Random } from '../random.ts'
+import { type NamedCut, Network } from './network.ts'
 
 const lanes: Lane[] = ['', 'clients', 'web', 'order#1', 'order#2', 'broker'].map((name) => ({
   name,

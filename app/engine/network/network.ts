@@ -2,10 +2,10 @@
 import type { LinkSpec } from '../../sdk/orrery.d.ts'
 import type { Lane } from '../../trace/format.ts'
 import { isNamed, placePrefix } from '../../trace/target-names.ts'
-import { Link, type LinkFault } from './link.ts'
-import { LinkModel } from './link-model.ts'
 import type { Random } from '../random.ts'
 import { SteadyLinks } from './constant-latency-links.ts'
+import { Link, type LinkFault } from './link.ts'
+import { LinkModel } from './link-model.ts'
 import { type Cut, type Decision, mergedCuts, type Over } from './retransmission.ts'
 
 /** A partition: the names of its two sides, and from when to when, µs. */

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { Random } from '../random.ts'
 import { Link } from './link.ts'
 import { LinkModel } from './link-model.ts'
-import { Random } from '../random.ts'
 import { type Cut, type Decision, mergedCuts, type Over } from './retransmission.ts'
 
 const second = 1_000_000

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { readerOf, run, type Setup, sha256 } from '../../../tests/engine/harness.ts'
 import { poisson } from '../../../tests/engine/lab-words.ts'
 import { Kind, payloadChunkBytes } from '../../trace/format.ts'
-import { Recorder } from './recorder.ts'
 import type { Simulation } from '../simulation.ts'
+import { Recorder } from './recorder.ts'
 
 /** Some thousand requests whose payloads fill several arena chunks. */
 const busy = (more: Partial<Setup>) =>

@@ -1,6 +1,7 @@
 /** Calls taken from a pool, and those that are at an instance. */
-import type { Outcomes } from './call-types.ts'
+
 import { Call, type Instance } from '../instances/instance.ts'
+import type { Outcomes } from './call-types.ts'
 
 /** Calls used again: a call and its two closures cost more than all it does. */
 export class CallPool {

@@ -3,9 +3,10 @@
  * takes a promise, its closures and two turns of the microtasks for each wait. All happens in the
  * order that promises would have given it.
  */
-import { failCall, finish } from './send-response.ts'
-import type { CallRun } from './send-request.ts'
+
 import type { Call } from '../instances/instance.ts'
+import type { CallRun } from './send-request.ts'
+import { failCall, finish } from './send-response.ts'
 import { wake } from './wake.ts'
 
 /** Each instance's generators have a prototype of their own, where looking this up is slow. */

@@ -1,14 +1,14 @@
 /** A call at its instance: received, waiting for its turn, handled. */
 import { Kind } from '../../trace/format.ts'
-import { Act } from '../scheduler/action-codes.ts'
-import { failCall, finish } from './send-response.ts'
-import { hasArrived } from './pending-requests.ts'
-import { attach } from './call-pool.ts'
-import { bounce, type CallRun } from './send-request.ts'
-import { begin } from './coroutines.ts'
-import type { Event } from '../scheduler/event.ts'
-import type { Call, Handler, Instance } from '../instances/instance.ts'
 import { placed } from '../error-location.ts'
+import type { Call, Handler, Instance } from '../instances/instance.ts'
+import { Act } from '../scheduler/action-codes.ts'
+import type { Event } from '../scheduler/event.ts'
+import { attach } from './call-pool.ts'
+import { begin } from './coroutines.ts'
+import { hasArrived } from './pending-requests.ts'
+import { bounce, type CallRun } from './send-request.ts'
+import { failCall, finish } from './send-response.ts'
 
 /** Event: a call reaches its replica. */
 export function onReceive(sim: CallRun, event: Event): boolean {

@@ -1,13 +1,14 @@
 /** Requests on their way: from a load or an instance, over a link, to an instance. */
-import { Act } from '../scheduler/action-codes.ts'
-import { attempt } from './pending-requests.ts'
-import type { CallFailure, FailureCode } from './call-types.ts'
-import type { CallPool } from './call-pool.ts'
-import { copy } from '../network/clone-payload.ts'
+
 import type { Call, Instance } from '../instances/instance.ts'
 import type { LateRequests } from '../load/untraced-requests.ts'
+import { copy } from '../network/clone-payload.ts'
 import type { MessageLog } from '../network/message-log.ts'
 import { givenUpAfterUs } from '../network/retransmission.ts'
+import { Act } from '../scheduler/action-codes.ts'
+import type { CallPool } from './call-pool.ts'
+import type { CallFailure, FailureCode } from './call-types.ts'
+import { attempt } from './pending-requests.ts'
 import type { CoroutineRun } from './wake.ts'
 
 /** A run with calls. */

@@ -4,10 +4,11 @@
  * they cost a wait each; read for many events side by side, one wait together. So this reads what
  * the next events will need. It changes nothing, and what it leaves out is only slower.
  */
+
+import type { Call, Instance, Replica } from '../instances/instance.ts'
 import { Act } from './action-codes.ts'
 import type { Deque } from './deque.ts'
 import type { Event } from './event.ts'
-import type { Call, Instance, Replica } from '../instances/instance.ts'
 
 /** So many events are read ahead at once. */
 export const foreseen = 96

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { Agenda } from './scheduler.ts'
 import { Deque } from './deque.ts'
 import type { Awaited } from './event.ts'
+import { Agenda } from './scheduler.ts'
 
 /** Adds and takes in any interleaving; a number adds an event so far ahead, null takes one. */
 const steps = fc.array(fc.option(fc.integer({ min: 0, max: 20 }), { nil: null, freq: 2 }), {

@@ -1,8 +1,8 @@
 /** What happens next: events ordered by (time, order of scheduling). */
 import { Deque } from './deque.ts'
 import { type Awaited, Delayed, Event, type EventQueue, queueFor } from './event.ts'
-import { foresee, foreseen } from './prefetch.ts'
 import { rise, sink } from './event-heap.ts'
+import { foresee, foreseen } from './prefetch.ts'
 
 /** With so many events ahead, those that are put off equally long are worth a queue. */
 const crowded = 24

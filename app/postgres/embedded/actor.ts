@@ -5,17 +5,18 @@
  */
 import type { Remark } from '../../protocol/run.ts'
 import type { TableShape } from '../../trace/format.ts'
+import { type ActorHost, drop, type Job, type Transaction } from '../job.ts'
+import { sessionCodes } from '../sql/session-sql.ts'
+import { findWarnings, warnings } from '../sql/sql-warnings.ts'
+import { Queue } from '../statement-queue.ts'
+import { closesConnection, type Deadline } from '../timeouts.ts'
+import type { PostgresPort } from '../wire/port.ts'
 import { type DatabaseErrorFields, refusal } from '../wire/response-parser.ts'
-import { type Catalogue, readCatalogue } from './schema-cache.ts'
+import { History } from './change-log.ts'
 import { Connection, type ConnectionOptions, type ConnectionState } from './connection.ts'
 import { Execution, type ExecutionOptions } from './execution.ts'
-import { History } from './change-log.ts'
-import { type ActorHost, drop, type Job, type Transaction } from '../job.ts'
-import type { PostgresPort } from '../wire/port.ts'
-import { Queue } from '../statement-queue.ts'
-import { Remarks } from './warnings.ts'
-import { sessionCodes } from '../sql/session-sql.ts'
 import { Sleepers } from './lock-waiters.ts'
+import { type Catalogue, readCatalogue } from './schema-cache.ts'
 import { classifyStatement } from './statement-info.ts'
 import {
   type FinalTables,
@@ -26,8 +27,7 @@ import {
   shapeOf,
   type TableState,
 } from './tables.ts'
-import { closesConnection, type Deadline } from '../timeouts.ts'
-import { findWarnings, warnings } from '../sql/sql-warnings.ts'
+import { Remarks } from './warnings.ts'
 
 const isListen = /^\s*listen\b/i
 

@@ -3,10 +3,11 @@
  * commits and dropped when it rolls back, to a savepoint too. Known limit: a block of plpgsql that
  * catches an exception undoes its changes without a word, so those are still told.
  */
-import type { ToldRow } from '../wire/response-parser.ts'
-import { rowCells } from '../wire/decode-values.ts'
-import { told } from '../sql/bootstrap-sql.ts'
+
 import type { HistoryRow } from '../job.ts'
+import { told } from '../sql/bootstrap-sql.ts'
+import { rowCells } from '../wire/decode-values.ts'
+import type { ToldRow } from '../wire/response-parser.ts'
 import type { Statement } from './statement-info.ts'
 import type { Place, TableState } from './tables.ts'
 

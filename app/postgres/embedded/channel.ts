@@ -1,10 +1,11 @@
 /** Messages to Postgres and back, over one connection. */
-import { Answer, type Description, Status, undescribed } from '../wire/response-parser.ts'
-import type { DateClass, Times } from '../wire/decode-values.ts'
-import type { PostgresPort } from '../wire/port.ts'
+
 import { ended, explainParameterCount, mustSucceed } from '../sql/rejected-statements.ts'
+import type { DateClass, Times } from '../wire/decode-values.ts'
 import { type EncodedParams, Twofold } from '../wire/encode-params.ts'
 import { Wire } from '../wire/message-writer.ts'
+import type { PostgresPort } from '../wire/port.ts'
+import { Answer, type Description, Status, undescribed } from '../wire/response-parser.ts'
 
 /** Has what lies in {@link wire} executed; {@link answer} holds what came of it. */
 export class Line {

@@ -2,19 +2,25 @@
  * One connection, used in the name of several sessions: statements are executed at once, in real
  * time; when they happen in virtual time is the actor's affair.
  */
-import { type Answer, Status } from '../wire/response-parser.ts'
-import type { DateClass, Times } from '../wire/decode-values.ts'
-import { installHistorySql, planWithoutOwnTriggers } from '../sql/bootstrap-sql.ts'
+
 import type { Session } from '../job.ts'
-import { Line } from './channel.ts'
-import type { PostgresPort } from '../wire/port.ts'
-import { type Possessions, possessionsOf } from '../sql/session-effects.ts'
-import { discardRefusal, mustSucceed, refusalBefore, refusalOfScript } from '../sql/rejected-statements.ts'
+import { installHistorySql, planWithoutOwnTriggers } from '../sql/bootstrap-sql.ts'
+import {
+  discardRefusal,
+  mustSucceed,
+  refusalBefore,
+  refusalOfScript,
+} from '../sql/rejected-statements.ts'
 import { admitSql } from '../sql/roles.ts'
-import { Sessions, type SessionsState } from './sessions.ts'
+import { type Possessions, possessionsOf } from '../sql/session-effects.ts'
 import { statementWords } from '../sql/tokenizer.ts'
-import { classifyStatement, type Statement } from './statement-info.ts'
+import type { DateClass, Times } from '../wire/decode-values.ts'
 import type { EncodedParams } from '../wire/encode-params.ts'
+import type { PostgresPort } from '../wire/port.ts'
+import { type Answer, Status } from '../wire/response-parser.ts'
+import { Line } from './channel.ts'
+import { Sessions, type SessionsState } from './sessions.ts'
+import { classifyStatement, type Statement } from './statement-info.ts'
 
 /** How a connection is set up. */
 export interface ConnectionOptions {

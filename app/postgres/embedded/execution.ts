@@ -1,14 +1,10 @@
 /** One job after another against the connection, and what it costs. */
-import { type DatabaseErrorFields, refusal } from '../wire/response-parser.ts'
-import type { Connection } from './connection.ts'
-import type { History } from './change-log.ts'
+
 import type { Costs, HistoryRow, Job, Session, Transaction } from '../job.ts'
 import { explained } from '../sql/error-hints.ts'
-import { PageCount } from './page-counter.ts'
-import type { PostgresPort } from '../wire/port.ts'
 import { sessionCodes } from '../sql/session-sql.ts'
-import { SessionTimeouts } from './session-timeouts.ts'
-import { classifyStatement, type Statement } from './statement-info.ts'
+import { warnings } from '../sql/sql-warnings.ts'
+import { flushWalSql, mentionsVacuum } from '../sql/vacuum.ts'
 import {
   abortSql,
   canRunInBlock,
@@ -17,8 +13,13 @@ import {
   missesDeadline,
   needsAutocommit,
 } from '../timeouts.ts'
-import { flushWalSql, mentionsVacuum } from '../sql/vacuum.ts'
-import { warnings } from '../sql/sql-warnings.ts'
+import type { PostgresPort } from '../wire/port.ts'
+import { type DatabaseErrorFields, refusal } from '../wire/response-parser.ts'
+import type { History } from './change-log.ts'
+import type { Connection } from './connection.ts'
+import { PageCount } from './page-counter.ts'
+import { SessionTimeouts } from './session-timeouts.ts'
+import { classifyStatement, type Statement } from './statement-info.ts'
 
 /** What the execution of statements depends on. */
 export interface ExecutionOptions {

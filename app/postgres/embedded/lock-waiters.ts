@@ -1,6 +1,7 @@
 /** Jobs that wait for an advisory lock of another session, while others go on. */
-import { type DatabaseErrorFields, refusal } from '../wire/response-parser.ts'
+
 import type { Job, Session } from '../job.ts'
+import { type DatabaseErrorFields, refusal } from '../wire/response-parser.ts'
 
 /** Who sleeps until a lock may be free, and whose lock it is. */
 export class Sleepers<J extends Job> {

@@ -1,7 +1,8 @@
 /** Pages of 8 kB that a statement touches, as Postgres counts them for every table and index. */
+
+import type { Session } from '../job.ts'
 import { Status } from '../wire/response-parser.ts'
 import type { Connection } from './connection.ts'
-import type { Session } from '../job.ts'
 
 /** PostgreSQL counts the current transaction separately from the earlier ones. */
 const total = (counter: string): string =>

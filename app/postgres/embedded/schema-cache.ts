@@ -1,6 +1,7 @@
 /** What tables a database has. After many runs that is nearly always what it was before them. */
-import type { Connection } from './connection.ts'
+
 import { ownSchema } from '../sql/bootstrap-sql.ts'
+import type { Connection } from './connection.ts'
 
 /** A table, where it lies and how its rows are told apart. */
 export interface Table {

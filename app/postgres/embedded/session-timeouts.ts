@@ -1,8 +1,9 @@
 /** The timeout settings of the sessions that share the embedded database's one connection. */
-import { Status } from '../wire/response-parser.ts'
-import type { Connection } from './connection.ts'
+
 import type { Job, Session } from '../job.ts'
 import { shownTimeoutUs, type TimeoutName, Timeouts, UsedTimeouts } from '../timeouts.ts'
+import { Status } from '../wire/response-parser.ts'
+import type { Connection } from './connection.ts'
 
 export class SessionTimeouts {
   readonly #connection: Connection

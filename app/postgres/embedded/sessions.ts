@@ -3,10 +3,11 @@
  * temporary tables, prepared statements) is taken out of the connection when a statement of another
  * comes, and put back for its own next one. Until a session has anything, nothing is done.
  */
-import { historySql } from '../sql/bootstrap-sql.ts'
+
 import type { Session } from '../job.ts'
-import type { Possessions, Thing } from '../sql/session-effects.ts'
+import { historySql } from '../sql/bootstrap-sql.ts'
 import { actAsSql, pathOf, roleOf } from '../sql/roles.ts'
+import type { Possessions, Thing } from '../sql/session-effects.ts'
 import { putInSql, sessionCodes, takeOutSql } from '../sql/session-sql.ts'
 
 /** What was taken out of the connection, as `orrery.take_out` answers. */

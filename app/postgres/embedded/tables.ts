@@ -1,9 +1,9 @@
 /** The tables of a database as they are now: asked before a run begins and after it has ended. */
 import type { TableShape } from '../../trace/format.ts'
-import { type Catalogue, type Table, tablesOf } from './schema-cache.ts'
+import { quotedName } from '../sql/roles.ts'
 import { rowCells } from '../wire/decode-values.ts'
 import type { Connection } from './connection.ts'
-import { quotedName } from '../sql/roles.ts'
+import { type Catalogue, type Table, tablesOf } from './schema-cache.ts'
 
 /** Rows of one table that a run's result holds; the rest is cut, and said so. */
 export const finalRowsLimit = 10_000

@@ -1,9 +1,10 @@
 /** A connection at work: what it executes, since when it waits, what comes next on it. */
-import type { DatabaseErrorFields } from '../wire/response-parser.ts'
+
 import type { History } from '../embedded/change-log.ts'
 import type { HistoryRow, Job } from '../job.ts'
 import { Queue } from '../statement-queue.ts'
 import type { Deadline } from '../timeouts.ts'
+import type { DatabaseErrorFields } from '../wire/response-parser.ts'
 import { Connection, type Exchange } from './connection.ts'
 import { type Common, Execution } from './execution.ts'
 import type { LinePort, ServerPort } from './port.ts'

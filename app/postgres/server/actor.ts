@@ -3,22 +3,23 @@
  * statements overlap: one is sent at a time, and the next only when every connection has answered
  * or waits for a lock. Who waits is answered at the instant another lets go.
  */
+
+import type { Remark } from '../../protocol/run.ts'
 import type { ActorOptions, ActorState } from '../embedded/actor.ts'
-import type { DatabaseErrorFields } from '../wire/response-parser.ts'
 import { Connection as OwnerConnection } from '../embedded/connection.ts'
 import { mistakes } from '../embedded/execution.ts'
+import { type FinalTables, readFinalTables } from '../embedded/tables.ts'
 import { brokenOff } from '../health.ts'
 import { type ActorHost, drop, type Job, type Session } from '../job.ts'
-import type { PostgresPort } from '../wire/port.ts'
 import { Queue } from '../statement-queue.ts'
-import { type FinalTables, readFinalTables } from '../embedded/tables.ts'
 import { closesConnection } from '../timeouts.ts'
-import type { Remark } from '../../protocol/run.ts'
+import type { PostgresPort } from '../wire/port.ts'
+import type { DatabaseErrorFields } from '../wire/response-parser.ts'
+import type { Seat } from './active-connection.ts'
 import { findExhaustion, type Pool } from './connection-pool.ts'
 import type { ServerPort } from './port.ts'
-import { Remarks } from './warnings.ts'
-import type { Seat } from './active-connection.ts'
 import { Stepper } from './stepper.ts'
+import { Remarks } from './warnings.ts'
 
 /** One database whose connections execute side by side. */
 export class ServerActor<J extends Job> {

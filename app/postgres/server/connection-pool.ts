@@ -1,7 +1,8 @@
 /** The connection pool of one instance, and the warning for a pool that is exhausted. */
+
+import type { Remark } from '../../protocol/run.ts'
 import type { Job, Session } from '../job.ts'
 import type { Queue } from '../statement-queue.ts'
-import type { Remark } from '../../protocol/run.ts'
 import type { Seat } from './active-connection.ts'
 
 /** The connections of one instance, and the jobs that wait for one of them to become free. */

@@ -1,7 +1,8 @@
 /** One connection to a real server. Each exchange with it may have to wait for another's lock. */
-import { Answer, Status, undescribed } from '../wire/response-parser.ts'
-import { installHistorySql, planWithoutOwnTriggers } from '../sql/bootstrap-sql.ts'
+
+import { classifyStatement, type Statement } from '../embedded/statement-info.ts'
 import type { Transaction } from '../job.ts'
+import { installHistorySql, planWithoutOwnTriggers } from '../sql/bootstrap-sql.ts'
 import {
   explainParameterCount,
   mustSucceed,
@@ -9,11 +10,11 @@ import {
   refusalOfScript,
 } from '../sql/rejected-statements.ts'
 import { statementWords } from '../sql/tokenizer.ts'
-import { classifyStatement, type Statement } from '../embedded/statement-info.ts'
-import { abortSql, shownTimeoutUs, type TimeoutName, Timeouts } from '../timeouts.ts'
 import { flushWalSql, mentionsVacuum } from '../sql/vacuum.ts'
+import { abortSql, shownTimeoutUs, type TimeoutName, Timeouts } from '../timeouts.ts'
 import { type EncodedParams, Twofold } from '../wire/encode-params.ts'
 import { Wire } from '../wire/message-writer.ts'
+import { Answer, Status, undescribed } from '../wire/response-parser.ts'
 import type { LinePort } from './port.ts'
 import { needsProbe, probeSql } from './transaction-probe.ts'
 

@@ -1,5 +1,6 @@
 /** What a job is to a real server, step by step, and what it costs. */
-import type { DatabaseErrorFields } from '../wire/response-parser.ts'
+
+import type { History } from '../embedded/change-log.ts'
 import {
   type ExecutionOptions,
   hasWritten,
@@ -7,10 +8,10 @@ import {
   migrationKey,
   mistakes,
 } from '../embedded/execution.ts'
-import type { History } from '../embedded/change-log.ts'
+import { classifyStatement, type Statement } from '../embedded/statement-info.ts'
 import type { HistoryRow, Job, Transaction } from '../job.ts'
 import { explained } from '../sql/error-hints.ts'
-import { classifyStatement, type Statement } from '../embedded/statement-info.ts'
+import { warnings } from '../sql/sql-warnings.ts'
 import {
   canRunInBlock,
   type Deadline,
@@ -19,7 +20,7 @@ import {
   needsAutocommit,
   type UsedTimeouts,
 } from '../timeouts.ts'
-import { warnings } from '../sql/sql-warnings.ts'
+import type { DatabaseErrorFields } from '../wire/response-parser.ts'
 import type { Connection, Exchange } from './connection.ts'
 import { probeCodes } from './transaction-probe.ts'
 

@@ -1,11 +1,12 @@
 /** Applies a lab's migrations to a server before its runs, each under its service's own login. */
+
 import { type ActorState, DatabaseActor } from '../embedded/actor.ts'
-import type { DatabaseErrorFields } from '../wire/response-parser.ts'
 import { migrationKey } from '../embedded/execution.ts'
 import { type Control, type Job, Session } from '../job.ts'
-import { migrationTimeUs, type PostgresPort } from '../wire/port.ts'
+import type { Migration } from '../prepared-database.ts'
 import { connectAsSql } from '../sql/roles.ts'
-import type { Migration } from '../../runtime/collect-migrations.ts'
+import { migrationTimeUs, type PostgresPort } from '../wire/port.ts'
+import type { DatabaseErrorFields } from '../wire/response-parser.ts'
 import { ServerActor } from './actor.ts'
 import type { ServerPort } from './port.ts'
 

@@ -3,18 +3,18 @@
  * time, and whoever is set free by it goes on at the same instant.
  */
 import type { ActorOptions } from '../embedded/actor.ts'
-import { type DatabaseErrorFields, refusal } from '../wire/response-parser.ts'
 import { type CommittedRows, History } from '../embedded/change-log.ts'
-import { historySql } from '../sql/bootstrap-sql.ts'
+import { type Place, placesOf, type TableState } from '../embedded/tables.ts'
 import type { ActorHost, HistoryRow, Job, Session } from '../job.ts'
+import { historySql } from '../sql/bootstrap-sql.ts'
 import { ended } from '../sql/rejected-statements.ts'
 import { connectAsSql } from '../sql/roles.ts'
-import { type Place, placesOf, type TableState } from '../embedded/tables.ts'
 import { UsedTimeouts } from '../timeouts.ts'
+import { type DatabaseErrorFields, refusal } from '../wire/response-parser.ts'
+import { Seat } from './active-connection.ts'
 import { type Common, deadlock } from './execution.ts'
 import type { LinePort, ServerPort } from './port.ts'
 import type { Remarks } from './warnings.ts'
-import { Seat } from './active-connection.ts'
 
 /** The connections of one database, at work. */
 export class Stepper<J extends Job> {

@@ -1,8 +1,9 @@
 /** What to tell of a run on a real server: what never came to an end, and what may not repeat. */
-import type { Job } from '../job.ts'
-import { Remarks as Heard, neverEnded } from '../embedded/warnings.ts'
-import { findWarnings } from '../sql/sql-warnings.ts'
+
 import type { Remark } from '../../protocol/run.ts'
+import { Remarks as Heard, neverEnded } from '../embedded/warnings.ts'
+import type { Job } from '../job.ts'
+import { findWarnings } from '../sql/sql-warnings.ts'
 import type { Seat } from './active-connection.ts'
 
 /** What lasts this long at the end of a run is not just under way, µs. */

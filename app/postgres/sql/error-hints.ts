@@ -1,7 +1,7 @@
 /** Errors about tables, with the sentence a learner needs. */
 import { unseenIn } from '../../formats/pasted-code.ts'
-import type { DatabaseErrorFields } from '../wire/response-parser.ts'
 import { extensionAdvice } from '../embedded/extensions.ts'
+import type { DatabaseErrorFields } from '../wire/response-parser.ts'
 
 const missing = /^relation "(?:([^".]+)\.)?([^"]+)" does not exist/
 const forbidden = /^permission denied for (schema|table|relation|sequence) (\S+)/

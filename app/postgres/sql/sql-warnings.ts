@@ -1,7 +1,7 @@
 /** Warnings about SQL that the simulation cannot treat as a production PostgreSQL server does. */
 import type { Job } from '../job.ts'
-import { statementWords } from './tokenizer.ts'
 import { parseTimeoutMs, timeoutNames } from '../timeouts.ts'
+import { statementWords } from './tokenizer.ts'
 
 const useServer = 'To simulate separate connections, set database: { sessions } in lab.ts.'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import type { PostgresPort } from './port.ts'
 import { Twofold } from './encode-params.ts'
 import { Wire } from './message-writer.ts'
+import type { PostgresPort } from './port.ts'
 
 /** A port that keeps what it is sent, as text with bytes outside ASCII in hex. */
 function recordingPort(bytes: number): PostgresPort & { sent: string[] } {

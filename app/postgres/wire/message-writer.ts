@@ -1,7 +1,8 @@
 /** Postgres' wire protocol, version 3: messages written straight into a port's buffer. */
-import type { PostgresPort } from './port.ts'
+
 import type { EncodedParams } from './encode-params.ts'
 import { isJsonType, Twofold } from './encode-params.ts'
+import type { PostgresPort } from './port.ts'
 
 /** First byte of each message, as in the protocol's table. */
 export const message = {

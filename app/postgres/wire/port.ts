@@ -34,11 +34,6 @@ export interface PostgresPort {
 }
 
 /**
- * What `Date.now()` and Postgres' `now()` say at virtual time 0: 2026-01-01 00:00:00 UTC, in ms.
- */
-export const runEpochMs = 1_767_225_600_000
-
-/**
  * The time that migrations see. It is not a whole millisecond, because `now()` has microseconds in
  * production and therefore does not survive a round trip through a `Date`.
  */

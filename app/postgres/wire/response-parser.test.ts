@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { Answer, type Description, Status } from './response-parser.ts'
 import type { PostgresPort } from './port.ts'
+import { Answer, type Description, Status } from './response-parser.ts'
 
 const utf8 = new TextEncoder()
 const int16 = (value: number) => [(value >> 8) & 255, value & 255]

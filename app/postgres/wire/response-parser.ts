@@ -1,8 +1,9 @@
 /** What Postgres answered: rows as plain objects, counts, errors and what was told in-band. */
-import { cellOf, type DateClass, readCell, type Times } from './decode-values.ts'
+
 import { told } from '../sql/bootstrap-sql.ts'
-import type { PostgresPort } from './port.ts'
+import { cellOf, type DateClass, readCell, type Times } from './decode-values.ts'
 import { message } from './message-writer.ts'
+import type { PostgresPort } from './port.ts'
 
 /** A statement Postgres refused, by the protocol's fields. */
 export interface DatabaseErrorFields {

@@ -1,7 +1,8 @@
 /** What Postgres answers to a statement that is only shown: names, types and cells as text. */
-import { type DatabaseErrorFields, errorAt } from './response-parser.ts'
-import type { PostgresPort } from './port.ts'
+
 import { message, type Wire } from './message-writer.ts'
+import type { PostgresPort } from './port.ts'
+import { type DatabaseErrorFields, errorAt } from './response-parser.ts'
 
 /** A column by its name and type, as the protocol names the type. */
 export interface TextColumn {

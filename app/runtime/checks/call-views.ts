@@ -1,8 +1,8 @@
 /** The calls of a finished run, as checks see them: whose they are, and how they ended. */
 import type { CallView } from '../../sdk/orrery.d.ts'
-import { isBefallen } from '../../trace/message-endpoints.ts'
 import { Kind } from '../../trace/format.ts'
 import { Handlers } from '../../trace/indexes/handlers.ts'
+import { isBefallen } from '../../trace/message-endpoints.ts'
 import type { TraceReader } from '../../trace/reader.ts'
 
 /** Payloads are decoded when first asked for: most checks look at few. */

@@ -1,12 +1,13 @@
 /** The rows of a run's own tables, in the text that Postgres' COPY reads. */
+
+import type { CheckResult, MetricTotal } from '../../protocol/run.ts'
 import type { CallView } from '../../sdk/orrery.d.ts'
-import { callOf, departureOf, endsOf, isBefallen } from '../../trace/message-endpoints.ts'
 import { Kind } from '../../trace/format.ts'
 import { Handlers } from '../../trace/indexes/handlers.ts'
 import { Outages } from '../../trace/indexes/outages.ts'
+import { callOf, departureOf, endsOf, isBefallen } from '../../trace/message-endpoints.ts'
 import type { TraceReader } from '../../trace/reader.ts'
 import { allSpans } from '../../trace/spans.ts'
-import type { CheckResult, MetricTotal } from '../../protocol/run.ts'
 import { callsOf } from './call-views.ts'
 
 /** What the rows are made of. */

@@ -1,11 +1,11 @@
 /** What becomes of a check: held, broken, not asked, or not judged. */
 import { expect, test } from 'vitest'
 import { LateRequests } from '../../engine/load/untraced-requests.ts'
-import { labWords } from '../sdk/lab-builders.ts'
 import type { always as Always, Run, sql as Sql } from '../../sdk/orrery.d.ts'
 import { TraceReader } from '../../trace/reader.ts'
-import { viewRun } from './run-view.ts'
+import { labWords } from '../sdk/lab-builders.ts'
 import { type JudgedRun, judge } from './evaluate-check.ts'
+import { viewRun } from './run-view.ts'
 
 const always = labWords.always as typeof Always
 const sometimes = labWords.sometimes as typeof Always

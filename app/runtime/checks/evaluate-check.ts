@@ -1,12 +1,13 @@
 /** Puts a check to a finished run: it holds, it is broken, it does not apply, or nobody can say. */
+
+import type { CheckResult } from '../../protocol/run.ts'
 import type { Check, MissingRow, Run, Witness } from '../../sdk/orrery.d.ts'
-import { grouped, timeText } from '../../trace/text/format-value.ts'
 import type { TraceReader } from '../../trace/reader.ts'
-import type { Rest } from './untraced-request.ts'
+import { grouped, timeText } from '../../trace/text/format-value.ts'
 import { locate } from '../locate-error.ts'
 import { freshTurns } from '../loop-budget.ts'
-import type { CheckResult } from '../../protocol/run.ts'
 import { type AskSql, evaluateSql, readsTrace } from './sql-check.ts'
+import type { Rest } from './untraced-request.ts'
 
 /** A run that is over, as it lies before its checks. */
 export interface JudgedRun {

@@ -1,8 +1,9 @@
 /** Claims over several runs: whether the numbers of their runs bear them out. */
+
+import type { ComparisonResult, MeasuredRun } from '../../protocol/sweep.ts'
 import type { ComparedRun, LabSpec, NamedComparison } from '../../sdk/orrery.d.ts'
 import { grouped } from '../../trace/text/format-value.ts'
 import { freshTurns } from '../loop-budget.ts'
-import type { ComparisonResult, MeasuredRun } from '../../protocol/sweep.ts'
 import { faultOf } from './evaluate-check.ts'
 
 /** Judges one on one seed; `missing` says why a number could not be had. */

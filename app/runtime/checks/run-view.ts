@@ -1,13 +1,21 @@
 /** A finished run as checks see it: calls, messages and tables made of the trace's rows. */
-import type { CallView, EventView, Knobs, MessageView, MetricView, Run } from '../../sdk/orrery.d.ts'
-import { Kind, kindNames, type MetricSeries } from '../../trace/format.ts'
-import { serviceOf } from '../../trace/target-names.ts'
-import type { TraceReader } from '../../trace/reader.ts'
-import { type Rest, withLate } from './untraced-request.ts'
+
 import type { MetricTotal } from '../../protocol/run.ts'
+import type {
+  CallView,
+  EventView,
+  Knobs,
+  MessageView,
+  MetricView,
+  Run,
+} from '../../sdk/orrery.d.ts'
+import { Kind, kindNames, type MetricSeries } from '../../trace/format.ts'
+import type { TraceReader } from '../../trace/reader.ts'
+import { serviceOf } from '../../trace/target-names.ts'
 import { Calls } from './call-views.ts'
 import { messagesOf, rowsOf } from './message-views.ts'
 import { stateAt, stateRows } from './state-view.ts'
+import { type Rest, withLate } from './untraced-request.ts'
 
 type Tables = Readonly<Record<string, Readonly<Record<string, readonly unknown[]>> | undefined>>
 

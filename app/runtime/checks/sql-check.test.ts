@@ -1,7 +1,7 @@
 /** What becomes of a check's query: witnesses, or why there are none. */
 import { expect, test } from 'vitest'
-import { labWords } from '../sdk/lab-builders.ts'
 import type { always as Always, Check, sql as Sql } from '../../sdk/orrery.d.ts'
+import { labWords } from '../sdk/lab-builders.ts'
 import { type AskSql, evaluateSql } from './sql-check.ts'
 
 const always = labWords.always as typeof Always

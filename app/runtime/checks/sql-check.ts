@@ -1,8 +1,9 @@
 /** Checks written in SQL: the rows of their query are the witnesses. */
+
+import type { CheckResult } from '../../protocol/run.ts'
+import type { SqlAnswer } from '../../protocol/sql-query.ts'
 import type { Check } from '../../sdk/orrery.d.ts'
 import { runTables, wholeRunTables } from '../../trace/sql-schema.ts'
-import type { SqlAnswer } from '../../protocol/sql-query.ts'
-import type { CheckResult } from '../../protocol/run.ts'
 
 /** Puts a query to the run's tables and those of its services. */
 export type AskSql = (sql: string) => Pick<SqlAnswer, 'columns' | 'rows' | 'notes' | 'problem'>

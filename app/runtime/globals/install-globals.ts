@@ -1,15 +1,16 @@
 /** The virtual world: the realm's own clock, chance and language, in place of the machine's. */
-import { runEpochMs } from '../../postgres/wire/port.ts'
+
+import { startTimer, usOf } from '../../engine/instances/timers.ts'
 import { Random } from '../../engine/random.ts'
 import type { Simulation } from '../../engine/simulation.ts'
-import { startTimer, usOf } from '../../engine/instances/timers.ts'
+import { runEpochMs } from '../../protocol/run-epoch.ts'
 import { toTimerDelay } from '../sdk/timer-delay.ts'
 import { addBuiltins, installBuiltins, isChanged, turnTo } from './builtin-isolation.ts'
 import { lookAtClock } from './clock.ts'
+import type { Platform } from './host-functions.ts'
 import { trimLanguage } from './language-allowlist.ts'
 import { installLanguage } from './locale.ts'
 import { installNewer } from './polyfills.ts'
-import type { Platform } from './host-functions.ts'
 import { installStacks } from './stack.ts'
 import { installWeb } from './web-globals.ts'
 

@@ -1,14 +1,15 @@
 /** The globals that browsers and Node share, as far as they can be a run's own. */
-import { runEpochMs } from '../../postgres/wire/port.ts'
+
 import type { Random } from '../../engine/random.ts'
+import { runEpochMs } from '../../protocol/run-epoch.ts'
 import { AbortController, AbortSignal, type Later, setLater } from './abort.ts'
-import { bytesOf, byteWords } from './text-encoding.ts'
-import { structuredClone } from './structured-clone.ts'
 import { CustomEvent, DOMException, Event, EventTarget } from './events.ts'
-import { checkCallback } from './node-errors.ts'
 import type { Platform } from './host-functions.ts'
-import { URLSearchParams } from './url-search-params.ts'
+import { checkCallback } from './node-errors.ts'
+import { structuredClone } from './structured-clone.ts'
+import { bytesOf, byteWords } from './text-encoding.ts'
 import { urlClass } from './url.ts'
+import { URLSearchParams } from './url-search-params.ts'
 
 /** What they are made of. */
 export interface WebPorts {

@@ -1,6 +1,7 @@
 /** Errors and warnings about one call of an SDK function, located at the line of service code. */
-import type { Instance } from '../../engine/instances/instance.ts'
+
 import { placed } from '../../engine/error-location.ts'
+import type { Instance } from '../../engine/instances/instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import { locate } from '../locate-error.ts'
 

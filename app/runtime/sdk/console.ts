@@ -1,7 +1,7 @@
 /** The `console` of one life: everything it is asked to write becomes lines of the run's log. */
 import { consoleMethods } from '../../protocol/compiled-module.ts'
-import { at0 } from './source-line.ts'
 import { shown, shownAll } from './format-log-value.ts'
+import { at0 } from './source-line.ts'
 
 type Write = (line: number, ...parts: unknown[]) => void
 type Methods = Record<(typeof consoleMethods)[number], Write>

@@ -2,26 +2,27 @@
  * The words of `orrery.d.ts`, bound to one life of an instance. Each located word has a `$` twin
  * that takes the source line first; the plain word is the twin with line 0.
  */
-import type { CallFailure } from '../../engine/rpc/call-types.ts'
-import type { Instance } from '../../engine/instances/instance.ts'
+
 import { placed } from '../../engine/error-location.ts'
-import type { Simulation } from '../../engine/simulation.ts'
+import type { Instance } from '../../engine/instances/instance.ts'
 import { sleep, work } from '../../engine/instances/timers.ts'
+import type { CallFailure } from '../../engine/rpc/call-types.ts'
+import type { Simulation } from '../../engine/simulation.ts'
 import { guardNames } from '../../protocol/compiled-module.ts'
-import { checkArgument, rules } from './validate-arguments.ts'
-import { callWords, yieldedCall } from './rpc.ts'
-import { contextWords } from './trace-context.ts'
 import { databaseWords } from './database.ts'
+import { latest, promise } from './deferred.ts'
 import { CallError, DatabaseError, Nack } from './errors.ts'
 import { guards, requestGuards } from './guards.ts'
+import { consoleWords, logWords, metricWord } from './log-and-metrics.ts'
 import { messageWords, type Post, take } from './messaging.ts'
 import { deskOf, platformWords } from './platform.ts'
-import { latest, promise } from './deferred.ts'
 import { createRandom } from './random.ts'
+import { callWords, yieldedCall } from './rpc.ts'
 import { watchedState } from './state.ts'
-import { consoleWords, logWords, metricWord } from './log-and-metrics.ts'
 import { timeWords, yieldedWait } from './time.ts'
 import { timerWords } from './timers.ts'
+import { contextWords } from './trace-context.ts'
+import { checkArgument, rules } from './validate-arguments.ts'
 
 type Words = Record<string, unknown>
 

@@ -1,16 +1,17 @@
 /** The words about the database, bound to one life of an instance. */
-import type { DatabaseErrorFields, QueryResult } from '../../postgres/wire/response-parser.ts'
-import type { Ask } from '../../postgres/pending-statement.ts'
+
+import { placed } from '../../engine/error-location.ts'
+import type { Instance } from '../../engine/instances/instance.ts'
+import type { Simulation } from '../../engine/simulation.ts'
 import type { Transaction } from '../../postgres/job.ts'
+import type { Ask } from '../../postgres/pending-statement.ts'
 import type { SimulatedDatabases } from '../../postgres/simulated-databases.ts'
 import { encodeParams } from '../../postgres/wire/encode-params.ts'
-import type { Instance } from '../../engine/instances/instance.ts'
-import { placed } from '../../engine/error-location.ts'
-import type { Simulation } from '../../engine/simulation.ts'
-import { checkArgument, rules } from './validate-arguments.ts'
+import type { DatabaseErrorFields, QueryResult } from '../../postgres/wire/response-parser.ts'
 import { describeValue, warn } from './call-site.ts'
 import { DatabaseError } from './errors.ts'
 import { never } from './source-line.ts'
+import { checkArgument, rules } from './validate-arguments.ts'
 
 interface Tx {
   query: (sql: string, params?: unknown) => Promise<unknown>

@@ -2,6 +2,11 @@
 import type { Instance } from '../../engine/instances/instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import { Kind } from '../../trace/format.ts'
+import type { CallSite } from './call-site.ts'
+import { consoleOf } from './console.ts'
+import { shownAll } from './format-log-value.ts'
+import { countOptions } from './option-schemas.ts'
+import { at0 } from './source-line.ts'
 import {
   checkArgument,
   checkOptions,
@@ -10,11 +15,6 @@ import {
   rules,
   tryNumber,
 } from './validate-arguments.ts'
-import type { CallSite } from './call-site.ts'
-import { consoleOf } from './console.ts'
-import { at0 } from './source-line.ts'
-import { countOptions } from './option-schemas.ts'
-import { shownAll } from './format-log-value.ts'
 
 type Words = Record<string, unknown>
 

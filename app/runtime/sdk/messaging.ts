@@ -1,23 +1,15 @@
 /** `publish`, `enqueue`, `subscribe` and `consume` of one life, wherever its broker is. */
-import type { ExchangeSpec } from '../../engine/broker/exchanges.ts'
-import { copy, NotPlainDataError } from '../../engine/network/clone-payload.ts'
+
 import type { BindingSpec, Declaration, QueueSpec } from '../../engine/broker/declarations.ts'
-import { Deque } from '../../engine/scheduler/deque.ts'
-import type { Instance } from '../../engine/instances/instance.ts'
+import type { ExchangeSpec } from '../../engine/broker/exchanges.ts'
 import type { Sending } from '../../engine/broker/outgoing-message.ts'
-import type { Simulation } from '../../engine/simulation.ts'
 import type { MessageInfo, Subscriber } from '../../engine/broker/subscriber.ts'
+import type { Instance } from '../../engine/instances/instance.ts'
 import { usOf } from '../../engine/instances/timers.ts'
-import {
-  checkArgument,
-  checkOptions,
-  copyArgument,
-  explainCopyError,
-  type OptionRules,
-  rules,
-} from './validate-arguments.ts'
+import { copy, NotPlainDataError } from '../../engine/network/clone-payload.ts'
+import { Deque } from '../../engine/scheduler/deque.ts'
+import type { Simulation } from '../../engine/simulation.ts'
 import { type CallSite, describeValue, warn } from './call-site.ts'
-import { at0, never } from './source-line.ts'
 import {
   bindingOptions,
   consumeOptions,
@@ -26,6 +18,15 @@ import {
   queueOptions,
   subscribeOptions,
 } from './option-schemas.ts'
+import { at0, never } from './source-line.ts'
+import {
+  checkArgument,
+  checkOptions,
+  copyArgument,
+  explainCopyError,
+  type OptionRules,
+  rules,
+} from './validate-arguments.ts'
 
 type Handler = (payload: unknown, message: MessageInfo) => unknown
 type PublishSettings = Omit<Sending, 'name' | 'queue' | 'payload' | 'line'>

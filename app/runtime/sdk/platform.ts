@@ -1,14 +1,15 @@
 /** `platform` of one life: instances started and stopped, wherever the platform is. */
-import type { CallFailure } from '../../engine/rpc/call-types.ts'
-import type { Instance, Replica, Service } from '../../engine/instances/instance.ts'
+
 import { placed } from '../../engine/error-location.ts'
+import type { Instance, Replica, Service } from '../../engine/instances/instance.ts'
 import { checkWish, launch, retire, type Wish } from '../../engine/instances/platform.ts'
-import type { Simulation } from '../../engine/simulation.ts'
 import { usOf } from '../../engine/instances/timers.ts'
-import { checkArgument, checkOptions, type Rule, rules } from './validate-arguments.ts'
+import type { CallFailure } from '../../engine/rpc/call-types.ts'
+import type { Simulation } from '../../engine/simulation.ts'
 import { CallError } from './errors.ts'
-import { at0, never } from './source-line.ts'
 import { startOptions, stopOptions } from './option-schemas.ts'
+import { at0, never } from './source-line.ts'
+import { checkArgument, checkOptions, type Rule, rules } from './validate-arguments.ts'
 
 const instanceRule: Rule = { ...rules.string, expected: 'the name of an instance' }
 

@@ -2,8 +2,8 @@
 import type { Instance } from '../../engine/instances/instance.ts'
 import { chanceOf } from '../../engine/load/load-generator.ts'
 import type { Simulation } from '../../engine/simulation.ts'
-import { checkArgument, numberRule, type Rule } from './validate-arguments.ts'
 import { type CallSite, warn } from './call-site.ts'
+import { checkArgument, numberRule, type Rule } from './validate-arguments.ts'
 
 const meanRule = numberRule('a finite, non-negative number', (n) => n >= 0 && Number.isFinite(n))
 const integerRule = numberRule('an integer', Number.isInteger)

@@ -1,13 +1,17 @@
 /** `call` and `handle`. */
+
+import { placed } from '../../engine/error-location.ts'
+import type { Call, Handler, Instance, Waiter } from '../../engine/instances/instance.ts'
+import { usOf } from '../../engine/instances/timers.ts'
+import { copy } from '../../engine/network/clone-payload.ts'
 import type { CallFailure } from '../../engine/rpc/call-types.ts'
 import { send } from '../../engine/rpc/send-request.ts'
-import { copy } from '../../engine/network/clone-payload.ts'
 import { Deque } from '../../engine/scheduler/deque.ts'
-import type { Call, Handler, Instance, Waiter } from '../../engine/instances/instance.ts'
-import { placed } from '../../engine/error-location.ts'
 import type { Simulation } from '../../engine/simulation.ts'
-import { usOf } from '../../engine/instances/timers.ts'
 import { Kind } from '../../trace/format.ts'
+import { latest, promise } from './deferred.ts'
+import { CallError } from './errors.ts'
+import { at0 } from './source-line.ts'
 import { explainCopyError } from './validate-arguments.ts'
 import {
   type CallSettings,
@@ -16,9 +20,6 @@ import {
   type HandleSettings,
   isValidCall,
 } from './validate-rpc-arguments.ts'
-import { CallError } from './errors.ts'
-import { at0 } from './source-line.ts'
-import { latest, promise } from './deferred.ts'
 
 /** More calls than a run can hold, and unlike Infinity no object of its own in memory. */
 const unlimited = 1_000_000_000

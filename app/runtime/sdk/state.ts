@@ -1,6 +1,7 @@
 /** The `state` object: ordinary properties whose changes go into the trace. */
-import { copy, NotPlainDataError } from '../../engine/network/clone-payload.ts'
+
 import type { Instance } from '../../engine/instances/instance.ts'
+import { copy, NotPlainDataError } from '../../engine/network/clone-payload.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import { Kind } from '../../trace/format.ts'
 

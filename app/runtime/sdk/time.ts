@@ -1,12 +1,13 @@
 /** `sleep` and `work`. */
-import type { Instance, Waiter } from '../../engine/instances/instance.ts'
+
 import { placed } from '../../engine/error-location.ts'
-import type { Simulation } from '../../engine/simulation.ts'
+import type { Instance, Waiter } from '../../engine/instances/instance.ts'
 import { sleep } from '../../engine/instances/timers.ts'
-import { checkArgument, rules } from './validate-arguments.ts'
+import type { Simulation } from '../../engine/simulation.ts'
 import { type CallSite, warn } from './call-site.ts'
-import { at0 } from './source-line.ts'
 import { latest, promise } from './deferred.ts'
+import { at0 } from './source-line.ts'
+import { checkArgument, rules } from './validate-arguments.ts'
 
 type Word = 'sleep' | 'work'
 /** Has somebody wait: the engine's way, or that of a thread. */

@@ -1,6 +1,7 @@
 /** The rules by which Node.js turns the delay of a timer into whole milliseconds. */
-import { tryNumber } from './validate-arguments.ts'
+
 import { type CallSite, createArgumentError, describeValue, warn } from './call-site.ts'
+import { tryNumber } from './validate-arguments.ts'
 
 const maxDelayMs = 2_147_483_647
 

@@ -1,11 +1,11 @@
 /** The SDK's `every` and the timers of Node.js, for one life of an instance. */
 import type { Instance } from '../../engine/instances/instance.ts'
-import type { Simulation } from '../../engine/simulation.ts'
 import { startTimer, type Timer, usOf } from '../../engine/instances/timers.ts'
-import { checkArgument, numberRule, rules } from './validate-arguments.ts'
+import type { Simulation } from '../../engine/simulation.ts'
 import { type CallSite, createArgumentError, describeValue, warn } from './call-site.ts'
 import { at0 } from './source-line.ts'
 import { toTimerDelay } from './timer-delay.ts'
+import { checkArgument, numberRule, rules } from './validate-arguments.ts'
 
 type Task = (...args: unknown[]) => unknown
 

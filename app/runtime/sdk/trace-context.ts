@@ -1,10 +1,10 @@
 /** `traceContext` and `resumeTrace` of one life: what lets stored work stay its request's. */
 import type { Instance } from '../../engine/instances/instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
-import { contextOf, contextText } from '../../trace/traceparent.ts'
 import { Kind } from '../../trace/format.ts'
-import { checkArgument, type Rule, rules } from './validate-arguments.ts'
+import { contextOf, contextText } from '../../trace/traceparent.ts'
 import { at0 } from './source-line.ts'
+import { checkArgument, type Rule, rules } from './validate-arguments.ts'
 
 const contextRule: Rule = {
   expected: 'a string from traceContext(), null, or undefined',

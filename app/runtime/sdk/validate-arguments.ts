@@ -2,8 +2,9 @@
  * Validation of the arguments of SDK functions. A wrong value with which the function can still
  * work produces a warning, so that existing programs keep running. Any other throws a TypeError.
  */
-import { listed, nearest } from '../../lab/suggestions.ts'
+
 import { copy, NotPlainDataError } from '../../engine/network/clone-payload.ts'
+import { listed, nearest } from '../../lab/suggestions.ts'
 import { toText } from '../../trace/text/safe-to-string.ts'
 import { type CallSite, createArgumentError, describeValue, warn } from './call-site.ts'
 

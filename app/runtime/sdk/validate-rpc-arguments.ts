@@ -1,7 +1,8 @@
 /** Validation of the arguments of `call` and `handle`, which both hosts share. */
-import { checkArgument, checkOptions, type Rule, rules } from './validate-arguments.ts'
+
 import type { CallSite } from './call-site.ts'
 import { callOptions, handleOptions } from './option-schemas.ts'
+import { checkArgument, checkOptions, type Rule, rules } from './validate-arguments.ts'
 
 /** The options of `call`. */
 export interface CallSettings {

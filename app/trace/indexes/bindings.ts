@@ -1,7 +1,8 @@
 /** Exchanges, and what is bound to them: what instances had the broker make. */
-import { type Declared, wanted } from '../text/describe-broker-event.ts'
+
 import { Kind } from '../format.ts'
 import type { TraceReader } from '../reader.ts'
+import { type Declared, wanted } from '../text/describe-broker-event.ts'
 
 /** A queue, or an exchange, that gets copies from an exchange. */
 export interface BindingSeen {

@@ -1,7 +1,7 @@
 /** What services counted for the time at which it happened, by metric, at any row of a run. */
 import { Kind } from '../format.ts'
-import { Numbers } from '../uint32-list.ts'
 import type { TraceReader } from '../reader.ts'
+import { Numbers } from '../uint32-list.ts'
 
 /** One number: told in `row`, at `toldUs`, of what happened at `atMs`. */
 export interface Happening {

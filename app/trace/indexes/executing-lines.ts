@@ -1,8 +1,8 @@
 /** Which line of each service is being executed (or awaited) at a row of the run. */
 import { endsLife, Kind } from '../format.ts'
+import type { TraceReader } from '../reader.ts'
 import { firstVersion, programOf } from '../target-names.ts'
 import { Numbers } from '../uint32-list.ts'
-import type { TraceReader } from '../reader.ts'
 
 /** A place in a service's source at an instant. */
 export interface Executing {

@@ -5,10 +5,11 @@
  *   1 receive ─ 2 send ┐                       ┌ 5 resume ─ 6 query    handler of 2, 5, 6: 1
  *                      └ 3 receive ─ 4 reply ──┘                       handler of 4: 3
  */
-import { callOf, isBefallen } from '../message-endpoints.ts'
+
 import { Kind } from '../format.ts'
-import { Numbers } from '../uint32-list.ts'
+import { callOf, isBefallen } from '../message-endpoints.ts'
 import type { TraceReader } from '../reader.ts'
+import { Numbers } from '../uint32-list.ts'
 
 const roots = new Set<number>([Kind.arrive, Kind.receive, Kind.deliver, Kind.fire, Kind.rejoin])
 const answers = new Set<number>([Kind.reply, Kind.fail, Kind.ack, Kind.nack])

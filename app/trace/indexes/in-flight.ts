@@ -5,10 +5,11 @@
  *   rows      send ──────── receive ───── first row of its code ───── reply ──── resume
  *   interval  └─ in flight ─┘     └─ waiting ─┘└────── working ───────┘└ in flight ┘
  */
-import { callOf, departureOf, endsOf, rejectCode } from '../message-endpoints.ts'
+
 import { Kind } from '../format.ts'
-import type { Handlers } from './handlers.ts'
+import { callOf, departureOf, endsOf, rejectCode } from '../message-endpoints.ts'
 import type { TraceReader } from '../reader.ts'
+import type { Handlers } from './handlers.ts'
 import { Flights, type Tally, tallyOf } from './interval-counts.ts'
 
 /** One message on its way. Rows; `landed` is 0 if it never does, `lost` if it never arrives. */

@@ -1,17 +1,18 @@
 /** Everything panes ask about a run, kept up to date while its trace grows, a slice at a time. */
+
+import { TraceReader } from '../reader.ts'
 import { Bindings } from './bindings.ts'
 import { Density } from './density.ts'
+import { Happenings } from './event-time-metrics.ts'
 import { ExecutingLines } from './executing-lines.ts'
 import { Handlers } from './handlers.ts'
-import { Happenings } from './event-time-metrics.ts'
+import { Queues } from './in-flight.ts'
 import { LaneOrder } from './lane-order.ts'
 import { Outages } from './outages.ts'
 import { Partitions } from './partitions.ts'
-import { Queues } from './in-flight.ts'
-import { TraceReader } from '../reader.ts'
 import { type StepFilter, Steps } from './sequence-steps.ts'
-import { Traffics } from './traffic.ts'
 import { StateValues } from './state-history.ts'
+import { Traffics } from './traffic.ts'
 
 /** Rows looked at between two glances at the clock: well under a millisecond. */
 const slice = 1_024

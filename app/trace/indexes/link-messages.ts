@@ -1,8 +1,9 @@
 /** Which message of which link an event sent, received or lost: what a fault is bound to. */
-import { fates } from '../message-endpoints.ts'
+
 import { Kind } from '../format.ts'
-import { isNamed } from '../target-names.ts'
+import { fates } from '../message-endpoints.ts'
 import type { TraceReader } from '../reader.ts'
+import { isNamed } from '../target-names.ts'
 
 /**
  * Numbers a message takes in a log: the row it was sent by, its lanes (from × 2¹⁶ + to), its number

@@ -1,7 +1,7 @@
 /** Topics that are logs: how far each partition goes, and how far each group has read it. */
 import { Kind } from '../format.ts'
-import { Numbers } from '../uint32-list.ts'
 import type { TraceReader } from '../reader.ts'
+import { Numbers } from '../uint32-list.ts'
 
 /** A place in a partition that moves, as the rows of a trace tell it. */
 class Position {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { drawn } from '../../../tests/fixtures/trace.ts'
-import { Handlers } from './handlers.ts'
 import type { TraceReader } from '../reader.ts'
+import { Handlers } from './handlers.ts'
 import { Shape, Show, type StepFilter, Steps, usualShow } from './sequence-steps.ts'
 
 const shapeNames = Object.keys(Shape)

@@ -5,11 +5,12 @@
  *   rows   send ─ receive ─ query ─ execute ─ rows ─ reply ─ resume
  *   steps  └─ message ──┘   └──── statement ──────┘  └─ message ──┘
  */
-import { callOf, departureOf, rejectCode } from '../message-endpoints.ts'
+
 import { Kind, kindNames } from '../format.ts'
-import type { Handlers } from './handlers.ts'
-import { Numbers } from '../uint32-list.ts'
+import { callOf, departureOf, rejectCode } from '../message-endpoints.ts'
 import type { TraceReader } from '../reader.ts'
+import { Numbers } from '../uint32-list.ts'
+import type { Handlers } from './handlers.ts'
 
 /** How a step is drawn. */
 export const Shape = {

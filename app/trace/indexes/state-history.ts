@@ -1,7 +1,7 @@
 /** What services told of their `state`, at any row of a run. */
 import { endsLife, Kind } from '../format.ts'
-import { Numbers } from '../uint32-list.ts'
 import type { TraceReader } from '../reader.ts'
+import { Numbers } from '../uint32-list.ts'
 
 /** A value as it was last set. */
 export interface StateValue {

@@ -1,6 +1,7 @@
 /** Who sends whom anything in a run: what a map of its system is drawn from. */
-import { endsOf } from '../message-endpoints.ts'
+
 import { Kind } from '../format.ts'
+import { endsOf } from '../message-endpoints.ts'
 import type { TraceReader } from '../reader.ts'
 
 /** Something that was sent at least once. Of the lane numbers 0 is the broker's topic or queue. */

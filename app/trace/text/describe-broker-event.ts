@@ -1,7 +1,7 @@
 /** What the broker does by its rules, in words: copies, places in a log, declarations. */
 import { Kind } from '../format.ts'
-import { literal } from './format-value.ts'
 import type { TraceReader } from '../reader.ts'
+import { literal } from './format-value.ts'
 
 /** Payload of such a row. */
 export interface Declared {

@@ -1,11 +1,12 @@
 /**
  * What a row of the trace says, in words: short beside the drawing, whole in the log and the CLI.
  */
-import { ofBroker } from './describe-broker-event.ts'
-import { callOf } from '../message-endpoints.ts'
+
 import { Kind } from '../format.ts'
-import { counted, durationText, literal, statement } from './format-value.ts'
+import { callOf } from '../message-endpoints.ts'
 import type { TraceReader } from '../reader.ts'
+import { ofBroker } from './describe-broker-event.ts'
+import { counted, durationText, literal, statement } from './format-value.ts'
 
 const departures = new Set<number>([
   Kind.send,

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { drawn } from '../../../tests/fixtures/trace.ts'
 import { sentence } from './describe-event.ts'
-import { durationText, literal, statement, timeText } from './format-value.ts'
 import { rowText, traceText } from './format-trace.ts'
+import { durationText, literal, statement, timeText } from './format-value.ts'
 
 test('text: an order that is committed and never announced', () => {
   // The order is durable at 10 118 and the process is gone in the same microsecond.

@@ -4,9 +4,10 @@
  *
  *    1.210 118 s  order     crash    after commit, before publish #118
  */
+
+import type { TraceReader } from '../reader.ts'
 import { partnersOf, whatHappened } from './describe-event.ts'
 import { timeText } from './format-value.ts'
-import type { TraceReader } from '../reader.ts'
 
 const timeWidth = 12
 const kindWidth = 8

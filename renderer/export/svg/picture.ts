@@ -1,9 +1,9 @@
 /** A pane as a picture that stands by itself: one SVG with its letters, colours and caption. */
 import type { Caption } from './caption.ts'
 import { colourFrom } from './colour.ts'
+import { drawPage, ground } from './dom-to-svg.ts'
 import { letterRules } from './fonts.ts'
 import { element, escaped } from './markup.ts'
-import { drawPage, ground } from './dom-to-svg.ts'
 import { Sheet } from './svg-document.ts'
 import { widthOf } from './text.ts'
 

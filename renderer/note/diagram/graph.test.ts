@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { type Graph, parseGraph } from './parse.ts'
 import { layersOf, placeGraph } from './layout.ts'
+import { type Graph, parseGraph } from './parse.ts'
 
 const outbox = `flowchart LR
   shop -->|placeOrder| order

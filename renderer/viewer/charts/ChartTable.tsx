@@ -1,5 +1,5 @@
-import { t } from '../../i18n/translate.ts'
 import { useRunStore } from '../../current-run/use-run.ts'
+import { t } from '../../i18n/translate.ts'
 import { short } from './LineDrawing.tsx'
 import type { Chart } from './specs.ts'
 

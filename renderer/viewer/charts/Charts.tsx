@@ -1,19 +1,19 @@
+import type { ComponentType } from 'react'
 import { memo, useDeferredValue, useEffect, useMemo, useRef, useState } from 'react'
 import { servicesOf } from '../../../app/trace/indexes/lane-order.ts'
+import { keysOf } from '../../commands/command-registry.ts'
 import { namesOf } from '../../compare/run-labels.ts'
 import { useCompared } from '../../compare/use-compared.ts'
 import { Button } from '../../controls/Button.tsx'
 import { Empty } from '../../controls/Empty.tsx'
-import { keysOf } from '../../commands/command-registry.ts'
+import { useStore } from '../../create-store.ts'
+import { useRun, useRunStore } from '../../current-run/use-run.ts'
+import { t } from '../../i18n/translate.ts'
 import { Measured } from '../../run-settings/Host.tsx'
-import { ChartSaveMenu } from '../../export/SaveMenu.tsx'
 import { labStore } from '../../store/lab.ts'
 import { panesStore } from '../../store/panes.ts'
-import { useStore } from '../../create-store.ts'
 import { colourOf } from '../../theme/colours.ts'
-import { t } from '../../i18n/translate.ts'
 import { endUsOf } from '../timeline/use-time-window.ts'
-import { useRun, useRunStore } from '../../current-run/use-run.ts'
 import { ChartTable } from './ChartTable.tsx'
 import { Distributions } from './Distributions.tsx'
 import { knownAt } from './known-at-cursor.ts'
@@ -23,7 +23,7 @@ import { type Chart, chartMeant, chartsOf, withOther } from './specs.ts'
 import './charts.css'
 
 /** How the run went over time: rates, latencies, queues, and what the lab itself counts. */
-export function Charts() {
+export function Charts({ SaveMenu }: { SaveMenu: ComponentType<{ title: string }> }) {
   const series = useRun((run) => run.series)
   const reader = useRun((run) => run.reader)
   const phase = useRun((run) => run.phase)
@@ -82,6 +82,7 @@ export function Charts() {
       {[main!, ...charts.filter((chart) => chart !== main)].map((chart) => (
         <ChartView
           key={chart.id}
+          SaveMenu={SaveMenu}
           chart={chart}
           services={services}
           isMain={chart === main}
@@ -127,8 +128,9 @@ function ChartView(props: {
   services: readonly string[]
   isMain: boolean
   isMeant: boolean
+  SaveMenu: ComponentType<{ title: string }>
 }) {
-  const { chart: whole, services, isMain, isMeant } = props
+  const { SaveMenu, chart: whole, services, isMain, isMeant } = props
   const chart = useKnown(whole)
   const [asTable, setAsTable] = useState(false)
   const endMs = useRun(endUsOf) / 1_000
@@ -159,7 +161,7 @@ function ChartView(props: {
           {asTable ? t('charts.chart') : t('charts.table')}
           <span className="hidden-text"> {t('charts.of', { title: chart.title })}</span>
         </Button>
-        <ChartSaveMenu title={chart.title} />
+        <SaveMenu title={chart.title} />
       </figcaption>
       {asTable ? (
         <ChartTable chart={chart} />

@@ -1,7 +1,7 @@
 import { memo, useMemo } from 'react'
 import { durationText } from '../../../app/trace/text/format-value.ts'
-import { t } from '../../i18n/translate.ts'
 import { useRun } from '../../current-run/use-run.ts'
+import { t } from '../../i18n/translate.ts'
 import { type Distribution, distributionsOf, histogramOf, quantile } from './distribution.ts'
 
 const columns = 36

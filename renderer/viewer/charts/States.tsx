@@ -1,9 +1,9 @@
 import { memo, useMemo } from 'react'
 import { durationText } from '../../../app/trace/text/format-value.ts'
+import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import { endUsOf } from '../timeline/use-time-window.ts'
 import { useLanes } from '../use-lanes.ts'
-import { useRun } from '../../current-run/use-run.ts'
 import { stateLines } from './states.ts'
 
 /** How strongly each word of a line is drawn: the first it was is the ordinary one. */

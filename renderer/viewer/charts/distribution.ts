@@ -1,7 +1,8 @@
 /** How long requests took, all of them: what a median and a mean do not tell. */
-import { callOf } from '../../../app/trace/message-endpoints.ts'
+
 import { Kind } from '../../../app/trace/format.ts'
 import type { Readings } from '../../../app/trace/indexes/indexed-trace.ts'
+import { callOf } from '../../../app/trace/message-endpoints.ts'
 
 /** Answered requests of one kind, by how long they took. */
 export interface Distribution {

@@ -1,17 +1,16 @@
 import { type CheckResult, isViolated, verdictWord } from '../../../app/protocol/run.ts'
+import { keysOf } from '../../commands/command-registry.ts'
 import { Empty } from '../../controls/Empty.tsx'
 import { Icon } from '../../controls/Icon.tsx'
-import { keysOf } from '../../commands/command-registry.ts'
-import { verdictText } from '../../run-history/tree.ts'
-import { draftCard } from '../../study/own-cards.ts'
-import { t } from '../../i18n/translate.ts'
-import { useRun, useRunStore } from '../../current-run/use-run.ts'
-import { Comparisons } from './Comparisons.tsx'
 import { signOf, verdictOf } from '../../current-run/check-labels.ts'
+import { useRun, useRunStore } from '../../current-run/use-run.ts'
+import { t } from '../../i18n/translate.ts'
+import { verdictText } from '../../run-history/tree.ts'
+import { Comparisons } from './Comparisons.tsx'
 import './checks.css'
 
 /** What the lab promises, and whether it held: what failed first, with the way to the place. */
-export function Checks() {
+export function Checks({ onMakeCard }: { onMakeCard: (check: CheckResult) => void }) {
   const result = useRun((run) => run.result)
   const phase = useRun((run) => run.phase)
   const problem = useRun((run) => run.problem)
@@ -39,7 +38,7 @@ export function Checks() {
       )}
       <ul className="checks">
         {[...failed, ...others].map((check) => (
-          <Check key={check.name} check={check} events={result.events} />
+          <Check key={check.name} check={check} events={result.events} onMakeCard={onMakeCard} />
         ))}
       </ul>
       {spec && result.host !== 'threads' && <Comparisons of={spec} />}
@@ -48,7 +47,15 @@ export function Checks() {
   )
 }
 
-function Check({ check, events }: { check: CheckResult; events: number }) {
+function Check({
+  check,
+  events,
+  onMakeCard,
+}: {
+  check: CheckResult
+  events: number
+  onMakeCard: (check: CheckResult) => void
+}) {
   const store = useRunStore()
   const rows = useRun((run) => run.rows)
   const { words, link } = verdictOf(check, events)
@@ -82,7 +89,7 @@ function Check({ check, events }: { check: CheckResult; events: number }) {
           {isViolated(check) && (
             <>
               {' '}
-              <button type="button" className="link" onClick={() => draftCard(check)}>
+              <button type="button" className="link" onClick={() => onMakeCard(check)}>
                 {t('checks.makeACard')}
               </button>
             </>

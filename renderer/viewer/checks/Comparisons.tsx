@@ -2,10 +2,10 @@ import type { Params } from '../../../app/contract/api.ts'
 import type { ComparisonResult, MeasuredRun } from '../../../app/protocol/sweep.ts'
 import { grouped } from '../../../app/trace/text/format-value.ts'
 import { Icon } from '../../controls/Icon.tsx'
-import { showRun } from '../../run-settings/actions.ts'
-import { labStore } from '../../store/lab.ts'
 import { useStore } from '../../create-store.ts'
 import { t } from '../../i18n/translate.ts'
+import { showRun } from '../../run-settings/actions.ts'
+import { labStore } from '../../store/lab.ts'
 import { comparingStore, judgeComparisons, specOf } from './comparisons-store.ts'
 
 /** What the lab claims of several runs side by side: judged when asked, each run to be opened. */

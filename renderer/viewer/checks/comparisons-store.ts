@@ -3,9 +3,9 @@ import type { Params } from '../../../app/contract/api.ts'
 import type { Client } from '../../../app/contract/client.ts'
 import { failureOf } from '../../../app/contract/errors.ts'
 import type { ComparisonResult, MeasuredRun } from '../../../app/protocol/sweep.ts'
+import { createStore } from '../../create-store.ts'
 import { client } from '../../store/client.ts'
 import { mine, pattern } from '../../store/variant-files.ts'
-import { createStore } from '../../create-store.ts'
 
 type Spec = Params<'startRun'>
 

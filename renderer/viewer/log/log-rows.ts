@@ -1,8 +1,9 @@
 /** Which rows a log shows, found a slice at a time: searching a long run must not hold up a key. */
-import { sentence } from '../../../app/trace/text/describe-event.ts'
+
 import { Kind } from '../../../app/trace/format.ts'
-import { Numbers } from '../../../app/trace/uint32-list.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
+import { sentence } from '../../../app/trace/text/describe-event.ts'
+import { Numbers } from '../../../app/trace/uint32-list.ts'
 
 /** What is listed: what services and faults have to say, or every event. */
 export type LogScope = 'said' | 'all'

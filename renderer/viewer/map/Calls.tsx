@@ -1,8 +1,8 @@
 import { useMemo } from 'react'
-import { t } from '../../i18n/translate.ts'
 import { useRun } from '../../current-run/use-run.ts'
-import type { Card, MapLayout } from './layout/layout-types.ts'
+import { t } from '../../i18n/translate.ts'
 import { px } from './layout/constants.ts'
+import type { Card, MapLayout } from './layout/layout-types.ts'
 import type { Lanes } from './nodes.ts'
 import { instanceAt } from './scene.ts'
 

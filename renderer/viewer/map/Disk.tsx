@@ -1,6 +1,6 @@
 import { Icon } from '../../controls/Icon.tsx'
-import { t } from '../../i18n/translate.ts'
 import { useRun } from '../../current-run/use-run.ts'
+import { t } from '../../i18n/translate.ts'
 import { type Ailment, databaseStateAt } from './scene.ts'
 import { Trays } from './TablePreviews.tsx'
 

@@ -1,10 +1,10 @@
-import { showRunView } from '../../store/panes.ts'
-import { t } from '../../i18n/translate.ts'
 import { useRun } from '../../current-run/use-run.ts'
+import { t } from '../../i18n/translate.ts'
+import { showRunView } from '../../store/panes.ts'
+import { placeOf } from './card-position.ts'
 import type { CardProps } from './card-props.ts'
 import { ailing } from './Disk.tsx'
 import { databaseOn, keepersOn } from './disks.ts'
-import { placeOf } from './card-position.ts'
 import { databaseStateAt } from './scene.ts'
 import { Trays } from './TablePreviews.tsx'
 

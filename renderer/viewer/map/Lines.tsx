@@ -1,5 +1,5 @@
-import { t } from '../../i18n/translate.ts'
 import { useRun } from '../../current-run/use-run.ts'
+import { t } from '../../i18n/translate.ts'
 import { databaseOn } from './disks.ts'
 import type { Card, Line, MapLayout } from './layout/layout-types.ts'
 import { trackOf } from './layout/points.ts'

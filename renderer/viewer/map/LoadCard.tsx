@@ -1,7 +1,7 @@
-import { t } from '../../i18n/translate.ts'
 import { useRun } from '../../current-run/use-run.ts'
-import type { CardProps } from './card-props.ts'
+import { t } from '../../i18n/translate.ts'
 import { placeOf } from './card-position.ts'
+import type { CardProps } from './card-props.ts'
 
 interface Lanes {
   readonly lanes: readonly number[]

@@ -1,9 +1,9 @@
 import type { CSSProperties } from 'react'
-import { useLaneColours } from '../use-lanes.ts'
 import { useRun } from '../../current-run/use-run.ts'
+import { useLaneColours } from '../use-lanes.ts'
 import type { MapLayout } from './layout/layout-types.ts'
-import { trackOf } from './layout/points.ts'
 import { wayOf } from './layout/message-path.ts'
+import { trackOf } from './layout/points.ts'
 import type { Lanes } from './nodes.ts'
 import { idOfMessage, type Travelling, travellingAt } from './scene.ts'
 

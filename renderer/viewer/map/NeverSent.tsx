@@ -1,9 +1,9 @@
-import { t } from '../../i18n/translate.ts'
 import { useRun } from '../../current-run/use-run.ts'
+import { t } from '../../i18n/translate.ts'
 import { useCodeLine } from './code-line.ts'
 import type { MapLayout } from './layout/layout-types.ts'
-import { trackOf } from './layout/points.ts'
 import { cardOf, wayOf } from './layout/message-path.ts'
+import { trackOf } from './layout/points.ts'
 import { type Lanes, queueId } from './nodes.ts'
 import { insideOf, instanceAt, neverSent } from './scene.ts'
 

@@ -1,6 +1,6 @@
 import type { PartitionAt } from '../../../app/trace/indexes/partitions.ts'
-import { t } from '../../i18n/translate.ts'
 import { useRun } from '../../current-run/use-run.ts'
+import { t } from '../../i18n/translate.ts'
 import { mostPartitions } from './nodes.ts'
 
 /** Records that are drawn one by one: the last of a partition. */

@@ -1,10 +1,10 @@
 import { grouped } from '../../../app/trace/text/format-value.ts'
-import { t } from '../../i18n/translate.ts'
 import { useRun } from '../../current-run/use-run.ts'
-import type { CardProps } from './card-props.ts'
-import { PartitionRows } from './PartitionRows.tsx'
-import { queueId } from './nodes.ts'
+import { t } from '../../i18n/translate.ts'
 import { placeOf } from './card-position.ts'
+import type { CardProps } from './card-props.ts'
+import { queueId } from './nodes.ts'
+import { PartitionRows } from './PartitionRows.tsx'
 
 /** Messages that are drawn one by one. */
 const drawn = 5

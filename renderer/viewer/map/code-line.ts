@@ -2,11 +2,11 @@
 import { createContext, useContext, useMemo } from 'react'
 import type { LabContents } from '../../../app/contract/api.ts'
 import type { Executing } from '../../../app/trace/indexes/executing-lines.ts'
-import { mine, pattern } from '../../store/variant-files.ts'
-import { labStore } from '../../store/lab.ts'
 import { useStore } from '../../create-store.ts'
 import type { RunState } from '../../current-run/run-state.ts'
 import { useRun } from '../../current-run/use-run.ts'
+import { labStore } from '../../store/lab.ts'
+import { mine, pattern } from '../../store/variant-files.ts'
 
 /** Code by file, where it is not that of the open lab. */
 export const CodeContext = createContext<Readonly<Record<string, string>> | null>(null)

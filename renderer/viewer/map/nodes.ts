@@ -2,8 +2,8 @@
 import type { Lane } from '../../../app/trace/format.ts'
 import type { Readings } from '../../../app/trace/indexes/indexed-trace.ts'
 import { diskParty, linksTo, ownRows, sharedDisks } from './disks.ts'
-import type { Link, Party, System } from './layout/system.ts'
 import type { End } from './layout/message-path.ts'
+import type { Link, Party, System } from './layout/system.ts'
 import type { Tables } from './table-preview-lines.ts'
 
 /** Values a card would like to show, besides the line that runs. */

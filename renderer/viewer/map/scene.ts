@@ -1,10 +1,11 @@
 /** The map at one instant: who is up and what they do, what waits, what is on its way. */
-import type { Executing } from '../../../app/trace/indexes/executing-lines.ts'
+
 import { Kind } from '../../../app/trace/format.ts'
-import { databasePrefix } from '../../../app/trace/target-names.ts'
-import type { Outage } from '../../../app/trace/indexes/outages.ts'
+import type { Executing } from '../../../app/trace/indexes/executing-lines.ts'
 import type { Readings } from '../../../app/trace/indexes/indexed-trace.ts'
+import type { Outage } from '../../../app/trace/indexes/outages.ts'
 import type { StateValue } from '../../../app/trace/indexes/state-history.ts'
+import { databasePrefix } from '../../../app/trace/target-names.ts'
 import type { End } from './layout/message-path.ts'
 import { endOf, type Lanes } from './nodes.ts'
 

@@ -1,5 +1,5 @@
-import type { TraceReader } from '../../../app/trace/reader.ts'
 import { Shape, type ShapeCode, type Step } from '../../../app/trace/indexes/sequence-steps.ts'
+import type { TraceReader } from '../../../app/trace/reader.ts'
 import { type Columns, fitted, lifelineAt, timePx, widthOf } from './columns.ts'
 import { labelClass } from './label-class.ts'
 import { arrowOf } from './marks.ts'

@@ -1,5 +1,5 @@
-import type { TraceReader } from '../../../app/trace/reader.ts'
 import type { Step } from '../../../app/trace/indexes/sequence-steps.ts'
+import type { TraceReader } from '../../../app/trace/reader.ts'
 import type { Placed } from './Arrow.tsx'
 import { fitted, lifelineAt } from './columns.ts'
 import { labelClass } from './label-class.ts'

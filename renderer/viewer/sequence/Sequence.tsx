@@ -1,13 +1,13 @@
 import { type KeyboardEvent, useId, useMemo } from 'react'
-import { Empty } from '../../controls/Empty.tsx'
 import { keysOf } from '../../commands/command-registry.ts'
+import { Empty } from '../../controls/Empty.tsx'
+import { useWindow } from '../../controls/use-virtual-list.ts'
+import type { RunStore } from '../../current-run/run-store.ts'
+import { useRun, useRunStore } from '../../current-run/use-run.ts'
+import { t } from '../../i18n/translate.ts'
 import { whatIfMenu } from '../../run-history/branch.ts'
 import { panesStore } from '../../store/panes.ts'
-import { t } from '../../i18n/translate.ts'
-import type { RunStore } from '../../current-run/run-store.ts'
 import { type ShownLane, useLanes } from '../use-lanes.ts'
-import { useRun, useRunStore } from '../../current-run/use-run.ts'
-import { useWindow } from '../../controls/use-virtual-list.ts'
 import {
   type Columns,
   columnsFor,

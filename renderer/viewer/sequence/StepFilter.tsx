@@ -1,13 +1,13 @@
 import { Show } from '../../../app/trace/indexes/sequence-steps.ts'
+import { act, keysOf } from '../../commands/command-registry.ts'
 import { Button, IconButton } from '../../controls/Button.tsx'
 import { Menu, MenuLine, MenuSwitch } from '../../controls/Menu.tsx'
-import { act, keysOf } from '../../commands/command-registry.ts'
-import { panesStore } from '../../store/panes.ts'
 import { useStore } from '../../create-store.ts'
-import { t } from '../../i18n/translate.ts'
 import { RequestChip } from '../../current-run/RequestChip.tsx'
 import { runStore } from '../../current-run/run-store.ts'
 import { useRun, useRunStore } from '../../current-run/use-run.ts'
+import { t } from '../../i18n/translate.ts'
+import { panesStore } from '../../store/panes.ts'
 import { requestOf } from './marks.ts'
 
 const kinds = () =>

@@ -1,8 +1,8 @@
 import { memo } from 'react'
+import type { Step } from '../../../app/trace/indexes/sequence-steps.ts'
+import type { TraceReader } from '../../../app/trace/reader.ts'
 import { partnersOf, whatHappened } from '../../../app/trace/text/describe-event.ts'
 import { timeText } from '../../../app/trace/text/format-value.ts'
-import type { TraceReader } from '../../../app/trace/reader.ts'
-import type { Step } from '../../../app/trace/indexes/sequence-steps.ts'
 import { stepPx } from './columns.ts'
 
 /** Nothing for this share of a second is shown as a gap above a step. */

@@ -1,8 +1,9 @@
 /** What stands on a lifeline for each kind of event: shape first, colour only for failure. */
-import { callOf, rejectCode } from '../../../app/trace/message-endpoints.ts'
+
 import { Kind } from '../../../app/trace/format.ts'
-import type { TraceReader } from '../../../app/trace/reader.ts'
 import { Shape, type Step } from '../../../app/trace/indexes/sequence-steps.ts'
+import { callOf, rejectCode } from '../../../app/trace/message-endpoints.ts'
+import type { TraceReader } from '../../../app/trace/reader.ts'
 import { t, type Words } from '../../i18n/translate.ts'
 
 /** Shapes of marks. `dead` is a filled disc with a cross, `cross` an empty one. */

@@ -2,11 +2,11 @@ import { memo } from 'react'
 import type { SqlAnswer } from '../../../app/protocol/sql-query.ts'
 import { grouped } from '../../../app/trace/text/format-value.ts'
 import { useStore } from '../../create-store.ts'
-import { t } from '../../i18n/translate.ts'
 import { useRun } from '../../current-run/use-run.ts'
-import { askingStore, theRun } from './query-store.ts'
+import { t } from '../../i18n/translate.ts'
 import { PlanTree } from './PlanTree.tsx'
 import { planOf } from './plan.ts'
+import { askingStore, theRun } from './query-store.ts'
 
 const numeric = /^(smallint|integer|bigint|numeric|double precision|real)/
 

@@ -1,7 +1,7 @@
 /** The query box: what is asked of whose tables, the answer, and of which event that is true. */
 import type { SqlAnswer } from '../../../app/protocol/sql-query.ts'
-import { client } from '../../store/client.ts'
 import { createStore } from '../../create-store.ts'
+import { client } from '../../store/client.ts'
 
 /** The run's own tables, where a service's name may stand too. */
 export const theRun = ''

@@ -1,7 +1,10 @@
 import { type KeyboardEvent, type PointerEvent, useRef } from 'react'
 import type { TimeMap } from '../../../app/trace/time-map.ts'
-import { Tip } from '../../controls/Tooltip.tsx'
 import { act } from '../../commands/command-registry.ts'
+import { Tip } from '../../controls/Tooltip.tsx'
+import { useStore } from '../../create-store.ts'
+import { useRun } from '../../current-run/use-run.ts'
+import { t } from '../../i18n/translate.ts'
 import {
   faultHistory,
   type PlannedFault,
@@ -11,11 +14,8 @@ import {
 } from '../../run-settings/fault-plan.ts'
 import { faultText } from '../../run-settings/fault-text.ts'
 import { settingsStore } from '../../store/settings.ts'
-import { useStore } from '../../create-store.ts'
-import { t } from '../../i18n/translate.ts'
-import { useRun } from '../../current-run/use-run.ts'
-import { isTimed, movedBy, placeOf, stepped } from './fault-places.ts'
 import { edges, xOf } from './dimensions.ts'
+import { isTimed, movedBy, placeOf, stepped } from './fault-places.ts'
 
 /** Marks beyond this many are only in the list. */
 const most = 40

@@ -1,14 +1,14 @@
 import { isViolated } from '../../../app/protocol/run.ts'
 import { grouped, timeText } from '../../../app/trace/text/format-value.ts'
+import { act, keysOf, useActions } from '../../commands/command-registry.ts'
 import { Bar } from '../../controls/Bar.tsx'
 import { Button, IconButton } from '../../controls/Button.tsx'
 import { Icon } from '../../controls/Icon.tsx'
 import { Menu, MenuChoice } from '../../controls/Menu.tsx'
-import { act, keysOf, useActions } from '../../commands/command-registry.ts'
-import { Measured } from '../../run-settings/Host.tsx'
-import { t } from '../../i18n/translate.ts'
 import { nextSpeed, speeds, speedText } from '../../current-run/playback.ts'
 import { useRun, useRunStore } from '../../current-run/use-run.ts'
+import { t } from '../../i18n/translate.ts'
+import { Measured } from '../../run-settings/Host.tsx'
 
 /** The buttons that wind, from left to right, with the actions whose keys do the same. */
 const winders = () =>

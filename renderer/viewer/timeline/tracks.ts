@@ -1,7 +1,8 @@
 /** What each party did in a part of the run: work, messages, refused calls. */
-import { callOf, departureOf, endsOf, rejectCode } from '../../../app/trace/message-endpoints.ts'
+
 import { endsLife, Kind } from '../../../app/trace/format.ts'
 import type { Readings } from '../../../app/trace/indexes/indexed-trace.ts'
+import { callOf, departureOf, endsOf, rejectCode } from '../../../app/trace/message-endpoints.ts'
 import type { Span } from './time-window.ts'
 
 /** A handler at work, on the track of its party. */

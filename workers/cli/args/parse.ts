@@ -1,5 +1,6 @@
 /** The words after `orrery`: which command, and what it is to do. Nothing is guessed. */
 import { instead } from '../../../app/lab/suggestions.ts'
+import { twoFiles } from './compare.ts'
 import { exerciseWords } from './exercise.ts'
 import { readFault } from './fault.ts'
 import type { Flag } from './flag-type.ts'
@@ -7,7 +8,6 @@ import { flags } from './flags.ts'
 import type { Request, RunWords } from './request.ts'
 import { sweepWords } from './sweep.ts'
 import { target } from './trace.ts'
-import { twoFiles } from './compare.ts'
 import { UsageError, whole } from './usage-error.ts'
 
 export { UsageError } from './usage-error.ts'

@@ -1,6 +1,7 @@
 /** Where a trace goes, and in which format. */
-import { instead } from '../../../app/lab/suggestions.ts'
+
 import { type TraceFormat, traceFormats } from '../../../app/formats/trace-files.ts'
+import { instead } from '../../../app/lab/suggestions.ts'
 import { UsageError } from './usage-error.ts'
 
 /** Reads `--format` and `-o`. Throws a {@link UsageError} that names the formats. */

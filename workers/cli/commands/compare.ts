@@ -1,25 +1,26 @@
 /** `compare`: two runs of one schedule, where they part and what each cost. */
 
 import path from 'node:path'
-import { instead } from '../../../app/lab/suggestions.ts'
 import { aligned } from '../../../app/compare/alignment.ts'
 import { costTable } from '../../../app/compare/cost-table.ts'
 import { costsOf } from '../../../app/compare/costs.ts'
 import { firstDivergence } from '../../../app/compare/divergence.ts'
 import { toJson } from '../../../app/formats/json.ts'
+import { instead } from '../../../app/lab/suggestions.ts'
 import type { Report } from '../../../app/protocol/messages.ts'
-import type { Progress, RunSpec, TracePart } from '../../../app/protocol/run.ts'
+import type { Progress, RunSpec } from '../../../app/protocol/run.ts'
 import { labHasChanged, type Replay, specOf } from '../../../app/replay/replay.ts'
+import type { TracePart } from '../../../app/trace/format.ts'
 import { TraceReader } from '../../../app/trace/reader.ts'
 import { rowText } from '../../../app/trace/text/format-trace.ts'
 import { UsageError } from '../args/parse.ts'
-import { orrery } from '../program-name.ts'
-import { type Compared, type ComparedRun, comparison } from '../output/diff-report.ts'
-import { readReplayFile, tellAboutCode, told } from './replay.ts'
-import { problemLine, quoted, replayCommand } from '../output/run-report.ts'
 import type { Request, RunWords } from '../args/request.ts'
-import { type Bench, defaultScenario, findLab, prepare } from '../resolve-run.ts'
+import { type Compared, type ComparedRun, comparison } from '../output/diff-report.ts'
+import { problemLine, quoted, replayCommand } from '../output/run-report.ts'
 import { grouped, span } from '../output/table.ts'
+import { orrery } from '../program-name.ts'
+import { type Bench, defaultScenario, findLab, prepare } from '../resolve-run.ts'
+import { readReplayFile, tellAboutCode, told } from './replay.ts'
 
 type CompareRequest = Extract<Request, { command: 'compare' }>
 

@@ -1,20 +1,20 @@
 /** `exercise`: a lab's tasks, and what is said of an answer to them. */
 
-import { servicesOf } from '../../../app/lab/lab-files.ts'
 import { type Change, changesOf } from '../../../app/exercise/solution-diff.ts'
 import { toJson } from '../../../app/formats/json.ts'
-import type { LabDescription } from '../../../app/protocol/lab-description.ts'
+import { servicesOf } from '../../../app/lab/lab-files.ts'
 import type { ExerciseVerdict, Solution } from '../../../app/protocol/exercise.ts'
+import type { LabDescription } from '../../../app/protocol/lab-description.ts'
 import type { LabFiles } from '../../../app/protocol/run.ts'
 import type { SweepProgress } from '../../../app/protocol/sweep.ts'
 import { counted } from '../../../app/trace/text/format-value.ts'
-import { readCode } from '../read-code-folder.ts'
-import { orrery } from '../program-name.ts'
-import { problemLine, replayCommand } from '../output/run-report.ts'
 import type { Request } from '../args/request.ts'
-import { type Bench, BrokenLab, findLab, refuse } from '../resolve-run.ts'
+import { problemLine, replayCommand } from '../output/run-report.ts'
 import { grouped, wrapped } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
+import { orrery } from '../program-name.ts'
+import { readCode } from '../read-code-folder.ts'
+import { type Bench, BrokenLab, findLab, refuse } from '../resolve-run.ts'
 
 type Exercise = LabDescription['exercises'][number]
 type Words = Extract<Request, { command: 'exercise' }>

@@ -4,10 +4,10 @@ import { toJson } from '../../../app/formats/json.ts'
 import type { LabDescription } from '../../../app/protocol/lab-description.ts'
 import type { Supervisor } from '../../../app/supervisor/supervisor.ts'
 import { type PatternLab, readPatterns } from '../../read-labs.ts'
-import { orrery } from '../program-name.ts'
 import { problemLine } from '../output/run-report.ts'
 import { wrapped } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
+import { orrery } from '../program-name.ts'
 
 interface Listed {
   readonly lab: PatternLab

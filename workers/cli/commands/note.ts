@@ -1,13 +1,12 @@
 /** `note`: what a lab's note and cards say of its runs, compared with those runs. */
 import { writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { toJson } from '../../../app/formats/json.ts'
 import { parseCards } from '../../../app/lab/cards.ts'
 import { describeMissingPart } from '../../../app/lab/lab-files.ts'
 import { parseNote } from '../../../app/lab/parse-note.ts'
-import { toJson } from '../../../app/formats/json.ts'
-import type { LabDescription } from '../../../app/protocol/lab-description.ts'
-import type { LabFiles } from '../../../app/protocol/run.ts'
 import { runInWords } from '../../../app/note/resolve-run.ts'
+import { type MakeRun, runsOf } from '../../../app/note/run-cache.ts'
 import {
   missingOn,
   type Proof,
@@ -15,12 +14,13 @@ import {
   provedNote,
   withNumbers,
 } from '../../../app/note/verify-note.ts'
-import { type MakeRun, runsOf } from '../../../app/note/run-cache.ts'
+import type { LabDescription } from '../../../app/protocol/lab-description.ts'
+import type { LabFiles } from '../../../app/protocol/run.ts'
 import { counted } from '../../../app/trace/text/format-value.ts'
 import type { Request } from '../args/request.ts'
-import { type Bench, BrokenLab, findLab } from '../resolve-run.ts'
 import { grouped } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
+import { type Bench, BrokenLab, findLab } from '../resolve-run.ts'
 
 type NoteRequest = Extract<Request, { command: 'note' }>
 

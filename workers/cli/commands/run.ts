@@ -3,12 +3,13 @@
 import { standing } from '../../../app/contract/stall-message.ts'
 import { toJson } from '../../../app/formats/json.ts'
 import type { Report } from '../../../app/protocol/messages.ts'
-import type { Progress, RunSpec, TracePart } from '../../../app/protocol/run.ts'
+import type { Progress, RunSpec } from '../../../app/protocol/run.ts'
+import type { TracePart } from '../../../app/trace/format.ts'
 import { TraceReader } from '../../../app/trace/reader.ts'
 import { laneWidthOf, rowText } from '../../../app/trace/text/format-trace.ts'
+import type { Request } from '../args/request.ts'
 import { comparisonLines, judgeComparisons, openComparisons } from '../output/claims-report.ts'
 import { writeCsv } from '../output/csv.ts'
-import { checkFile, makeFolder } from '../output/write-file.ts'
 import {
   checksSection,
   footer,
@@ -21,11 +22,11 @@ import {
   traceSection,
   uncaughtSection,
 } from '../output/run-report.ts'
-import type { Request } from '../args/request.ts'
 import { saveReplay } from '../output/save-replay.ts'
-import { type Bench, type Prepared, prepare, refuse } from '../resolve-run.ts'
 import { grouped, span } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
+import { checkFile, makeFolder } from '../output/write-file.ts'
+import { type Bench, type Prepared, prepare, refuse } from '../resolve-run.ts'
 
 /** Runs, prints, and answers the exit code. */
 export async function run(

@@ -1,19 +1,20 @@
 /** `sql`: one run, and what Postgres answers to a question about it. */
+
+import { toJson } from '../../../app/formats/json.ts'
 import { servicesOf } from '../../../app/lab/lab-files.ts'
 import { instead } from '../../../app/lab/suggestions.ts'
-import { toJson } from '../../../app/formats/json.ts'
 import type { SqlAnswer } from '../../../app/protocol/sql-query.ts'
-import { counted } from '../../../app/trace/text/format-value.ts'
-import { serviceOf } from '../../../app/trace/target-names.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
+import { serviceOf } from '../../../app/trace/target-names.ts'
+import { counted } from '../../../app/trace/text/format-value.ts'
 import { csvLine, jsonCell } from '../../sql/cells.ts'
 import { UsageError } from '../args/parse.ts'
-import { problemLine, titleLine } from '../output/run-report.ts'
 import type { Request } from '../args/request.ts'
-import { follow } from './run.ts'
-import { type Bench, prepare } from '../resolve-run.ts'
+import { problemLine, titleLine } from '../output/run-report.ts'
 import { grouped } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
+import { type Bench, prepare } from '../resolve-run.ts'
+import { follow } from './run.ts'
 
 type SqlRequest = Extract<Request, { command: 'sql' }>
 

@@ -12,17 +12,17 @@ import type {
 } from '../../../app/protocol/sweep.ts'
 import { search } from '../../../app/supervisor/sweep-and-shrink.ts'
 import { counted } from '../../../app/trace/text/format-value.ts'
+import type { Request } from '../args/request.ts'
+import { UsageError } from '../args/usage-error.ts'
 import { comparisonLines } from '../output/claims-report.ts'
 import { faultText } from '../output/format-fault.ts'
-import { checkFile } from '../output/write-file.ts'
 import { problemLine, replayCommand, titleLine } from '../output/run-report.ts'
-import type { Request } from '../args/request.ts'
-import { follow } from './run.ts'
 import { saveReplay } from '../output/save-replay.ts'
-import { type Bench, type Prepared, prepare } from '../resolve-run.ts'
 import { coverageLines } from '../output/sweep-coverage.ts'
 import { figure, grouped, span, table, wrapped } from '../output/table.ts'
-import { UsageError } from '../args/usage-error.ts'
+import { checkFile } from '../output/write-file.ts'
+import { type Bench, type Prepared, prepare } from '../resolve-run.ts'
+import { follow } from './run.ts'
 
 /** Sweeps, prints, and answers the exit code: violations are what was looked for, not a failure. */
 export async function sweep(

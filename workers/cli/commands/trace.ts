@@ -1,11 +1,11 @@
 /** `trace`: one run, written to a file that other tools open. */
 import { tracePieces } from '../../../app/formats/trace-files.ts'
-import { checkFile, writeWhole } from '../output/write-file.ts'
-import { problemLine, titleLine } from '../output/run-report.ts'
 import type { Request } from '../args/request.ts'
-import { follow } from './run.ts'
-import { type Bench, prepare } from '../resolve-run.ts'
+import { problemLine, titleLine } from '../output/run-report.ts'
 import { grouped } from '../output/table.ts'
+import { checkFile, writeWhole } from '../output/write-file.ts'
+import { type Bench, prepare } from '../resolve-run.ts'
+import { follow } from './run.ts'
 
 /** Runs, writes, and answers the exit code. A run that broke off is written as far as it came. */
 export async function trace(

@@ -2,8 +2,8 @@
 import path from 'node:path'
 import { seriesCsv, tableFiles, totalsCsv } from '../../../app/formats/run-csv.ts'
 import type { Done } from '../../../app/protocol/run.ts'
-import { counted } from '../../../app/trace/text/format-value.ts'
 import { RowsAt } from '../../../app/trace/indexes/table-history.ts'
+import { counted } from '../../../app/trace/text/format-value.ts'
 import { writeWhole } from './write-file.ts'
 
 /** Writes the files and tells of them in a sentence for each thing to know. */

@@ -1,8 +1,8 @@
 /** What a person is told of two runs, as lines. */
 import { type Alignment, Match } from '../../../app/compare/alignment.ts'
 import type { CostLine } from '../../../app/compare/cost-table.ts'
-import { costText, differenceText, shareText } from '../../../app/compare/format-cost.ts'
 import type { Divergence } from '../../../app/compare/divergence.ts'
+import { costText, differenceText, shareText } from '../../../app/compare/format-cost.ts'
 import {
   countsText,
   differenceWordsOf,
@@ -11,9 +11,9 @@ import {
   signs,
 } from '../../../app/compare/format-diff.ts'
 import { type Done, isViolated, type RunSpec } from '../../../app/protocol/run.ts'
-import { durationText } from '../../../app/trace/text/format-value.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
 import { laneWidthOf, rowText } from '../../../app/trace/text/format-trace.ts'
+import { durationText } from '../../../app/trace/text/format-value.ts'
 import { verdict as verdictOf, verdictWidth } from './run-report.ts'
 import { grouped, table, wrapped } from './table.ts'
 import type { Terminal } from './terminal.ts'

@@ -2,7 +2,6 @@ import { expect, test } from 'vitest'
 import { toJson } from '../../../app/formats/json.ts'
 import type { CheckResult, Done, RunSpec } from '../../../app/protocol/run.ts'
 import { drawn } from '../../../tests/fixtures/trace.ts'
-import { excerpt } from './trace-excerpt.ts'
 import {
   checksSection,
   footer,
@@ -16,6 +15,7 @@ import {
 } from './run-report.ts'
 import { figure, grouped, span, table, wrapped } from './table.ts'
 import { type Output, Terminal } from './terminal.ts'
+import { excerpt } from './trace-excerpt.ts'
 
 class Paper implements Output {
   text = ''

@@ -10,14 +10,14 @@ import {
   verdictWord,
 } from '../../../app/protocol/run.ts'
 import type { Fault } from '../../../app/sdk/orrery.d.ts'
-import { timeText } from '../../../app/trace/text/format-value.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
 import { laneWidthOf, rowText } from '../../../app/trace/text/format-trace.ts'
+import { timeText } from '../../../app/trace/text/format-value.ts'
 import { orrery } from '../program-name.ts'
-import { excerpt } from './trace-excerpt.ts'
 import { faultText } from './format-fault.ts'
 import { figure, grouped, span, table, wrapped } from './table.ts'
 import type { Terminal } from './terminal.ts'
+import { excerpt } from './trace-excerpt.ts'
 
 /** Lines of the trace that are shown without being asked for. */
 const traceLines = 40

@@ -1,5 +1,10 @@
 /** Formats what a sweep tried and what it did not try for the terminal. */
-import type { SkipReason, SweepCoverage, SweepMode, SweepResult } from '../../../app/protocol/sweep.ts'
+import type {
+  SkipReason,
+  SweepCoverage,
+  SweepMode,
+  SweepResult,
+} from '../../../app/protocol/sweep.ts'
 import { groupBy } from '../../../app/sweep/sampling.ts'
 import { counted } from '../../../app/trace/text/format-value.ts'
 import { grouped, table, wrapped } from './table.ts'

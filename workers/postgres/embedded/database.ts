@@ -2,15 +2,16 @@
  * A Postgres for simulations: made from the image, prepared, put back to a snapshot, replaced when
  * it dies.
  */
-import { Answer } from '../../../app/postgres/wire/response-parser.ts'
+
 import { Wire } from '../../../app/postgres/wire/message-writer.ts'
+import { Answer } from '../../../app/postgres/wire/response-parser.ts'
+import { Surroundings } from './deterministic-env.ts'
 import { unpackExtension } from './extensions.ts'
 import { copyOnWrite } from './file-tracking.ts'
 import { thaw } from './image-format.ts'
 import { bareInstance, type Instance } from './pglite-module.ts'
 import { PglitePort } from './port.ts'
 import { type State, States } from './snapshots.ts'
-import { Surroundings } from './deterministic-env.ts'
 
 /** Memory never shrinks: above this a fresh instance is cheaper to keep than the old one. */
 const maxMemoryBytes = 256 << 20

@@ -3,7 +3,7 @@
  * timers. Everything is replaced at the module's own imports and devices, so nothing global is
  * touched and several databases in one thread have each their own.
  */
-import { runEpochMs } from '../../../app/postgres/wire/port.ts'
+import { runEpochMs } from '../../../app/protocol/run-epoch.ts'
 import type { PostgresModule, WasmImports } from './pglite-types.ts'
 
 /**

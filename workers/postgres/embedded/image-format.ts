@@ -4,12 +4,13 @@
  *
  * The file: length of the head, the head as JSON, chunks of memory that hold anything, files.
  */
+
+import type { Surroundings } from './deterministic-env.ts'
 import { allNodes } from './file-tracking.ts'
-import type { Instance, Started } from './pglite-module.ts'
 import { constantsEnd, stackFloor } from './memory-layout.ts'
 import { chunkBytes, holds, isEmpty, zeros } from './memory-snapshot.ts'
+import type { Instance, Started } from './pglite-module.ts'
 import type { FileNode, FileSystem, PostgresModule } from './pglite-types.ts'
-import type { Surroundings } from './deterministic-env.ts'
 
 /** A file or a folder, behind the folder it lies in. */
 interface FrozenNode {

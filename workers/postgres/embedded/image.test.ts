@@ -2,11 +2,11 @@ import { createHash } from 'node:crypto'
 import { createRequire } from 'node:module'
 import { expect, test } from 'vitest'
 import { bootPostgres } from './database.ts'
-import { stateHash, testImage } from './test-fixtures.ts'
-import { freeze } from './image-format.ts'
-import { startReady } from './image.ts'
-import { wasm } from './pglite-types.ts'
 import { Surroundings } from './deterministic-env.ts'
+import { startReady } from './image.ts'
+import { freeze } from './image-format.ts'
+import { wasm } from './pglite-types.ts'
+import { stateHash, testImage } from './test-fixtures.ts'
 
 const sha256 = (bytes: Uint8Array) => createHash('sha256').update(bytes).digest('hex')
 

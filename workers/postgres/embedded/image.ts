@@ -2,15 +2,16 @@
  * The image every database comes from: a Postgres that has been started, made once by the build. It
  * is the same to the byte wherever it is built, or runs on two machines could differ.
  */
+
 import { createRequire } from 'node:module'
 import { installedSql } from '../../../app/postgres/sql/bootstrap-sql.ts'
-import { runEpochMs } from '../../../app/postgres/wire/port.ts'
 import { Wire } from '../../../app/postgres/wire/message-writer.ts'
+import { runEpochMs } from '../../../app/protocol/run-epoch.ts'
+import { replaceImports, Surroundings } from './deterministic-env.ts'
 import { freeze } from './image-format.ts'
 import { type Started, startPostgres } from './pglite-module.ts'
 import { type WasmImports, wasm } from './pglite-types.ts'
 import { PglitePort } from './port.ts'
-import { replaceImports, Surroundings } from './deterministic-env.ts'
 
 /** Segments of the write-ahead log of 1 MB instead of 16: they lie in memory. */
 const initdbParameters = ['--wal-segsize=1', '-c', 'min_wal_size=2MB', '-c', 'max_wal_size=2MB']

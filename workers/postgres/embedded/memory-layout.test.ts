@@ -1,9 +1,9 @@
 /** What is taken for granted of this build's memory, and what rests on it. */
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { bootPostgres, type Database } from './database.ts'
-import { raw, said, stateHash, testImage } from './test-fixtures.ts'
 import { constantsEnd, shared, stackFloor } from './memory-layout.ts'
 import { chunkBytes } from './memory-snapshot.ts'
+import { raw, said, stateHash, testImage } from './test-fixtures.ts'
 
 let database: Database
 let hash: string

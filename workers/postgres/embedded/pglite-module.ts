@@ -4,8 +4,9 @@ import { createRequire } from 'node:module'
 import path from 'node:path'
 import type { PGlite } from '@electric-sql/pglite'
 import { compileSparingly } from '../../v8-flags.ts'
-import { filePutter, growByDoubling, missQuickly } from './file-tracking.ts'
 import { unpack } from './data-directory.ts'
+import { replaceDevices, replaceImports, type Surroundings } from './deterministic-env.ts'
+import { filePutter, growByDoubling, missQuickly } from './file-tracking.ts'
 import {
   type PostgresModule,
   type SystemCalls,
@@ -14,7 +15,6 @@ import {
   type WasmModule,
   wasm,
 } from './pglite-types.ts'
-import { replaceDevices, replaceImports, type Surroundings } from './deterministic-env.ts'
 
 /** What every database of a process is made from; compiled and read once. */
 interface Parts {

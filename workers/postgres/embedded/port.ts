@@ -3,9 +3,9 @@
  */
 import type { PostgresPort } from '../../../app/postgres/wire/port.ts'
 import { Buffers } from './buffers.ts'
+import type { Surroundings } from './deterministic-env.ts'
 import { catalogueMessages, nextTransactionId } from './memory-layout.ts'
 import type { PostgresModule } from './pglite-types.ts'
-import type { Surroundings } from './deterministic-env.ts'
 
 /** The backend ended; `message` says how. Only a snapshot's restore or a new start helps. */
 export class BackendEnded extends Error {}

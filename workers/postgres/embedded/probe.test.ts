@@ -7,8 +7,8 @@ import { createRequire } from 'node:module'
 import { beforeAll, expect, test } from 'vitest'
 import { installedSql } from '../../../app/postgres/sql/bootstrap-sql.ts'
 import { bootPostgres, type Database } from './database.ts'
-import { raw, said, stateHash, testImage } from './test-fixtures.ts'
 import { wasm } from './pglite-types.ts'
+import { raw, said, stateHash, testImage } from './test-fixtures.ts'
 
 /**
  * Whatever leaves or shows a trace: rows' places, numbers given out, time, chance, settings, files.

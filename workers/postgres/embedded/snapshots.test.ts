@@ -1,8 +1,8 @@
 /** Many states of one instance: each comes back byte for byte, in whatever order. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { bootPostgres, type Database } from './database.ts'
-import { raw, said, stateHash, testImage } from './test-fixtures.ts'
 import type { State } from './snapshots.ts'
+import { raw, said, stateHash, testImage } from './test-fixtures.ts'
 
 let database: Database
 beforeAll(async () => {

@@ -12,7 +12,14 @@ import type { FileNode } from './pglite-types.ts'
 /** The image these sources build, kept in the temporary folder under their hash. */
 export async function testImage(): Promise<Uint8Array> {
   const hash = createHash('sha256').update(installedSql)
-  for (const name of ['image.ts', 'image-format.ts', 'pglite-module.ts', 'data-directory.ts', 'file-tracking.ts', 'deterministic-env.ts']) {
+  for (const name of [
+    'image.ts',
+    'image-format.ts',
+    'pglite-module.ts',
+    'data-directory.ts',
+    'file-tracking.ts',
+    'deterministic-env.ts',
+  ]) {
     hash.update(readFileSync(new URL(name, import.meta.url)))
   }
   const file = path.join(os.tmpdir(), `orrery-image-${hash.digest('hex').slice(0, 16)}`)

@@ -1,5 +1,9 @@
 /** The smallest engine a database can have, for tests: a list of what happens when. */
-import { type ActorOptions, type ActorState, DatabaseActor } from '../../../app/postgres/embedded/actor.ts'
+import {
+  type ActorOptions,
+  type ActorState,
+  DatabaseActor,
+} from '../../../app/postgres/embedded/actor.ts'
 import {
   type ActorHost,
   type Control,

@@ -4,7 +4,12 @@
  * expressions, and triggers that the service defined.
  */
 import { ownSchema } from '../../../app/postgres/sql/bootstrap-sql.ts'
-import { admitSql, allowExtensionsSql, quotedName, roleOf } from '../../../app/postgres/sql/roles.ts'
+import {
+  admitSql,
+  allowExtensionsSql,
+  quotedName,
+  roleOf,
+} from '../../../app/postgres/sql/roles.ts'
 
 /** Creates roles and monitors locks. Its sessions resolve names only in `pg_catalog`. */
 export const superuser = 'orrery'

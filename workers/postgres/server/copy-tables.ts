@@ -2,9 +2,9 @@
 import { quotedName, schemaOf } from '../../../app/postgres/sql/roles.ts'
 import { message, Wire } from '../../../app/postgres/wire/message-writer.ts'
 import { type CopiedTable, type Owners, tablesSql } from '../copy-tables.ts'
-import { rowsOf } from './reset-tables.ts'
 import { messagesIn } from './connection.ts'
 import type { LineBuffers } from './connection-buffers.ts'
+import { rowsOf } from './reset-tables.ts'
 
 const copyData = 100
 

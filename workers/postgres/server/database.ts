@@ -2,16 +2,17 @@
  * A database on a server of its own, for a simulation: brought to where a run begins, stepped, and
  * taken back there.
  */
-import { loginOf } from '../../../app/postgres/sql/roles.ts'
+
 import type { LinePort, ServerPort } from '../../../app/postgres/server/port.ts'
+import { loginOf } from '../../../app/postgres/sql/roles.ts'
 import { maintenanceUser, type Tenants } from './accounts.ts'
 import { timed } from './clock.ts'
-import { anew, drawn, type Settled } from './lockstep-connections.ts'
-import { changesOf, keepRows, tryAll } from './reset-tables.ts'
-import type { Place } from './launch.ts'
 import { queryOf } from './connection.ts'
 import { type Connected, LineBuffers } from './connection-buffers.ts'
+import type { Place } from './launch.ts'
+import { anew, drawn, type Settled } from './lockstep-connections.ts'
 import type { Operation } from './operation-log.ts'
+import { changesOf, keepRows, tryAll } from './reset-tables.ts'
 import { ServerEnded, ServerThread } from './sync-client.ts'
 
 /** How runs use a server. */

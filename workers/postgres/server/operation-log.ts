@@ -66,3 +66,10 @@ export class ServerLog {
     }
   }
 }
+
+/** What another server needs in order to reproduce a database of a finished run. */
+export interface RecordedServer {
+  readonly services: readonly string[]
+  readonly isShared: boolean
+  readonly story: ServerStory
+}

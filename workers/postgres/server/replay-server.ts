@@ -4,17 +4,17 @@
  */
 import { connectAsSql } from '../../../app/postgres/sql/roles.ts'
 import type { CopiedTable } from '../copy-tables.ts'
-import type { SealedServer } from '../../sql/archived-run.ts'
+import type { LineBuffers } from './connection-buffers.ts'
 import { copyTables } from './copy-tables.ts'
 import { ServerDatabase } from './database.ts'
+import type { RecordedServer } from './operation-log.ts'
 import { executeAll } from './reset-tables.ts'
-import type { LineBuffers } from './connection-buffers.ts'
 
 /** One server that follows one run at a time. */
 export class ServerSpare {
   readonly #program: URL
   #database: ServerDatabase | null = null
-  #sealed: SealedServer | null = null
+  #sealed: RecordedServer | null = null
   /** Operations of the run that it has done. */
   #done = 0
 
@@ -24,7 +24,7 @@ export class ServerSpare {
 
   /** Asks as another session would at this event, in a service's name, where nothing changes. */
   asService<T>(
-    sealed: SealedServer,
+    sealed: RecordedServer,
     event: number,
     { service, timeUs }: { readonly service: string; readonly timeUs: number },
     ask: (port: LineBuffers) => T,
@@ -38,12 +38,12 @@ export class ServerSpare {
   }
 
   /** Tables as they were committed by then, if their names are among these. */
-  copies(sealed: SealedServer, event: number, names: ReadonlySet<string>): CopiedTable[] {
+  copies(sealed: RecordedServer, event: number, names: ReadonlySet<string>): CopiedTable[] {
     const { port } = this.#at(sealed, event)
     return withCleanup(port, () => copyTables(port, sealed, names))
   }
 
-  #at(sealed: SealedServer, event: number): ServerDatabase {
+  #at(sealed: RecordedServer, event: number): ServerDatabase {
     const database = this.#standing(sealed)
     const { events, operations } = sealed.story.log
     if ((events[this.#done - 1] ?? 0) > event) {
@@ -57,7 +57,7 @@ export class ServerSpare {
   }
 
   /** The server at the beginning of this run, or further. */
-  #standing(sealed: SealedServer): ServerDatabase {
+  #standing(sealed: RecordedServer): ServerDatabase {
     if (this.#database !== null && this.#sealed === sealed) return this.#database
     this.#database?.close()
     this.#database = null

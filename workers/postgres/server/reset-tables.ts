@@ -1,9 +1,10 @@
 /** Takes a database back to where its runs begin, in milliseconds: all tables are filled anew. */
-import { Answer, undescribed } from '../../../app/postgres/wire/response-parser.ts'
+
 import { ownSchema } from '../../../app/postgres/sql/bootstrap-sql.ts'
-import type { PostgresPort } from '../../../app/postgres/wire/port.ts'
-import { executeText } from '../../../app/postgres/wire/text-result.ts'
 import { Wire } from '../../../app/postgres/wire/message-writer.ts'
+import type { PostgresPort } from '../../../app/postgres/wire/port.ts'
+import { Answer, undescribed } from '../../../app/postgres/wire/response-parser.ts'
+import { executeText } from '../../../app/postgres/wire/text-result.ts'
 
 const limits = { rows: 100_000, bytes: 64 << 20, cellBytes: 1 << 20 }
 

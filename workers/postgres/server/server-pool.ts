@@ -1,17 +1,23 @@
 /** The PostgreSQL servers of a lab process: each holds one prepared database, and is used again. */
 import type { PreparedDatabase } from '../../../app/postgres/prepared-database.ts'
+import type { Problem } from '../../../app/protocol/run.ts'
 import type * as api from '../../../app/runtime/realm-api.ts'
 import type { DatabasePlan, Migrating } from '../../../app/runtime/realm-api.ts'
-import type { Problem } from '../../../app/protocol/run.ts'
-import type { ThreadData } from '../../simulation/messages.ts'
+import type { Machine } from '../../../app/supervisor/machine-info.ts'
 import type { CopiedTable } from '../copy-tables.ts'
 import { copyTables } from './copy-tables.ts'
 import { ServerDatabase } from './database.ts'
+import { findPrograms, missing } from './find-binaries.ts'
 import type { Place } from './launch.ts'
 import { ServerLog, type ServerStory } from './operation-log.ts'
-import { findPrograms, missing } from './find-binaries.ts'
-import { findCacheFolder } from './template-cache.ts'
 import { ServerEnded } from './sync-client.ts'
+import { findCacheFolder } from './template-cache.ts'
+
+export interface ServerPoolOptions {
+  /** The URL of the worker that communicates with a PostgreSQL server. */
+  readonly program: string
+  readonly machine: Machine
+}
 
 /** What a server is brought to before a run. */
 export interface MigratingServer extends Migrating {
@@ -30,10 +36,10 @@ const mostKept = 2
 
 /** Servers, by what is in them. */
 export class ServerPool {
-  readonly #servers: ThreadData['servers']
+  readonly #servers: ServerPoolOptions | undefined
   #kept: Kept[] = []
 
-  constructor(servers: ThreadData['servers']) {
+  constructor(servers: ServerPoolOptions | undefined) {
     this.#servers = servers
   }
 

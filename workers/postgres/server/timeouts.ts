@@ -2,8 +2,9 @@
  * Keeps the server's timers from running, because they follow the wall clock. Each timeout is
  * stored in a custom setting such as `orrery.lock_timeout`, which the simulation enforces.
  */
-import { formatTimeout, parseTimeoutMs, timeoutNames } from '../../../app/postgres/timeouts.ts'
+
 import { probeCodes } from '../../../app/postgres/server/transaction-probe.ts'
+import { formatTimeout, parseTimeoutMs, timeoutNames } from '../../../app/postgres/timeouts.ts'
 
 const nameList = `array['${timeoutNames.join("', '")}']`
 

@@ -1,13 +1,14 @@
 /** One schedule of many, run over restored databases. */
-import type { Outcome } from '../../../app/runtime/run-outcome.ts'
-import type { ReadyRun } from '../../../app/runtime/realm-api.ts'
+
 import type { Problem, RunSpec } from '../../../app/protocol/run.ts'
+import type { ReadyRun } from '../../../app/runtime/realm-api.ts'
 import type { Recording, RunParts } from '../../../app/runtime/run-inputs.ts'
+import type { Outcome } from '../../../app/runtime/run-outcome.ts'
 import type { Session } from '../../../app/runtime/run-session.ts'
 import type { Schedule } from '../../../app/sweep/schedule.ts'
-import { type Host, type Prepared, sha256 } from '../simulation-runner.ts'
 import { isProblem } from '../compile-lab.ts'
 import { traceLimitsFor } from '../run.ts'
+import { type Host, type Prepared, sha256 } from '../simulation-runner.ts'
 import type { SweepMemory } from './trace-buffer-pool.ts'
 
 /** Why a run has no verdict; an error of the learner's that nobody caught leaves it one. */

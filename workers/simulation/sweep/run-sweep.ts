@@ -1,8 +1,8 @@
 /** Many schedules of one lab, one after another over restored databases; no fingerprints. */
 
-import type { Outcome } from '../../../app/runtime/run-outcome.ts'
 import type { Problem } from '../../../app/protocol/run.ts'
 import type { SweepResult, SweepSpec } from '../../../app/protocol/sweep.ts'
+import type { Outcome } from '../../../app/runtime/run-outcome.ts'
 import { CoverageRecorder } from '../../../app/sweep/coverage.ts'
 import { Findings } from '../../../app/sweep/findings.ts'
 import type { Schedule, Share, Source } from '../../../app/sweep/schedule.ts'
@@ -13,10 +13,10 @@ import {
   sourceOf,
   type Undisturbed,
 } from '../../../app/sweep/schedule-sources.ts'
-import { compareRuns } from '../run-comparisons.ts'
-import type { Host, Prepared } from '../simulation-runner.ts'
 import { isProblem } from '../compile-lab.ts'
 import type { ThreadMessage } from '../messages.ts'
+import { compareRuns } from '../run-comparisons.ts'
+import type { Host, Prepared } from '../simulation-runner.ts'
 import { type Asked, brokeOff, one } from './run-schedule.ts'
 import { fingerprintOf, reduceAll } from './shrink-violations.ts'
 import { SweepMemory } from './trace-buffer-pool.ts'

@@ -3,9 +3,9 @@
 import type { Problem, RunSpec } from '../../../app/protocol/run.ts'
 import type { Shrunk, SweepSpec, Violation } from '../../../app/protocol/sweep.ts'
 import { type Candidate, shrink } from '../../../app/sweep/shrink.ts'
-import type { Host, Prepared } from '../simulation-runner.ts'
 import { isProblem } from '../compile-lab.ts'
 import type { ThreadMessage } from '../messages.ts'
+import type { Host, Prepared } from '../simulation-runner.ts'
 import { one, printed } from './run-schedule.ts'
 import { SweepMemory } from './trace-buffer-pool.ts'
 

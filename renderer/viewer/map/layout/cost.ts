@@ -1,8 +1,8 @@
 /** What disturbs in a plan, once everything has its place. */
 import type { Box, Why } from './boxes.ts'
+import type { Item, Layers } from './crossing-reduction.ts'
 import type { Graph, Stand } from './graph.ts'
 import { portOf } from './heights.ts'
-import type { Item, Layers } from './crossing-reduction.ts'
 
 /** Counts it. */
 export function judge(graph: Graph, layers: Layers, boxes: ReadonlyMap<Item, Box>, why: Why): void {

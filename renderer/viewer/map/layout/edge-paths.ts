@@ -1,11 +1,12 @@
 /** Draws the lines between cards that have their places. */
-import { type Card, type Line, middleOf, short } from './layout-types.ts'
+
+import { px } from './constants.ts'
+import type { Side, Way, Ways } from './edge-routes.ts'
 import type { Stand } from './graph.ts'
 import { portOf } from './heights.ts'
-import { px } from './constants.ts'
+import { type Card, type Line, middleOf, short } from './layout-types.ts'
 import { type Plan, turnsDown } from './positions.ts'
 import { type Rail, Rails } from './rails.ts'
-import type { Side, Way, Ways } from './edge-routes.ts'
 
 type Point = readonly [x: number, y: number]
 

@@ -1,8 +1,9 @@
 /** Through which columns each line runs, and on which side of a card it begins and ends. */
-import type { Stand, Tie } from './graph.ts'
-import { portOf } from './heights.ts'
+
 import { innerLines, ranksOf } from './cost.ts'
 import type { Item } from './crossing-reduction.ts'
+import type { Stand, Tie } from './graph.ts'
+import { portOf } from './heights.ts'
 import type { Plan } from './positions.ts'
 
 /** `turn`: around the right edge; `beside`: within the column. */

@@ -1,11 +1,11 @@
 /** Maps of labs that are or will be, and of some larger systems: nothing disturbs the eye. */
 import { expect, test } from 'vitest'
-import type { Card, MapLayout } from './layout-types.ts'
 import { layoutMap } from './layout.ts'
+import type { Card, MapLayout } from './layout-types.ts'
+import { cardOf, type End, wayOf } from './message-path.ts'
 import { type Point, pointsOf } from './points.ts'
 import type { System } from './system.ts'
 import recorded from './systems.jsonl?raw'
-import { cardOf, type End, wayOf } from './message-path.ts'
 
 const systems = recorded
   .trimEnd()

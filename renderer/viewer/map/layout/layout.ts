@@ -2,14 +2,15 @@
  * Lays out the map of a system: who stands where on a stage of a given size, how lines run, and how
  * much each card has room to say. Systems are small, so layouts are tried and priced, not derived.
  */
-import type { Card, MapLayout } from './layout-types.ts'
-import type { Stand } from './graph.ts'
-import { linesOf } from './edge-paths.ts'
+
 import { price, px, usualStage } from './constants.ts'
+import { linesOf } from './edge-paths.ts'
+import { Ways } from './edge-routes.ts'
+import type { Stand } from './graph.ts'
+import type { Card, MapLayout } from './layout-types.ts'
 import { loadWidth, type Plan, place, ridersWidth } from './positions.ts'
 import { searched } from './search.ts'
 import type { Stage, System } from './system.ts'
-import { Ways } from './edge-routes.ts'
 
 /** More would leave a disk looking empty while its run begins. */
 const mostSpareRows = 4

@@ -1,10 +1,10 @@
 /** Widths, heights and places of the cards of a plan, and what the plan costs. */
 import type { Bands, Box, Gain, Spot, Why } from './boxes.ts'
+import { chipsInRow, price, px } from './constants.ts'
+import { judge } from './cost.ts'
+import { type Item, type Layers, tangleOf } from './crossing-reduction.ts'
 import type { Graph, Stand } from './graph.ts'
 import { gapAfter, settle } from './heights.ts'
-import { judge } from './cost.ts'
-import { chipsInRow, price, px } from './constants.ts'
-import { type Item, type Layers, tangleOf } from './crossing-reduction.ts'
 import type { Stage } from './system.ts'
 
 /** Cards with places. */

@@ -2,10 +2,11 @@
  * A rail joins the replicas of a service on one side: where several lines end, or where they talk
  * among themselves.
  */
-import { type Card, type Line, middleOf, short } from './layout-types.ts'
-import type { Stand } from './graph.ts'
+
 import { px } from './constants.ts'
 import type { Ways } from './edge-routes.ts'
+import type { Stand } from './graph.ts'
+import { type Card, type Line, middleOf, short } from './layout-types.ts'
 
 /** A rail and the cards it joins. */
 export interface Rail {

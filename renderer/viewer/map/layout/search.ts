@@ -2,9 +2,10 @@
  * Finds the best plan: columns follow the flow of messages, then one party at a time is tried
  * elsewhere.
  */
-import { type Choices, type Graph, graphOf, isApart, type Stand, type Tie } from './graph.ts'
+
 import { price } from './constants.ts'
 import { layersOf, untangled } from './crossing-reduction.ts'
+import { type Choices, type Graph, graphOf, isApart, type Stand, type Tie } from './graph.ts'
 import { type Plan, place } from './positions.ts'
 import type { Stage, System } from './system.ts'
 
