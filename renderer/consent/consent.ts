@@ -2,9 +2,9 @@
 import type { Params } from '../../app/contract/api.ts'
 import type { PendingFile } from '../../app/contract/consent.ts'
 import { createStore } from '../create-store.ts'
+import { followingStore } from '../current-run/follow-mode.ts'
 import { removeOwn } from '../custom-labs/own-lab.ts'
 import { t } from '../i18n/translate.ts'
-import { followingStore } from '../note/follow-mode.ts'
 import { client, tell, tellFailure } from '../store/client.ts'
 import { labStore, openLab } from '../store/lab.ts'
 

@@ -1,7 +1,6 @@
 import { useMemo } from 'react'
 import type { LabContents } from '../../app/contract/api.ts'
 import { useActions } from '../commands/command-registry.ts'
-import { isLocked } from '../consent/locked.ts'
 import { Empty } from '../controls/Empty.tsx'
 import { later } from '../controls/lazy-component.tsx'
 import { useStore } from '../create-store.ts'
@@ -19,6 +18,7 @@ import {
   showNextVariant,
   undoReset,
 } from '../store/lab.ts'
+import { isLocked } from '../store/locked-code.ts'
 import { filesOf, mine, textOf } from '../store/variant-files.ts'
 import { isCompared, toggleComparison, useRunsOf } from './compared-code.ts'
 import { marksOf } from './decorations.ts'

@@ -2,13 +2,13 @@
 
 import { plainText } from '../../app/note/parse-inline.ts'
 import { timeText } from '../../app/trace/text/format-value.ts'
+import { followingStore } from '../current-run/follow-mode.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { labStore } from '../store/lab.ts'
 import { type LastPlace, prefer } from '../store/preferences.ts'
 import type { Sketch } from '../store/timeline-thumbnail.ts'
 import { timeWindowStore } from '../viewer/timeline/time-window.ts'
 import { sketchOf } from './create-thumbnail.ts'
-import { followingStore } from './follow-mode.ts'
 import type { Moment } from './moments.ts'
 import { readingStore } from './reading-position.ts'
 

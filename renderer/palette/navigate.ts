@@ -1,7 +1,7 @@
 /** Leads to what was found. */
 import type { Place } from '../../app/search/lab-documents.ts'
 import { act } from '../commands/command-registry.ts'
-import { takeStage } from '../note/follow-mode.ts'
+import { takeStage } from '../current-run/follow-mode.ts'
 import { showNotePart } from '../note/note-navigation.ts'
 import { chooseScenario } from '../run-settings/scenario.ts'
 import { showPlace } from '../store/editor-position.ts'

@@ -3,9 +3,9 @@ import type { Params } from '../../app/contract/api.ts'
 import { Readings } from '../../app/trace/indexes/indexed-trace.ts'
 import { Messages } from '../../app/trace/indexes/link-messages.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
+import { takeStage } from '../current-run/follow-mode.ts'
 import { blankRun } from '../current-run/run-state.ts'
 import { runStore } from '../current-run/run-store.ts'
-import { takeStage } from '../note/follow-mode.ts'
 
 /** A replay file holds no check results, tables, or metrics, so those panes stay empty. */
 export function showRecording(spec: Params<'startRun'>, trace: TraceReader | null): void {

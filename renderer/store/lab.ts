@@ -1,11 +1,11 @@
 /** The open lab: its contents as they came, the reader's files, and what of them is shown. */
 import type { Catalogue, LabContents, LabSummary } from '../../app/contract/api.ts'
 import { hashText } from '../../app/formats/text-hash.ts'
-import { isLocked } from '../consent/locked.ts'
 import { createStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
 import { client, hush, tell, tellFailure } from './client.ts'
 import { Drafts } from './drafts.ts'
+import { isLocked } from './locked-code.ts'
 import { flushNotes, noteDrafts } from './own-note.ts'
 import { prefer } from './preferences.ts'
 import { chooseFor, definitionStore, fitsSettings, type Scenario } from './settings.ts'

@@ -3,9 +3,9 @@
  * which stays as it is.
  */
 import type { LabContents } from '../../app/contract/api.ts'
-import { lockedStore } from '../consent/locked.ts'
 import { createStore } from '../create-store.ts'
 import { labStore, showContents, showVariant } from './lab.ts'
+import { lockedStore } from './locked-code.ts'
 import type { Files } from './variant-files.ts'
 
 /** The variant under which such code is shown. */

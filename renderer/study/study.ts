@@ -9,8 +9,8 @@ import {
   type Review,
 } from '../../app/study/schedule.ts'
 import { createStore } from '../create-store.ts'
+import { followingStore } from '../current-run/follow-mode.ts'
 import { t } from '../i18n/translate.ts'
-import { followingStore } from '../note/follow-mode.ts'
 import { showNotePart } from '../note/note-navigation.ts'
 import { client, tell, tellFailure } from '../store/client.ts'
 import { catalogueStore, labStore, openLab } from '../store/lab.ts'

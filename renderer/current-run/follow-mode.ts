@@ -4,9 +4,9 @@
  */
 
 import { createStore } from '../create-store.ts'
-import { runStore } from '../current-run/run-store.ts'
 import { labStore } from '../store/lab.ts'
 import { panesStore } from '../store/panes.ts'
+import { runStore } from './run-store.ts'
 
 /** Whether the text has the stage. */
 export const followingStore = createStore<{ isLeading: boolean }>({ isLeading: true })
