@@ -2,7 +2,7 @@
 import type { LabFiles } from '../app/protocol/run.ts'
 import type { SweepResult } from '../app/protocol/sweep.ts'
 import { isProblem } from '../workers/simulation/compile-lab.ts'
-import { type Host, sha256 } from '../workers/simulation/simulation-runner.ts'
+import { type SimulationRunner, sha256 } from '../workers/simulation/simulation-runner.ts'
 import { sweep } from '../workers/simulation/sweep/run-sweep.ts'
 import {
   createCostFigure,
@@ -44,7 +44,7 @@ const outbox = () =>
     'services/shipping.ts',
   ])
 
-async function speedUp(host: Host): Promise<Figure> {
+async function speedUp(host: SimulationRunner): Promise<Figure> {
   const busy = edited(balancer(), 'lab.ts', 'max: 180, default: 100', 'max: 1000, default: 1000')
   const lab = edited(busy, 'lab.ts', 'min: 5, max: 40, default: 20', 'min: 1, max: 40, default: 3')
   const virtualMs = 20_000
@@ -93,7 +93,7 @@ const spec = (lab: LabFiles, scenario: string) => ({
   knobs: {},
 })
 
-async function sqlFigures(host: Host): Promise<Figure[]> {
+async function sqlFigures(host: SimulationRunner): Promise<Figure[]> {
   const prepared = await host.prepare(spec(sqlLab, 'steady'))
   if (isProblem(prepared)) throw new Error(prepared.message)
   const straight = await statementsAlone(host, prepared, () =>
@@ -139,7 +139,12 @@ async function sqlFigures(host: Host): Promise<Figure[]> {
 }
 
 /** Schedules per second of processor time of a sweep over seeds. */
-async function swept(host: Host, lab: LabFiles, scenario: string, seeds: number): Promise<number> {
+async function swept(
+  host: SimulationRunner,
+  lab: LabFiles,
+  scenario: string,
+  seeds: number,
+): Promise<number> {
   const results: SweepResult[] = []
   const ms = await cpuMs(async () => {
     await sweep(host, 1, { base: spec(lab, scenario), mode: 'seeds', seeds }, (message) => {
@@ -191,7 +196,7 @@ export async function outboxFigures(): Promise<Figure[]> {
  * What a schedule without SQL costs: so much an event, and so much whatever happens in it. Found
  * from two sizes of one lab, warm.
  */
-async function costFigures(host: Host): Promise<Figure[]> {
+async function costFigures(host: SimulationRunner): Promise<Figure[]> {
   const sizes = [10, 100].map((count) =>
     edited(breaker(), 'lab.ts', 'rate: knobs.rate,', `rate: knobs.rate, count: ${count},`),
   )

@@ -5,7 +5,7 @@ import type { Hash } from '../app/engine/recording/recorder-types.ts'
 import { defaultLimits, type Limits } from '../app/protocol/limits.ts'
 import type { LabFiles } from '../app/protocol/run.ts'
 import { isProblem } from '../workers/simulation/compile-lab.ts'
-import { Host } from '../workers/simulation/simulation-runner.ts'
+import { SimulationRunner } from '../workers/simulation/simulation-runner.ts'
 
 /** One row of what the bench prints. */
 export interface Figure {
@@ -27,8 +27,11 @@ export const root = process.cwd()
 const out = (...parts: string[]) => path.join(root, 'out', ...parts)
 
 /** A host over the built realm and image. */
-export async function hostOf(): Promise<Host> {
-  return new Host({ realm: out('workers', 'realm.js'), image: out('postgres', 'image.bin') })
+export async function hostOf(): Promise<SimulationRunner> {
+  return new SimulationRunner({
+    realm: out('workers', 'realm.js'),
+    image: out('postgres', 'image.bin'),
+  })
 }
 
 /** The files of a shipped lab. */
@@ -55,7 +58,7 @@ export interface RunSettings {
 
 /** Processor time of one run from its first event to its fingerprint, ms. */
 export async function runOf(
-  host: Host,
+  host: SimulationRunner,
   lab: LabFiles,
   scenario: string,
   settings: RunSettings,
@@ -65,7 +68,7 @@ export async function runOf(
 
 /** The same, and how many events the engine executed. */
 export async function timed(
-  host: Host,
+  host: SimulationRunner,
   lab: LabFiles,
   scenario: string,
   { rows, hash, limits = defaultLimits, seed = 1 }: RunSettings,

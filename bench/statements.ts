@@ -1,12 +1,12 @@
 /** The baseline of rows with SQL: what a run sent its databases, sent again by a bare loop. */
 import type { PglitePort } from '../workers/postgres/embedded/port.ts'
-import type { Host, Prepared } from '../workers/simulation/simulation-runner.ts'
+import type { PreparedRun, SimulationRunner } from '../workers/simulation/simulation-runner.ts'
 import { cpuMs } from './measure.ts'
 
 /** Listens to one run of seed 1. The answer repeats its messages, and tells what they took, ms. */
 export async function statementsAlone(
-  host: Host,
-  { databases }: Prepared,
+  host: SimulationRunner,
+  { databases }: PreparedRun,
   run: () => Promise<unknown>,
 ): Promise<() => Promise<number>> {
   const ports = databases.map(({ port }) => port as PglitePort)

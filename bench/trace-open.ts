@@ -3,10 +3,10 @@
  * the budget only: drawing is measured in a browser, end to end.
  */
 
-import { Readings } from '../app/trace/indexes/indexed-trace.ts'
+import { IndexedTrace } from '../app/trace/indexes/indexed-trace.ts'
 import { usualShow } from '../app/trace/indexes/sequence-steps.ts'
-import { RowsAt } from '../app/trace/indexes/table-history.ts'
-import { sentence, whatHappened } from '../app/trace/text/describe-event.ts'
+import { TableHistory } from '../app/trace/indexes/table-history.ts'
+import { describeEventDetail, sentence } from '../app/trace/text/describe-event.ts'
 import { outboxRun } from '../tests/fixtures/outbox-run.ts'
 
 /** One measured figure and what it must stay below. */
@@ -61,12 +61,12 @@ interface Sample {
 }
 
 function measure(made: ReturnType<typeof outboxRun>): Sample {
-  const readings = new Readings()
+  const readings = new IndexedTrace()
   const openMs = timed(() => {
     for (const part of made.parts) readings.trace.append(part)
     readings.fold(() => false)
   })
-  const tables = new RowsAt(made.done.shapes, made.done.changes)
+  const tables = new TableHistory(made.done.shapes, made.done.changes)
   const changesMs = timed(() => tables.extend(made.done.changes.length))
   const jumpsMs = Array.from({ length: jumps }, (_, i) => {
     // Golden-section steps: far apart, and never the same place twice.
@@ -95,11 +95,11 @@ function measure(made: ReturnType<typeof outboxRun>): Sample {
 }
 
 /** What one frame of scrubbing asks of the indexes. */
-function showAt(readings: Readings, tables: RowsAt, row: number): void {
+function showAt(readings: IndexedTrace, tables: TableHistory, row: number): void {
   const { steps, trace, queues, outages, lines, lanes } = readings
   const first = Math.max(0, steps.indexAt(row) - visibleSteps)
   for (let i = first; i < Math.min(steps.count, first + visibleSteps); i++) {
-    whatHappened(trace, steps.at(i).row)
+    describeEventDetail(trace, steps.at(i).row)
   }
   tables.seek(row)
   queues.flightsAt(row)

@@ -1,14 +1,14 @@
 /** Runs under way, each with the window that watches it. */
 import { availableParallelism } from 'node:os'
 import type { Caller } from '../app/contract/dispatcher.ts'
-import { fail } from '../app/contract/errors.ts'
-import type { Attempt, ExerciseVerdict } from '../app/protocol/exercise.ts'
+import { createError } from '../app/contract/errors.ts'
+import type { ExerciseSubmission, ExerciseVerdict } from '../app/protocol/exercise.ts'
 import type { Report } from '../app/protocol/messages.ts'
-import type { Done, RunSpec } from '../app/protocol/run.ts'
+import type { RunDoneReport, RunSpec } from '../app/protocol/run.ts'
 import type { SqlAnswer, SqlQuestion } from '../app/protocol/sql-query.ts'
 import type { SweepSpec } from '../app/protocol/sweep.ts'
 import type { Known } from '../app/replay/replay.ts'
-import type { Supervisor, Work } from '../app/supervisor/supervisor.ts'
+import type { JobHandle, Supervisor } from '../app/supervisor/supervisor.ts'
 import { search } from '../app/supervisor/sweep-and-shrink.ts'
 
 /** Each is a process that may take a core and a gigabyte. */
@@ -27,7 +27,7 @@ const sweepParts = () => Math.max(1, Math.min(8, availableParallelism() - 1))
 /** Starts and stops runs and brings their reports to their windows. */
 export class Runs {
   readonly #supervisor: Supervisor
-  readonly #works = new Map<number, Work<unknown>>()
+  readonly #works = new Map<number, JobHandle<unknown>>()
   readonly #stopping = new Set<number>()
   /** Runs that have ended, with the window that watched them. */
   readonly #askable = new Map<number, { spec: RunSpec; caller: Caller; known: Known }>()
@@ -38,7 +38,7 @@ export class Runs {
   }
 
   /** Starts a run; `completed` is called when it ends by itself and without an error. */
-  start(spec: RunSpec, caller: Caller, completed: (done: Done) => void): { run: number } {
+  start(spec: RunSpec, caller: Caller, completed: (done: RunDoneReport) => void): { run: number } {
     this.#checkRoom()
     const work = this.#supervisor.run(spec, (report) => {
       // Before the window hears of it, which may ask at once.
@@ -51,7 +51,7 @@ export class Runs {
 
   /** Tries an answer; `judged` hears the verdict before its window does. */
   judge(
-    spec: Attempt,
+    spec: ExerciseSubmission,
     caller: Caller,
     judged: (verdict: ExerciseVerdict) => void,
   ): { run: number } {
@@ -78,7 +78,7 @@ export class Runs {
     return this.#watched(work, caller)
   }
 
-  #watched(work: Work<unknown>, caller: Caller): { run: number } {
+  #watched(work: JobHandle<unknown>, caller: Caller): { run: number } {
     this.#works.set(work.id, work)
     this.#belongs(work.id, caller)
     return { run: work.id }
@@ -86,10 +86,10 @@ export class Runs {
 
   #checkRoom(): void {
     if (this.#stopping.size >= maxStopping) {
-      throw fail('invalid', 'Runs are still being stopped: press Run again in a moment.')
+      throw createError('invalid', 'Runs are still being stopped: press Run again in a moment.')
     }
     if (this.#works.size - this.#stopping.size >= maxRuns) {
-      throw fail('invalid', `${maxRuns} runs are under way: stop one of them first.`)
+      throw createError('invalid', `${maxRuns} runs are under way: stop one of them first.`)
     }
   }
 
@@ -104,11 +104,14 @@ export class Runs {
   /** Asks a run that has ended and was this window's. */
   query(run: number, question: Omit<SqlQuestion, 'rows'>, caller: Caller): Promise<SqlAnswer> {
     if (this.#works.has(run)) {
-      throw fail('invalid', 'The run is still going: its tables can be asked when it has ended.')
+      throw createError(
+        'invalid',
+        'The run is still going: its tables can be asked when it has ended.',
+      )
     }
     const known = this.#askable.get(run)
     if (known === undefined || known.caller !== caller) {
-      throw fail('not-found', 'This run is no longer known: run it again to ask it.')
+      throw createError('not-found', 'This run is no longer known: run it again to ask it.')
     }
     return this.#supervisor.query(run, known.spec, { ...question, rows: shownRows })
   }
@@ -117,7 +120,7 @@ export class Runs {
   ended(run: number, caller: Caller): { spec: RunSpec; known: Known } {
     const known = this.#askable.get(run)
     if (known === undefined || known.caller !== caller) {
-      throw fail('not-found', 'This run is no longer known: run it again to keep it.')
+      throw createError('not-found', 'This run is no longer known: run it again to keep it.')
     }
     return known
   }
@@ -128,7 +131,7 @@ export class Runs {
     this.#runsOf.get(caller)?.delete(run)
   }
 
-  #ended(run: number, spec: RunSpec, caller: Caller, { result, batches }: Done): void {
+  #ended(run: number, spec: RunSpec, caller: Caller, { result, batches }: RunDoneReport): void {
     this.#forget(run, caller)
     const { fingerprint, events, error } = result
     this.#askable.set(run, { spec, caller, known: { fingerprint, events, error, batches } })

@@ -1,6 +1,6 @@
 /** The command line: `npm run orrery -- …`. Reads the words, runs, tells the outcome. */
 import { fileURLToPath } from 'node:url'
-import { createSupervisor, type Work } from '../app/supervisor/supervisor.ts'
+import { createSupervisor, type JobHandle } from '../app/supervisor/supervisor.ts'
 import { parseArguments, UsageError } from './cli/args/parse.ts'
 import { usage } from './cli/args/usage.ts'
 import { compare } from './cli/commands/compare.ts'
@@ -14,7 +14,7 @@ import { sweep } from './cli/commands/sweep.ts'
 import { trace } from './cli/commands/trace.ts'
 import { problemLine } from './cli/output/run-report.ts'
 import { Terminal } from './cli/output/terminal.ts'
-import { type Bench, BrokenLab } from './cli/resolve-run.ts'
+import { BrokenLab, type CommandContext } from './cli/resolve-run.ts'
 import { nodeFork, realClock } from './fork-lab-process.ts'
 
 // This file is built to out/workers/cli.js.
@@ -25,8 +25,8 @@ async function main(words: readonly string[]): Promise<number> {
   const fork = nodeFork(beside('lab.process.js'), 'cold')
   // One command needs one process; a second is made only when the first is lost.
   const supervisor = createSupervisor({ fork, clock: realClock, spares: 0, keep: 1 })
-  const current: { work: Work<unknown> | null } = { work: null }
-  const bench: Bench = {
+  const current: { work: JobHandle<unknown> | null } = { work: null }
+  const bench: CommandContext = {
     terminal,
     supervisor,
     folder: beside('../../patterns'),
@@ -44,7 +44,7 @@ async function main(words: readonly string[]): Promise<number> {
   }
 }
 
-async function dispatch(bench: Bench, words: readonly string[]): Promise<number> {
+async function dispatch(bench: CommandContext, words: readonly string[]): Promise<number> {
   const request = parseArguments(words)
   switch (request.command) {
     case 'help':
@@ -74,7 +74,7 @@ async function dispatch(bench: Bench, words: readonly string[]): Promise<number>
 let interrupts = 0
 
 /** The first Ctrl-C ends the run and shows what there is; the second ends everything. */
-function interrupt(work: Work<unknown> | null): void {
+function interrupt(work: JobHandle<unknown> | null): void {
   interrupts++
   if (work === null || interrupts > 1) process.exit(1)
   work.stop()

@@ -6,7 +6,7 @@ import { collectExports, dropExports, takeImports } from './compile/modules.ts'
 import { rewrite } from './compile/rewrite.ts'
 import { resolveNames } from './compile/scopes.ts'
 import { meaningOf } from './compile/sdk-bindings.ts'
-import { Draft, type FileKind } from './compile/source-file.ts'
+import { type FileKind, SourceFile } from './compile/source-file.ts'
 import { strip, tooDeep } from './compile/strip.ts'
 
 /**
@@ -30,7 +30,7 @@ export function compileLab(file: string, source: string): CompileResult {
 function compile(file: string, source: string, kind: FileKind): CompileResult {
   const stripped = strip(file, source, kind === 'service')
   if (!stripped.ok) return stripped
-  const draft = new Draft(file, kind, stripped.text, stripped.tree)
+  const draft = new SourceFile(file, kind, stripped.text, stripped.tree)
   try {
     const module = emit(draft)
     const problem = draft.firstProblem()
@@ -42,7 +42,7 @@ function compile(file: string, source: string, kind: FileKind): CompileResult {
   }
 }
 
-function emit(draft: Draft): Compiled {
+function emit(draft: SourceFile): Compiled {
   const { file, kind, tree, edits, text } = draft
   const names = resolveNames(tree)
   checkNames(draft, names)

@@ -6,7 +6,7 @@ import { definitionOf, isProblem } from './simulation/compile-lab.ts'
 import { judge } from './simulation/grade-exercise.ts'
 import type { ThreadData, ThreadMessage } from './simulation/messages.ts'
 import { simulate } from './simulation/run.ts'
-import { Host } from './simulation/simulation-runner.ts'
+import { SimulationRunner } from './simulation/simulation-runner.ts'
 import { sweep } from './simulation/sweep/run-sweep.ts'
 import { Readiness } from './simulation/warm-up.ts'
 import { runOnThreads } from './threads/run.ts'
@@ -15,7 +15,7 @@ const port = parentPort!
 const tell = (message: ThreadMessage): void => port.postMessage(message)
 const report = (one: Report): void => tell({ type: 'report', report: one })
 const { isWarm, ...files } = workerData as ThreadData
-const host = new Host(files)
+const host = new SimulationRunner(files)
 
 /** What was last asked to stop: it may not have begun. */
 let stopped = 0

@@ -1,8 +1,8 @@
 /** What a run cost: counted in its trace, timed by its loads. Nothing here is an estimate. */
 import type { MetricTotal, RunResult } from '../protocol/run.ts'
-import { Kind } from '../trace/format.ts'
+import { EventKind } from '../trace/format.ts'
 import { Handlers } from '../trace/indexes/handlers.ts'
-import { callOf, endsOf, rejectCode } from '../trace/message-endpoints.ts'
+import { endsOf, findRequestRow, rejectCode } from '../trace/message-endpoints.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { finished } from './run-to-completion.ts'
 
@@ -88,19 +88,19 @@ class CostTally {
     this.#handlers.extend(row)
     const trace = this.#trace
     const kind = trace.kind(row)
-    if (kind < Kind.publish) this.#call(row, kind)
-    else if (kind < Kind.query) this.#message(row, kind)
-    else if (kind < Kind.sleep) this.#statement(row, kind)
-    else if (kind === Kind.crash) this.#count('crashes', row)
-    else if (kind === Kind.drop) this.#count('lost', row)
-    else if (kind === Kind.uncaught) this.#count('thrown', row)
+    if (kind < EventKind.publish) this.#call(row, kind)
+    else if (kind < EventKind.query) this.#message(row, kind)
+    else if (kind < EventKind.sleep) this.#statement(row, kind)
+    else if (kind === EventKind.crash) this.#count('crashes', row)
+    else if (kind === EventKind.drop) this.#count('lost', row)
+    else if (kind === EventKind.uncaught) this.#count('thrown', row)
   }
 
   #call(row: number, kind: number): void {
     const trace = this.#trace
     switch (kind) {
-      case Kind.send:
-      case Kind.arrive:
+      case EventKind.send:
+      case EventKind.arrive:
         this.#link(row)
         if (trace.lane(trace.instance(row)).kind === 'load') this.#count('requests', row)
         else {
@@ -108,12 +108,12 @@ class CostTally {
           if (this.#failed.has(this.#callKey(row))) this.#count('retries', row)
         }
         break
-      case Kind.fail:
+      case EventKind.fail:
         this.#count('thrown', row)
         break
-      case Kind.reject:
+      case EventKind.reject:
         this.#count(rejectCode(trace, row) === 'timeout' ? 'timeouts' : 'failedCalls', row)
-        this.#failed.add(this.#callKey(callOf(trace, row)))
+        this.#failed.add(this.#callKey(findRequestRow(trace, row)))
         break
     }
   }
@@ -127,20 +127,20 @@ class CostTally {
 
   #message(row: number, kind: number): void {
     switch (kind) {
-      case Kind.publish:
+      case EventKind.publish:
         this.#link(row)
         this.#count('publishes', row)
         if (this.#failed.has(this.#callKey(row))) this.#count('retries', row)
         break
-      case Kind.deliver:
+      case EventKind.deliver:
         this.#link(row)
         this.#count('deliveries', row)
         if (this.#trace.value(row) > 1) this.#count('redeliveries', row)
         break
-      case Kind.nack:
+      case EventKind.nack:
         this.#count('thrown', row)
         break
-      case Kind.deadLetter:
+      case EventKind.deadLetter:
         this.#count('deadLetters', row)
         break
     }
@@ -148,12 +148,12 @@ class CostTally {
 
   #statement(row: number, kind: number): void {
     const trace = this.#trace
-    if (kind === Kind.query) {
+    if (kind === EventKind.query) {
       const name = trace.name(row)
       if (name === 'begin') this.#count('transactions', row)
       else if (name !== 'commit' && name !== 'rollback') this.#count('statements', row)
-    } else if (kind === Kind.execute) this.#count('rows', row, trace.value(row))
-    else if (kind === Kind.refuse) this.#count('refused', row)
+    } else if (kind === EventKind.execute) this.#count('rows', row, trace.value(row))
+    else if (kind === EventKind.refuse) this.#count('refused', row)
   }
 
   #link(row: number): void {

@@ -1,5 +1,5 @@
 /** In what two rows differ that are the same event of two runs. */
-import { Kind } from '../trace/format.ts'
+import { EventKind } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { nameOf } from './event-identity.ts'
 import { samePayload } from './payloads.ts'
@@ -14,18 +14,18 @@ export const timeAlone: number = bits.time
 
 /** Kinds whose value is a measure, not a row. */
 const measured = new Set<number>([
-  Kind.accept,
-  Kind.deliver,
-  Kind.requeue,
-  Kind.deadLetter,
-  Kind.route,
-  Kind.offset,
-  Kind.execute,
-  Kind.rows,
-  Kind.sleep,
-  Kind.work,
-  Kind.timer,
-  Kind.slow,
+  EventKind.accept,
+  EventKind.deliver,
+  EventKind.requeue,
+  EventKind.deadLetter,
+  EventKind.route,
+  EventKind.offset,
+  EventKind.execute,
+  EventKind.rows,
+  EventKind.sleep,
+  EventKind.work,
+  EventKind.timer,
+  EventKind.slow,
 ])
 
 /** In what two rows differ, as bits. Lines of source and numbers of rows do not count. */
@@ -37,7 +37,7 @@ export function differenceBits(a: TraceReader, rowA: number, b: TraceReader, row
   if (a.lane(a.instance(rowA)).name !== b.lane(b.instance(rowB)).name) found |= bits.place
   if (a.lane(a.peer(rowA)).name !== b.lane(b.peer(rowB)).name) found |= bits.place
   // What becomes of a statement bears its text too: that is edited once, where it is sent.
-  if (kind === Kind.query && nameOf(a, rowA) !== nameOf(b, rowB)) found |= bits.name
+  if (kind === EventKind.query && nameOf(a, rowA) !== nameOf(b, rowB)) found |= bits.name
   if (measured.has(kind) && a.value(rowA) !== b.value(rowB)) found |= bits.value
   if (!samePayload(a, rowA, b, rowB)) found |= bits.payload
   return found

@@ -12,63 +12,63 @@
  * leaves all that follows where it was. Stored work is taken up in the course of its request.
  */
 
-import { Kind } from '../trace/format.ts'
+import { EventKind } from '../trace/format.ts'
 import { Handlers } from '../trace/indexes/handlers.ts'
-import { callOf } from '../trace/message-endpoints.ts'
+import { findRequestRow } from '../trace/message-endpoints.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { statementRow } from '../trace/text/describe-event.ts'
 
 /** Kinds that answer one question share a label: reply or fail, rows or refuse. */
 const together = new Map<number, number>([
-  [Kind.arrive, Kind.send],
-  [Kind.fail, Kind.reply],
-  [Kind.reject, Kind.resume],
-  [Kind.confirm, Kind.resume],
-  [Kind.nack, Kind.ack],
-  [Kind.refuse, Kind.rows],
+  [EventKind.arrive, EventKind.send],
+  [EventKind.fail, EventKind.reply],
+  [EventKind.reject, EventKind.resume],
+  [EventKind.confirm, EventKind.resume],
+  [EventKind.nack, EventKind.ack],
+  [EventKind.refuse, EventKind.rows],
 ])
 /** Follow from the row that caused them, whatever code runs. */
 const echoes = new Set<number>([
-  Kind.receive,
-  Kind.accept,
-  Kind.deliver,
-  Kind.requeue,
-  Kind.deadLetter,
-  Kind.route,
-  Kind.offset,
-  Kind.wake,
-  Kind.worked,
-  Kind.fire,
-  Kind.drop,
-  Kind.duplicate,
-  Kind.delay,
-  Kind.start,
+  EventKind.receive,
+  EventKind.accept,
+  EventKind.deliver,
+  EventKind.requeue,
+  EventKind.deadLetter,
+  EventKind.route,
+  EventKind.offset,
+  EventKind.wake,
+  EventKind.worked,
+  EventKind.fire,
+  EventKind.drop,
+  EventKind.duplicate,
+  EventKind.delay,
+  EventKind.start,
 ])
 /** Happen to an instance, not in the course of any work. */
 const fates = new Set<number>([
-  Kind.ready,
-  Kind.crash,
-  Kind.restart,
-  Kind.pause,
-  Kind.unpause,
-  Kind.slow,
-  Kind.unslow,
-  Kind.disconnect,
-  Kind.connect,
-  Kind.assign,
-  Kind.stop,
+  EventKind.ready,
+  EventKind.crash,
+  EventKind.restart,
+  EventKind.pause,
+  EventKind.unpause,
+  EventKind.slow,
+  EventKind.unslow,
+  EventKind.disconnect,
+  EventKind.connect,
+  EventKind.assign,
+  EventKind.stop,
 ])
 /** May come to several instances of a service at once: each finds its own first. */
-const spread = new Set<number>([Kind.deliver, Kind.requeue, Kind.deadLetter])
+const spread = new Set<number>([EventKind.deliver, EventKind.requeue, EventKind.deadLetter])
 /** Told apart by what they are called; what follows from a row is called as that. */
 const named = new Set<number>([
-  Kind.send,
-  Kind.arrive,
-  Kind.publish,
-  Kind.query,
-  Kind.state,
-  Kind.count,
-  Kind.deliver,
+  EventKind.send,
+  EventKind.arrive,
+  EventKind.publish,
+  EventKind.query,
+  EventKind.state,
+  EventKind.count,
+  EventKind.deliver,
 ])
 
 /** Words of two runs as numbers they share. */
@@ -123,19 +123,19 @@ export function* identitiesOf(
 function scopeOf(trace: TraceReader, row: number, handlers: Handlers, lives: Lives): number {
   const kind = trace.kind(row)
   const instance = trace.instance(row)
-  if (fates.has(kind)) return lives.at(instance, kind === Kind.restart)
-  const call = kind === Kind.start ? 0 : callOf(trace, row)
+  if (fates.has(kind)) return lives.at(instance, kind === EventKind.restart)
+  const call = kind === EventKind.start ? 0 : findRequestRow(trace, row)
   if (call !== 0) return call
-  if (kind === Kind.execute || kind === Kind.rows || kind === Kind.refuse)
+  if (kind === EventKind.execute || kind === EventKind.rows || kind === EventKind.refuse)
     return statementRow(trace, row)
   if (echoes.has(kind)) return trace.parent(row)
-  if (kind === Kind.rejoin) return trace.request(row)
-  if (kind === Kind.partition || kind === Kind.heal || kind === Kind.limit) return 0
+  if (kind === EventKind.rejoin) return trace.request(row)
+  if (kind === EventKind.partition || kind === EventKind.heal || kind === EventKind.limit) return 0
   if (trace.lane(instance).kind === 'load') return 0
   const handler = handlers.of(row)
   if (handler === 0) return lives.at(instance, false)
   // A call at the door has no receive: the scope of its handler is the call in both cases.
-  return trace.kind(handler) === Kind.receive ? trace.parent(handler) || handler : handler
+  return trace.kind(handler) === EventKind.receive ? trace.parent(handler) || handler : handler
 }
 
 /** Which life of an instance is going on. */
@@ -208,7 +208,7 @@ class Labels {
     const one = trace.lane(trace.instance(row))
     const other = trace.lane(trace.peer(row))
     const exact = spread.has(kind) || fates.has(kind)
-    const head = kind === Kind.query ? statementHead(name) : name
+    const head = kind === EventKind.query ? statementHead(name) : name
     const label = (text: string, lanes: readonly string[]) =>
       this.#words.of(`${what} ${text} ${lanes.join(' ')}`)
     return [
@@ -221,7 +221,7 @@ class Labels {
 /** What a row is called; a statement as it reads, however it is broken into lines. */
 export function nameOf(trace: TraceReader, row: number): string {
   const name = trace.name(row)
-  return trace.kind(row) === Kind.query ? name.replace(/\s+/g, ' ').trim() : name
+  return trace.kind(row) === EventKind.query ? name.replace(/\s+/g, ' ').trim() : name
 }
 
 /** `insert into orders`, `select from stock`: what stays when the rest of a statement is edited. */

@@ -1,7 +1,7 @@
 /** What a comparison found, in words that the window and the command line share. */
-import { Kind } from '../trace/format.ts'
+import { EventKind } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
-import { counted, grouped, timeText } from '../trace/text/format-value.ts'
+import { formatCount, formatTime, pluralize } from '../trace/text/format-value.ts'
 import { type Alignment, Match, type MatchCode } from './alignment.ts'
 import type { Difference } from './differences.ts'
 import type { Divergence, RowField } from './divergence.ts'
@@ -50,15 +50,16 @@ export function partingText(
   names: { readonly a: string; readonly b: string },
 ): string {
   const { a, b } = alignment
-  if (divergence === null) return `Both runs are the same in all ${counted(a.count, 'event')}.`
+  if (divergence === null) return `Both runs are the same in all ${pluralize(a.count, 'event')}.`
   const { row, ended, fields } = divergence
   if (ended !== null) {
-    return `${names[ended]} ends after ${counted(row - 1, 'event')}, the other goes on.`
+    return `${names[ended]} ends after ${pluralize(row - 1, 'event')}, the other goes on.`
   }
-  const place = (at: number, timeUs: number) => `event ${grouped(at)}, at ${timeText(timeUs)} s`
+  const place = (at: number, timeUs: number) =>
+    `event ${formatCount(at)}, at ${formatTime(timeUs)} s`
   if (row < firstRequest(a)) {
     // Other tables, other code at the top of a file: what comes of it shows in the requests.
-    const start = `They start differently, from event ${grouped(row)} on`
+    const start = `They start differently, from event ${formatCount(row)} on`
     const line = firstRequestParting(alignment)
     if (line < 0) return `${start}, and do the same for every request.`
     const [rowA, rowB] = [alignment.rowA(line), alignment.rowB(line)]
@@ -68,7 +69,7 @@ export function partingText(
   const where = `They part at ${place(row, Math.min(a.time(row), b.time(row)))}`
   // Of another event all the rest is another too.
   if (fields.includes('kind')) return `${where}.`
-  const isStatement = a.kind(row) === Kind.query
+  const isStatement = a.kind(row) === EventKind.query
   const words = fields.map((field) =>
     field === 'name' && isStatement ? 'the statement' : fieldWords[field],
   )
@@ -88,12 +89,12 @@ function firstRequest(trace: TraceReader): number {
 export function countsText({ counts }: Alignment, names: { a: string; b: string }): string {
   const { same, moved, changed, onlyA, onlyB, apart } = counts
   const parts = [
-    `${counted(same, 'event')} the same`,
-    `${grouped(moved)} at another time`,
-    `${grouped(changed)} with other contents`,
-    ...(apart === 0 ? [] : [`${grouped(apart)} in another order`]),
-    `${grouped(onlyA)} only in ${names.a}`,
-    `${grouped(onlyB)} only in ${names.b}`,
+    `${pluralize(same, 'event')} the same`,
+    `${formatCount(moved)} at another time`,
+    `${formatCount(changed)} with other contents`,
+    ...(apart === 0 ? [] : [`${formatCount(apart)} in another order`]),
+    `${formatCount(onlyA)} only in ${names.a}`,
+    `${formatCount(onlyB)} only in ${names.b}`,
   ]
   return parts.join(', ')
 }

@@ -9,7 +9,7 @@
  * A scope comes before what is in it, so that one pass finds whole trees. None of it depends on
  * which run is called A.
  */
-import { Kind } from '../trace/format.ts'
+import { EventKind } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { type Identities, identitiesOf, SharedWords } from './event-identity.ts'
 
@@ -107,7 +107,7 @@ function pairMessages(a: TraceReader, b: TraceReader, { ofA, ofB }: Mates): bool
 function unmatched(trace: TraceReader, mates: Int32Array): Map<string, number[]> {
   const rows = new Map<string, number[]>()
   for (let row = 1; row <= trace.count; row++) {
-    if (mates[row] !== 0 || trace.kind(row) !== Kind.publish) continue
+    if (mates[row] !== 0 || trace.kind(row) !== EventKind.publish) continue
     const topic = trace.name(row)
     const known = rows.get(topic)
     if (known === undefined) rows.set(topic, [row])

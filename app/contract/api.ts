@@ -7,7 +7,7 @@
 
 import { z } from 'zod'
 import type { LabDescription } from '../protocol/lab-description.ts'
-import type { Done, Problem, Progress, RunPosition } from '../protocol/run.ts'
+import type { Problem, Progress, RunDoneReport, RunPosition } from '../protocol/run.ts'
 import {
   baseHash,
   exerciseId,
@@ -17,7 +17,7 @@ import {
   sourceText,
   textHash,
   titled,
-  trusted,
+  uncheckedSchema,
   whichRun,
 } from '../protocol/schemas.ts'
 import type { SqlAnswer } from '../protocol/sql-query.ts'
@@ -48,9 +48,9 @@ const labSummary = titled('LabSummary', {
   /** Ids of the labs it builds on. */
   after: z.array(z.string()),
   /** Null while it is being worked out; then `labChanged` brings it. */
-  description: z.nullable(trusted<LabDescription>('LabDescription')),
+  description: z.nullable(uncheckedSchema<LabDescription>('LabDescription')),
   /** Why it has no description, for a lab whose own files are at fault. */
-  problem: z.nullable(trusted<Problem>('Problem')),
+  problem: z.nullable(uncheckedSchema<Problem>('Problem')),
   progress,
   /** Ids of its exercises that the reader has solved. */
   solved: z.array(z.string()),
@@ -190,7 +190,7 @@ export const methods = {
       at: z.int().nonnegative().nullable(),
       sql: z.string().max(100_000),
     }),
-    result: trusted<SqlAnswer>('SqlAnswer'),
+    result: uncheckedSchema<SqlAnswer>('SqlAnswer'),
     says: 'Asks a finished run of this window in SQL; nothing a query does stays.',
   },
   ...replayMethods,
@@ -240,37 +240,37 @@ export interface Connection {
 /** Event → its payload and when it is sent. Payloads are ours and are not walked at run time. */
 export const events = {
   trace: {
-    payload: trusted<TracePart>('TracePart'),
+    payload: uncheckedSchema<TracePart>('TracePart'),
     says: 'New rows of a running trace; to the window that started the run.',
   },
   progress: {
-    payload: trusted<Progress>('Progress'),
+    payload: uncheckedSchema<Progress>('Progress'),
     says: 'How far a run is; to the window that started it, a few times a second.',
   },
   done: {
-    payload: trusted<Done>('Done'),
+    payload: uncheckedSchema<RunDoneReport>('Done'),
     says: 'A run has ended, well or not; always the last event of a run.',
   },
   runProblem: {
-    payload: trusted<RunProblem>('RunProblem'),
+    payload: uncheckedSchema<RunProblem>('RunProblem'),
     says: 'Why a run did not complete, as soon as it is known; `done` follows and carries it too.',
   },
   ...sweepEvents,
   ...exerciseEvents,
   alive: {
-    payload: trusted<Alive>('Alive'),
+    payload: uncheckedSchema<Alive>('Alive'),
     says: 'Heartbeat of a run: memory, and the event, handler and line it is at.',
   },
   fileSaved: {
-    payload: trusted<FileSaved>('FileSaved'),
+    payload: uncheckedSchema<FileSaved>('FileSaved'),
     says: 'A service edit, a note, or a file of a custom lab was saved or removed; to every window.',
   },
   fileConflict: {
-    payload: trusted<FileConflict>('FileConflict'),
+    payload: uncheckedSchema<FileConflict>('FileConflict'),
     says: 'A save replaced a version other than its `baseHash`, which is kept in `copy`; to every window.',
   },
   labChanged: {
-    payload: trusted<LabSummary>('LabSummary'),
+    payload: uncheckedSchema<LabSummary>('LabSummary'),
     says: "A lab's entry in the catalogue changed: described, edited, reset, or progress made.",
   },
   replayGiven: {
@@ -278,11 +278,11 @@ export const events = {
     says: 'A replay file was opened outside the window: whoever calls `takeReplay` first has it.',
   },
   notice: {
-    payload: trusted<Notice>('Notice'),
+    payload: uncheckedSchema<Notice>('Notice'),
     says: 'Something the reader should know: a damaged file set aside, a disk that is full.',
   },
   connection: {
-    payload: trusted<Connection>('Connection'),
+    payload: uncheckedSchema<Connection>('Connection'),
     says: 'Main was reached, or lost: made in the window itself; a new listener hears the last one.',
   },
 } satisfies Record<string, { payload: z.ZodType; says: string }>

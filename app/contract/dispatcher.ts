@@ -2,7 +2,7 @@
 import type { z } from 'zod'
 import { type Event, type Method, methodNames, methods, type Payload, type Result } from './api.ts'
 import type { Answer } from './client.ts'
-import { fail, failureOf } from './errors.ts'
+import { createError, failureOf } from './errors.ts'
 
 /** Sends an event. */
 export type Emit = <E extends Event>(event: E, payload: Payload<E>) => void
@@ -82,10 +82,14 @@ async function answer(
 ): Promise<Answer> {
   try {
     const known = methodNames.find((name) => name === method)
-    if (known === undefined) throw fail('invalid', `There is no method ${shown(method)}.`)
+    if (known === undefined) throw createError('invalid', `There is no method ${shown(method)}.`)
     const checked = methods[known].params.safeParse(params)
     if (!checked.success) {
-      throw fail('invalid', `${known} was called with ${first(checked.error)}.`, shown(params))
+      throw createError(
+        'invalid',
+        `${known} was called with ${first(checked.error)}.`,
+        shown(params),
+      )
     }
     // One method's checked parameters are that method's; the compiler can't follow the name.
     const handle = handlers[known] as (params: unknown, caller: Caller) => unknown

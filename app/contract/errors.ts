@@ -29,7 +29,7 @@ export class OrreryError extends Error {
 }
 
 /** Makes an {@link OrreryError}. */
-export function fail(code: Failure['code'], message: string, detail = ''): OrreryError {
+export function createError(code: Failure['code'], message: string, detail = ''): OrreryError {
   return new OrreryError({ code, message, detail })
 }
 

@@ -9,7 +9,7 @@ import {
   progress,
   sourceText,
   titled,
-  trusted,
+  uncheckedSchema,
 } from '../protocol/schemas.ts'
 import type { SweepProgress } from '../protocol/sweep.ts'
 
@@ -57,7 +57,7 @@ export const exerciseMethods = {
   exerciseSolution: {
     params: z.strictObject(which),
     result: z.object({
-      changes: z.array(trusted<Change>('Change')),
+      changes: z.array(uncheckedSchema<Change>('Change')),
       /** To the question its task ends with, Markdown; empty where there is none. */
       answer: z.string(),
     }),
@@ -73,11 +73,11 @@ export const exerciseMethods = {
 /** Events of exercises. */
 export const exerciseEvents = {
   judging: {
-    payload: trusted<SweepProgress>('SweepProgress'),
+    payload: uncheckedSchema<SweepProgress>('SweepProgress'),
     says: 'How many runs of an answer are made; to the window that asked, a few times a second.',
   },
   judged: {
-    payload: trusted<Judged>('Judged'),
+    payload: uncheckedSchema<Judged>('Judged'),
     says: 'What is said of an answer, with the run that speaks against it; always the last event.',
   },
 }

@@ -1,6 +1,6 @@
 /** The part of the contract that is about finding. */
 import { z } from 'zod'
-import { labId, trusted, variantId } from '../protocol/schemas.ts'
+import { labId, uncheckedSchema, variantId } from '../protocol/schemas.ts'
 import type { Place } from '../search/lab-documents.ts'
 import type { Hit } from '../search/search-index.ts'
 
@@ -15,7 +15,7 @@ export const findMethods = {
       shown: z.strictObject({ variant: variantId, file: z.string().max(200) }).optional(),
     }),
     result: z.object({
-      hits: z.array(trusted<Hit<Place>>('Hit')),
+      hits: z.array(uncheckedSchema<Hit<Place>>('Hit')),
       /** False while labs are still being read, just after the start: ask again. */
       isWhole: z.boolean(),
     }),

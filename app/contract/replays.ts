@@ -1,6 +1,6 @@
 /** Calls about kept runs: replay files in the data folder, or from wherever the reader has them. */
 import { z } from 'zod'
-import { titled, trusted } from '../protocol/schemas.ts'
+import { titled, uncheckedSchema } from '../protocol/schemas.ts'
 import { type Replay, replayCharacters } from '../replay/replay.ts'
 import { at } from './history.ts'
 
@@ -53,7 +53,7 @@ export const replayMethods = {
   },
   readReplay: {
     params: z.union([z.strictObject({ text }), z.strictObject({ file }), z.strictObject({ at })]),
-    result: z.object({ replay: trusted<Replay>('Replay'), labChanged: z.boolean() }),
+    result: z.object({ replay: uncheckedSchema<Replay>('Replay'), labChanged: z.boolean() }),
     says: 'What a replay file, or a run of another day, says, checked against the lab; a sentence of why it can’t be run.',
   },
   takeReplay: {

@@ -1,6 +1,6 @@
 /** The part of the contract that is about searches for what breaks. */
 import { z } from 'zod'
-import { trusted, whichRun } from '../protocol/schemas.ts'
+import { uncheckedSchema, whichRun } from '../protocol/schemas.ts'
 import type { SweepDone, SweepProgress } from '../protocol/sweep.ts'
 
 const few = z.int().min(1).max(8)
@@ -32,11 +32,11 @@ export const sweepMethods = {
 /** Events of searches. */
 export const sweepEvents = {
   sweepProgress: {
-    payload: trusted<SweepProgress>('SweepProgress'),
+    payload: uncheckedSchema<SweepProgress>('SweepProgress'),
     says: 'How far a search is; to the window that started it, a few times a second.',
   },
   sweepDone: {
-    payload: trusted<SweepDone>('SweepDone'),
+    payload: uncheckedSchema<SweepDone>('SweepDone'),
     says: 'What a search has found, also when it was stopped; always its last event.',
   },
 }

@@ -1,7 +1,7 @@
 /** What the engine needs of the databases of a run; implemented in `app/postgres`. */
-import type { Remark } from '../protocol/run.ts'
+import type { RunWarning } from '../protocol/run.ts'
 import type { Instance } from './instances/instance.ts'
-import type { Event, Held } from './scheduler/event.ts'
+import type { Held, ScheduledEvent } from './scheduler/event.ts'
 
 /** Whose tables an instance works with: its service's, or its own. */
 export const keeperOf = ({ name, service }: Instance): string =>
@@ -27,13 +27,13 @@ export interface Health {
 /** Events of the databases, and what a crash means to them. */
 export interface Databases {
   /** A statement reaches its database. */
-  onStatement(event: Event): boolean
+  onStatement(event: ScheduledEvent): boolean
   /** A database is done with a statement. */
-  onFinished(event: Event): boolean
+  onFinished(event: ScheduledEvent): boolean
   /** An answer reaches the instance that asked. */
-  onAnswer(event: Event): boolean
+  onAnswer(event: ScheduledEvent): boolean
   /** The news of a closed connection reaches the database. */
-  onGone(event: Event): boolean
+  onGone(event: ScheduledEvent): boolean
   /** An instance died: its connections close, behind what it has sent. */
   disconnect(instance: Instance, row: number): void
   /** How a database fares; undefined where none has this name. */
@@ -47,5 +47,5 @@ export interface Databases {
   /** Whether this instance waits to take over from another, as a standby may until the end. */
   standsBy(instance: Instance): boolean
   /** What to tell of a run that has ended at this time, µs. */
-  remarks(endUs: number): Remark[]
+  remarks(endUs: number): RunWarning[]
 }

@@ -6,7 +6,7 @@ import type { Databases } from './database-port.ts'
 import type { Instance } from './instances/instance.ts'
 import type { RunRecorder } from './recording/recorder.ts'
 import type { Agenda } from './scheduler/scheduler.ts'
-import type { Run } from './simulation-context.ts'
+import type { SimulationContext } from './simulation-context.ts'
 
 /** A service of the run. */
 export interface ServicePlan {
@@ -45,7 +45,7 @@ export interface SimulationPorts {
   readonly header: Float64Array
   /** The realm's own `then`, before it was wrapped. */
   readonly nativeThen: typeof Promise.prototype.then
-  readonly databases: ((sim: Run) => Databases) | null
+  readonly databases: ((sim: SimulationContext) => Databases) | null
   /** Where in the learner's files an error comes from. */
   readonly locate: (error: unknown) => { file?: string; line?: number }
 }

@@ -4,7 +4,7 @@ import type { Deployment } from './instances/deployment.ts'
 import type { Instance } from './instances/instance.ts'
 import type { Metrics } from './metrics/metrics.ts'
 import type { Network } from './network/network.ts'
-import type { Decision, Over } from './network/retransmission.ts'
+import type { Over, SendOutcome } from './network/retransmission.ts'
 import type { RunRecorder } from './recording/recorder.ts'
 import type { Agenda } from './scheduler/scheduler.ts'
 
@@ -37,7 +37,7 @@ export interface PlainError {
 }
 
 /** The run: its time, its trace, its network, and who is in it. */
-export interface Run extends Journal {
+export interface SimulationContext extends Journal {
   readonly seed: number
   readonly agenda: Agenda
   readonly recorder: RunRecorder
@@ -56,7 +56,7 @@ export interface Run extends Journal {
     request: number,
     over?: Over,
     isConfirmation?: boolean,
-  ) => Decision
+  ) => SendOutcome
   /** The instance whose code runs; null between. */
   current: Instance | null
   /** Says whose code runs next, for events that find that out themselves. */

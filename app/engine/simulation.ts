@@ -5,12 +5,12 @@
 import type { Limits } from '../protocol/limits.ts'
 import type { Problem } from '../protocol/run.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
-import { actions } from './action-handlers.ts'
+import { actionHandlers } from './action-handlers.ts'
 import { Messaging } from './broker/simulated-broker.ts'
 import type { Databases } from './database-port.ts'
 import { CrashPoints } from './faults/crash.ts'
 import { CrashRows } from './faults/crash-at-event.ts'
-import { type Orders, ordersOf } from './faults/reordering.ts'
+import { type DeliveryReorderer, ordersOf } from './faults/reordering.ts'
 import { networkOf, scheduleFaults } from './faults/schedule-faults.ts'
 import { Deployment } from './instances/deployment.ts'
 import type { Call, Instance } from './instances/instance.ts'
@@ -25,15 +25,15 @@ import type { RunRecorder } from './recording/recorder.ts'
 import { CallPool } from './rpc/call-pool.ts'
 import { goOn } from './rpc/coroutines.ts'
 import { outcomesOf } from './rpc/send-response.ts'
-import type { Event } from './scheduler/event.ts'
+import type { ScheduledEvent } from './scheduler/event.ts'
 import { Agenda } from './scheduler/scheduler.ts'
 import { headerFields, type Plan, type SimulationPorts } from './simulation-config.ts'
-import type { PlainError, Run } from './simulation-context.ts'
+import type { PlainError, SimulationContext } from './simulation-context.ts'
 import { Failures } from './user-errors.ts'
 import { Warnings } from './warnings.ts'
 
-/** The state of a run, and its loop over the agenda. What its parts use is told in {@link Run}. */
-export class Simulation implements Run {
+/** The state of a run, and its loop over the agenda. What its parts use is told in {@link SimulationContext}. */
+export class Simulation implements SimulationContext {
   readonly seed: number
   readonly endUs: number
   readonly agenda: Agenda
@@ -45,7 +45,7 @@ export class Simulation implements Run {
   readonly deployment = new Deployment()
   readonly nativeThen: typeof Promise.prototype.then
   readonly calls: CallPool
-  readonly carry: Run['carry']
+  readonly carry: SimulationContext['carry']
   readonly crashPoints: CrashPoints
   readonly crashRows: CrashRows
   /** Null in a run nobody will look at. */
@@ -55,7 +55,7 @@ export class Simulation implements Run {
   readonly lateRequests = new LateRequests()
   readonly triggeredFaults = new Set<Fault>()
   /** Who holds back what is to be overtaken; null when nothing is. */
-  orders: Orders | null
+  orders: DeliveryReorderer | null
   budgets: Plan['budgets']
   current: Instance | null = null
   span = 0
@@ -139,13 +139,13 @@ export class Simulation implements Run {
     return ran
   }
 
-  #act(event: Event): boolean {
+  #act(event: ScheduledEvent): boolean {
     const header = this.#header
     header[headerFields.events] = this.events
     header[headerFields.timeUs] = event.time
     header[headerFields.loop] = 0
     if (this.current !== null) header[headerFields.lane] = this.current.lane
-    return actions[event.action]!(this, event)
+    return actionHandlers[event.action]!(this, event)
   }
 
   enter(instance: Instance, span: number, request: number): void {

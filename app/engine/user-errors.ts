@@ -1,10 +1,10 @@
 /** Errors of the learner's code: made plain data, located, counted. */
 import type { Problem } from '../protocol/run.ts'
-import { Kind } from '../trace/format.ts'
+import { EventKind } from '../trace/format.ts'
 import { toText } from '../trace/text/safe-to-string.ts'
 import type { Instance } from './instances/instance.ts'
 import type { SimulationPorts } from './simulation-config.ts'
-import type { PlainError, Run } from './simulation-context.ts'
+import type { PlainError, SimulationContext } from './simulation-context.ts'
 
 /** A problem and how often it came; `thrown`: by a handler, so that its caller knows of it. */
 export type CountedProblem = Problem & { count: number; thrown: boolean }
@@ -16,7 +16,8 @@ const nodeExitNote =
   ' (Node.js would exit on this unhandled error, but the simulated instance keeps running)'
 
 /** A run as its failures see it. */
-interface FailingRun extends Pick<Run, 'span' | 'request' | 'record' | 'payload' | 'recorder'> {
+interface FailingRun
+  extends Pick<SimulationContext, 'span' | 'request' | 'record' | 'payload' | 'recorder'> {
   /** What the dying throw nobody hears. */
   readonly crashRows: { holds(instance: Instance): boolean }
 }
@@ -43,7 +44,7 @@ export class Failures {
     if (instance !== null && sim.crashRows.holds(instance)) return problem
     const lane = instance?.lane ?? 0
     const line = problem.line ?? 0
-    sim.record(Kind.uncaught, lane, 0, 0, line, sim.span, sim.request, 0)
+    sim.record(EventKind.uncaught, lane, 0, 0, line, sim.span, sim.request, 0)
     sim.payload({ message: problem.message })
     const reported = exitsNode ? { ...problem, message: problem.message + nodeExitNote } : problem
     this.#note(reported, false)

@@ -1,9 +1,9 @@
 /** What an answer to an exercise comes to, in numbers. */
-import type { ExerciseVerdict, Measured } from '../protocol/exercise.ts'
+import type { ExerciseVerdict, TargetMeasurement } from '../protocol/exercise.ts'
 import type { Exercise, Run, Target } from '../sdk/orrery.d.ts'
 
 /** Measures a finished run; what can't be measured in it is left out. */
-export function measuredIn({ targets = [] }: Exercise, run: Run): readonly Measured[] {
+export function measuredIn({ targets = [] }: Exercise, run: Run): readonly TargetMeasurement[] {
   return targets.flatMap(({ measure, title, unit = '', ...limit }) => {
     const value = measuredBy(measure, run)
     return value === null ? [] : [{ title, unit, value, ...limit }]
@@ -21,7 +21,10 @@ function measuredBy(measure: Target['measure'], run: Run): number | null {
 }
 
 /** Of two results the worse one, target by target. */
-export function worseOf(one: readonly Measured[], other: readonly Measured[]): readonly Measured[] {
+export function worseOf(
+  one: readonly TargetMeasurement[],
+  other: readonly TargetMeasurement[],
+): readonly TargetMeasurement[] {
   const titles = new Set([...one, ...other].map(({ title }) => title))
   return [...titles].map((title) => {
     const [a, b] = [one, other].map((all) => all.find((it) => it.title === title))
@@ -31,7 +34,7 @@ export function worseOf(one: readonly Measured[], other: readonly Measured[]): r
 }
 
 /** Whether the first comes nearer to the target, or is further beyond it. */
-export function isBetter(one: Measured, other: Measured): boolean {
+export function isBetter(one: TargetMeasurement, other: TargetMeasurement): boolean {
   return one.atLeast === undefined ? one.value < other.value : one.value > other.value
 }
 
@@ -42,10 +45,13 @@ export function isBetter(one: Measured, other: Measured): boolean {
 export function bestOf(
   answers: readonly Pick<ExerciseVerdict, 'solved' | 'measured'>[],
   title: string,
-): Measured | null {
+): TargetMeasurement | null {
   return answers
     .flatMap(({ solved, measured }) => (solved ? measured.filter((it) => it.title === title) : []))
-    .reduce<Measured | null>((best, it) => (best === null || isBetter(it, best) ? it : best), null)
+    .reduce<TargetMeasurement | null>(
+      (best, it) => (best === null || isBetter(it, best) ? it : best),
+      null,
+    )
 }
 
 /** Whether a result is enough. */
@@ -53,6 +59,6 @@ export function isReached({
   value,
   atMost = Number.POSITIVE_INFINITY,
   atLeast = Number.NEGATIVE_INFINITY,
-}: Measured): boolean {
+}: TargetMeasurement): boolean {
   return value <= atMost && value >= atLeast
 }

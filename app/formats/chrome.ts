@@ -4,10 +4,10 @@
  * span, an arrow for each message, counters for what waits. Times are µs, as they are.
  */
 
-import { Kind, type Lane } from '../trace/format.ts'
+import { EventKind, type Lane } from '../trace/format.ts'
 import { Queues } from '../trace/indexes/in-flight.ts'
 import type { TraceReader } from '../trace/reader.ts'
-import { whatHappened } from '../trace/text/describe-event.ts'
+import { describeEventDetail } from '../trace/text/describe-event.ts'
 import { toJson } from './json.ts'
 import { listed, type RunHead } from './otlp.ts'
 import { type Spans, spansOf } from './spans.ts'
@@ -126,12 +126,12 @@ function* marks(subject: Subject): Generator<TraceEvent> {
   const { trace, spans, processes } = subject
   for (let row = 1; row <= trace.count; row++) {
     const kind = trace.kind(row)
-    if (kind !== Kind.log && kind !== Kind.state && kind < Kind.crash) continue
+    if (kind !== EventKind.log && kind !== EventKind.state && kind < EventKind.crash) continue
     const lane = trace.instance(row)
     const handler = spans.byRow.get(spans.handlers.of(row))
     const own = handler?.lane === lane && handler.endUs >= trace.time(row)
     const place = own ? placeOf(subject, handler.row) : { pid: processes.get(lane)!, tid: lane + 1 }
-    const args = { row, what: whatHappened(trace, row) }
+    const args = { row, what: describeEventDetail(trace, row) }
     const name = trace.kindName(row)
     yield { ph: 'i', s: 't', cat: 'mark', name, ...place, ts: trace.time(row), args }
   }
@@ -173,7 +173,12 @@ function* counters({ trace, spans, processes }: Subject): Generator<TraceEvent> 
 /** Where a counter begins: what is not there yet needs no word. */
 const nothing = '0 0'
 
-const movesBacklog = new Set<number>([Kind.accept, Kind.deliver, Kind.requeue, Kind.deadLetter])
+const movesBacklog = new Set<number>([
+  EventKind.accept,
+  EventKind.deliver,
+  EventKind.requeue,
+  EventKind.deadLetter,
+])
 
 function changed(last: Map<string, string>, key: string, value: string): boolean {
   if ((last.get(key) ?? nothing) === value) return false

@@ -3,9 +3,9 @@
  * carries the ids of the span it was written in, as the trace's own file has them.
  */
 
-import { Kind } from '../trace/format.ts'
+import { EventKind } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
-import { whatHappened } from '../trace/text/describe-event.ts'
+import { describeEventDetail } from '../trace/text/describe-event.ts'
 import { spanId } from '../trace/traceparent.ts'
 import { toJson } from './json.ts'
 import {
@@ -41,24 +41,24 @@ export function* otlpLogsPieces(trace: TraceReader, head: RunHead): Generator<st
 function* told(trace: TraceReader): Generator<number> {
   for (let row = 1; row <= trace.count; row++) {
     const kind = trace.kind(row)
-    if (kind === Kind.log || kind >= Kind.crash) yield row
+    if (kind === EventKind.log || kind >= EventKind.crash) yield row
   }
 }
 
 /** What is no error: a lab's own lines, and what mends. */
 const quiet = new Set<number>([
-  Kind.log,
-  Kind.restart,
-  Kind.heal,
-  Kind.unpause,
-  Kind.unslow,
-  Kind.connect,
-  Kind.launch,
-  Kind.drain,
-  Kind.stop,
-  Kind.obeyed,
+  EventKind.log,
+  EventKind.restart,
+  EventKind.heal,
+  EventKind.unpause,
+  EventKind.unslow,
+  EventKind.connect,
+  EventKind.launch,
+  EventKind.drain,
+  EventKind.stop,
+  EventKind.obeyed,
 ])
-const errors = new Set<number>([Kind.crash, Kind.uncaught, Kind.limit])
+const errors = new Set<number>([EventKind.crash, EventKind.uncaught, EventKind.limit])
 
 function recordOf(trace: TraceReader, run: MarkedRun, spans: Spans, row: number) {
   const kind = trace.kind(row)
@@ -73,7 +73,7 @@ function recordOf(trace: TraceReader, run: MarkedRun, spans: Spans, row: number)
     observedTimeUnixNano: nanoseconds(trace.time(row)),
     severityNumber,
     severityText,
-    body: { stringValue: whatHappened(trace, row, 10_000) || trace.kindName(row) },
+    body: { stringValue: describeEventDetail(trace, row, 10_000) || trace.kindName(row) },
     attributes: keyValues({
       'orrery.row': row,
       'orrery.kind': trace.kindName(row),

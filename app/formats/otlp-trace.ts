@@ -1,6 +1,6 @@
 /** A trace as OTLP/JSON: an ExportTraceServiceRequest, as collectors and Jaeger import it. */
 
-import { Kind } from '../trace/format.ts'
+import { EventKind } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { spanId } from '../trace/traceparent.ts'
 import { toJson } from './json.ts'
@@ -81,14 +81,14 @@ function spanOf(subject: Subject, span: Span) {
 function conventionsOf(trace: TraceReader, { row, endRow, lane }: Span): Attributes {
   const name = trace.name(row)
   switch (trace.kind(row)) {
-    case Kind.send:
+    case EventKind.send:
       return rpc(trace.lane(trace.peer(row)).service, name)
-    case Kind.arrive:
-    case Kind.receive:
+    case EventKind.arrive:
+    case EventKind.receive:
       return rpc(trace.lane(lane).service, name)
-    case Kind.publish:
+    case EventKind.publish:
       return messaging(name, 'send')
-    case Kind.deliver: {
+    case EventKind.deliver: {
       const { id } = (trace.payload(row) ?? {}) as { id?: unknown }
       return {
         ...messaging(name, 'process'),
@@ -96,8 +96,8 @@ function conventionsOf(trace: TraceReader, { row, endRow, lane }: Span): Attribu
         'orrery.attempt': trace.value(row),
       }
     }
-    case Kind.query: {
-      const answered = endRow !== 0 && trace.kind(endRow) === Kind.rows
+    case EventKind.query: {
+      const answered = endRow !== 0 && trace.kind(endRow) === EventKind.rows
       return {
         'db.system.name': 'postgresql',
         'db.query.text': name,
@@ -130,9 +130,19 @@ function linksOf({ run, spans }: Subject, { role, parent, link }: Span) {
   })
 }
 
-const ofCode = new Set<number>([Kind.log, Kind.state, Kind.start, Kind.uncaught])
-const ofMessages = new Set<number>([Kind.drop, Kind.duplicate, Kind.delay])
-const failures = new Set<number>([Kind.fail, Kind.nack, Kind.reject, Kind.refuse])
+const ofCode = new Set<number>([
+  EventKind.log,
+  EventKind.state,
+  EventKind.start,
+  EventKind.uncaught,
+])
+const ofMessages = new Set<number>([EventKind.drop, EventKind.duplicate, EventKind.delay])
+const failures = new Set<number>([
+  EventKind.fail,
+  EventKind.nack,
+  EventKind.reject,
+  EventKind.refuse,
+])
 
 function eventRows(trace: TraceReader, { all, byRow, handlers }: Spans): Map<number, number[]> {
   const events = new Map<number, number[]>()
@@ -158,7 +168,7 @@ function eventRows(trace: TraceReader, { all, byRow, handlers }: Spans): Map<num
 
 function eventOf(trace: TraceReader, row: number) {
   const kind = trace.kind(row)
-  const isFailure = failures.has(kind) || kind === Kind.uncaught
+  const isFailure = failures.has(kind) || kind === EventKind.uncaught
   return {
     timeUnixNano: nanoseconds(trace.time(row)),
     // OpenTelemetry's word, which viewers look for.
@@ -181,6 +191,6 @@ function exception(trace: TraceReader, row: number): Attributes {
 function textOf(trace: TraceReader, row: number): string | undefined {
   const payload = trace.payload(row)
   const text = typeof payload === 'string' ? payload : payload === undefined ? '' : toJson(payload)
-  const told = trace.kind(row) === Kind.state ? `${trace.name(row)} = ${text}` : text
+  const told = trace.kind(row) === EventKind.state ? `${trace.name(row)} = ${text}` : text
   return told === '' ? undefined : told
 }

@@ -7,9 +7,9 @@
  *   client          ├─ query ──── rows ┤
  */
 
-import { endsLife, Kind } from '../trace/format.ts'
+import { EventKind, endsLife } from '../trace/format.ts'
 import { Handlers } from '../trace/indexes/handlers.ts'
-import { callOf } from '../trace/message-endpoints.ts'
+import { findRequestRow } from '../trace/message-endpoints.ts'
 import type { TraceReader } from '../trace/reader.ts'
 
 /** One span. Rows are trace rows, times virtual µs. */
@@ -48,30 +48,35 @@ export interface Spans {
 }
 
 const endings = new Set<number>([
-  Kind.reply,
-  Kind.fail,
-  Kind.ack,
-  Kind.nack,
-  Kind.resume,
-  Kind.reject,
-  Kind.confirm,
-  Kind.rows,
-  Kind.refuse,
-  Kind.worked,
-  Kind.wake,
+  EventKind.reply,
+  EventKind.fail,
+  EventKind.ack,
+  EventKind.nack,
+  EventKind.resume,
+  EventKind.reject,
+  EventKind.confirm,
+  EventKind.rows,
+  EventKind.refuse,
+  EventKind.worked,
+  EventKind.wake,
 ])
-const failures = new Set<number>([Kind.fail, Kind.nack, Kind.reject, Kind.refuse])
+const failures = new Set<number>([
+  EventKind.fail,
+  EventKind.nack,
+  EventKind.reject,
+  EventKind.refuse,
+])
 const roles: Partial<Record<number, Span['role']>> = {
-  [Kind.arrive]: 'server',
-  [Kind.receive]: 'server',
-  [Kind.deliver]: 'consumer',
-  [Kind.send]: 'client',
-  [Kind.query]: 'client',
-  [Kind.publish]: 'producer',
-  [Kind.fire]: 'internal',
-  [Kind.rejoin]: 'internal',
-  [Kind.work]: 'internal',
-  [Kind.sleep]: 'internal',
+  [EventKind.arrive]: 'server',
+  [EventKind.receive]: 'server',
+  [EventKind.deliver]: 'consumer',
+  [EventKind.send]: 'client',
+  [EventKind.query]: 'client',
+  [EventKind.publish]: 'producer',
+  [EventKind.fire]: 'internal',
+  [EventKind.rejoin]: 'internal',
+  [EventKind.work]: 'internal',
+  [EventKind.sleep]: 'internal',
 }
 
 /**
@@ -102,7 +107,7 @@ export function spansOf(trace: TraceReader): Spans {
 }
 
 /** No row ends the code of a timer, or of stored work that is taken up again. */
-const isEndless = (kind: number) => kind === Kind.fire || kind === Kind.rejoin
+const isEndless = (kind: number) => kind === EventKind.fire || kind === EventKind.rejoin
 
 function begin(
   trace: TraceReader,
@@ -134,19 +139,19 @@ function begin(
 }
 
 function nameOf(trace: TraceReader, row: number): string {
-  if (trace.kind(row) === Kind.fire) return 'timer'
-  if (trace.kind(row) === Kind.rejoin) return 'stored work'
+  if (trace.kind(row) === EventKind.fire) return 'timer'
+  if (trace.kind(row) === EventKind.rejoin) return 'stored work'
   return trace.name(row) || trace.kindName(row)
 }
 
 /** The span behind an arrival: a send or publish, who set a request's timer, or who stored it. */
 function causeOf(trace: TraceReader, handlers: Handlers, row: number): number {
   let at = trace.parent(row)
-  if (trace.kind(row) === Kind.fire) return trace.request(row) === 0 ? 0 : handlers.of(at)
-  if (trace.kind(row) === Kind.rejoin) return handlers.of(trace.value(row))
+  if (trace.kind(row) === EventKind.fire) return trace.request(row) === 0 ? 0 : handlers.of(at)
+  if (trace.kind(row) === EventKind.rejoin) return handlers.of(trace.value(row))
   for (let hops = 0; at !== 0 && hops < 4; at = trace.parent(at), hops++) {
     const kind = trace.kind(at)
-    if (kind === Kind.send || kind === Kind.publish) return at
+    if (kind === EventKind.send || kind === EventKind.publish) return at
   }
   // A load that calls at the door leaves from nowhere.
   return 0
@@ -156,17 +161,18 @@ function causeOf(trace: TraceReader, handlers: Handlers, row: number): number {
 function beginningOf(trace: TraceReader, handlers: Handlers, row: number): number {
   const parent = trace.parent(row)
   switch (trace.kind(row)) {
-    case Kind.reply:
-    case Kind.fail:
-    case Kind.ack:
-    case Kind.nack:
+    case EventKind.reply:
+    case EventKind.fail:
+    case EventKind.ack:
+    case EventKind.nack:
       return handlers.of(row)
-    case Kind.resume:
-    case Kind.reject: {
-      if (parent === 0) return callOf(trace, row)
+    case EventKind.resume:
+    case EventKind.reject: {
+      if (parent === 0) return findRequestRow(trace, row)
       const callee = handlers.of(parent)
-      const answered = trace.kind(parent) === Kind.reply || trace.kind(parent) === Kind.fail
-      return answered && callee !== 0 ? trace.parent(callee) : callOf(trace, row)
+      const answered =
+        trace.kind(parent) === EventKind.reply || trace.kind(parent) === EventKind.fail
+      return answered && callee !== 0 ? trace.parent(callee) : findRequestRow(trace, row)
     }
     default:
       return ancestor(trace, row)
@@ -178,7 +184,12 @@ function ancestor(trace: TraceReader, row: number): number {
   let at = trace.parent(row)
   for (let hops = 0; at !== 0 && hops < 4; at = trace.parent(at), hops++) {
     const kind = trace.kind(at)
-    const begins = [Kind.query, Kind.publish, Kind.work, Kind.sleep] as readonly number[]
+    const begins = [
+      EventKind.query,
+      EventKind.publish,
+      EventKind.work,
+      EventKind.sleep,
+    ] as readonly number[]
     if (begins.includes(kind)) return at
   }
   return 0

@@ -10,7 +10,7 @@ import {
   versionsOf,
 } from './lab-files.ts'
 import { chaptersOf, readingOrder } from './reading-order.ts'
-import { instead, listed, nearest } from './suggestions.ts'
+import { formatList, nearest, suggestAlternatives } from './suggestions.ts'
 
 const files = {
   'note.md': '',
@@ -143,8 +143,8 @@ test('names: the nearest is offered, a far one is not', () => {
   expect(nearest('naiev', ['pattern', 'naive'])).toBe('naive')
   expect(nearest('outbox', ['load-balancer', 'transactional-outbox'])).toBe('transactional-outbox')
   expect(nearest('zzzz', ['pattern', 'naive'])).toBeUndefined()
-  expect(listed(['a', 'b', 'c'])).toBe('a, b and c')
-  expect(instead('x', [])).toBe('there are none.')
+  expect(formatList(['a', 'b', 'c'])).toBe('a, b and c')
+  expect(suggestAlternatives('x', [])).toBe('there are none.')
 })
 
 test('order: a chapter begins with what most labs build on', () => {

@@ -1,6 +1,6 @@
 /** Which files of a lab's folder make up which variant. Paths are relative, with `/`. */
 import { firstVersion } from '../trace/target-names.ts'
-import { listed } from './suggestions.ts'
+import { formatList } from './suggestions.ts'
 
 /** Path in the lab's folder (`services/order.ts`) → text. */
 export type Files = Readonly<Record<string, string>>
@@ -85,7 +85,7 @@ export function describeUnusedEdits(files: Files, edited: Files): readonly strin
     .map(
       (name) =>
         `${name} in your workspace is not used because it matches no service. ` +
-        `The service files are ${listed(services)}.`,
+        `The service files are ${formatList(services)}.`,
     )
 }
 
@@ -115,13 +115,13 @@ export function folderProblems(files: Files): readonly string[] {
       if (first !== name && !(first in services))
         problems.push(`${path} is a version of ${first}, which is missing.`)
       if (folderOf(path) !== 'services' && !(name in services)) {
-        const names = listed(Object.keys(services))
+        const names = formatList(Object.keys(services))
         problems.push(`${path} takes the place of no service: services/ has ${names}.`)
       }
     } else if (!labParts.some((part) => path === part || path === findMiscased(files, part))) {
       problems.push(
         `${path} has no place in a lab: beside services/ and variants are only ` +
-          `${listed(labParts)}, and files are named in lower case with dashes.`,
+          `${formatList(labParts)}, and files are named in lower case with dashes.`,
       )
     }
   }

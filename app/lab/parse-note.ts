@@ -1,7 +1,7 @@
 /** Reads a lab's note: its head, its live blocks, the footnotes it refers to, its length. */
 import { type FrontMatter, type Item, parseFrontMatter } from './front-matter.ts'
 import { type Parsed, parsed } from './parse-result.ts'
-import { instead } from './suggestions.ts'
+import { suggestAlternatives } from './suggestions.ts'
 
 /** A section of a course that a lab covers. */
 export interface Source {
@@ -63,7 +63,8 @@ export function parseNote(text: string): Parsed<Note> {
   const { head, body, bodyLine } = headed.value
   const problems: string[] = []
   for (const key of head.keys()) {
-    if (!keys.includes(key)) problems.push(`unknown key "${key}": ${instead(key, keys)}`)
+    if (!keys.includes(key))
+      problems.push(`unknown key "${key}": ${suggestAlternatives(key, keys)}`)
   }
   const blocks = readBlocks(body, bodyLine, problems)
   const prose = proseOf(body)
@@ -169,7 +170,7 @@ function readBlocks(body: string, bodyLine: number, problems: string[]): readonl
     const [, name, rest] = match as unknown as [string, string, string]
     const at = `line ${bodyLine + index}`
     if (!names.includes(name)) {
-      problems.push(`${at}: no block is called "${name}": ${instead(name, names)}`)
+      problems.push(`${at}: no block is called "${name}": ${suggestAlternatives(name, names)}`)
       continue
     }
     const block = name as Block['name']
@@ -182,7 +183,9 @@ function readBlocks(body: string, bodyLine: number, problems: string[]): readonl
     for (const key of settings.keys()) {
       const valid = blockSettings[block]
       if (!valid.includes(key)) {
-        problems.push(`${at}: {${block}} has no setting "${key}": ${instead(key, valid)}`)
+        problems.push(
+          `${at}: {${block}} has no setting "${key}": ${suggestAlternatives(key, valid)}`,
+        )
       }
     }
     blocks.push({ name: block, settings, line: bodyLine + index })

@@ -1,7 +1,7 @@
 /** The order in which labs are read: what a lab builds on comes before it. */
 
 import { type Parsed, parsed } from './parse-result.ts'
-import { instead } from './suggestions.ts'
+import { suggestAlternatives } from './suggestions.ts'
 
 /** The chapters, in reading order. */
 export const chapters = [
@@ -40,11 +40,15 @@ export function readingOrder<T extends Placed>(labs: readonly T[]): Parsed<reado
   const ids = labs.map((lab) => lab.id)
   for (const { id, chapter, after } of labs) {
     if (!(chapters as readonly string[]).includes(chapter)) {
-      problems.push(`${id}: no chapter is called "${chapter}": ${instead(chapter, chapters)}`)
+      problems.push(
+        `${id}: no chapter is called "${chapter}": ${suggestAlternatives(chapter, chapters)}`,
+      )
     }
     for (const other of after) {
       if (!ids.includes(other)) {
-        problems.push(`${id}: comes after "${other}", which is no lab: ${instead(other, ids)}`)
+        problems.push(
+          `${id}: comes after "${other}", which is no lab: ${suggestAlternatives(other, ids)}`,
+        )
       }
     }
   }

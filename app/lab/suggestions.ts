@@ -1,7 +1,7 @@
 /** Sentences that refuse a name and tell the valid ones. */
 
 /** `a, b and c`, for sentences. */
-export function listed(words: readonly string[]): string {
+export function formatList(words: readonly string[]): string {
   if (words.length < 2) return words.join('')
   return `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`
 }
@@ -46,9 +46,9 @@ function editDistance(a: string, b: string): number {
 }
 
 /** `there are a and b. Did you mean a?`: the second half of a sentence that refuses a name. */
-export function instead(word: string, words: readonly string[]): string {
+export function suggestAlternatives(word: string, words: readonly string[]): string {
   const meant = nearest(word, words)
   const suggestion = meant === undefined ? '' : ` Did you mean ${meant}?`
   if (words.length === 0) return 'there are none.'
-  return `there ${words.length === 1 ? 'is' : 'are'} ${listed(words)}.${suggestion}`
+  return `there ${words.length === 1 ? 'is' : 'are'} ${formatList(words)}.${suggestion}`
 }

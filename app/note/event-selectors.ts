@@ -1,5 +1,5 @@
 /** What a note may say of an instant: `crash:order`, `call:billing.capture`, `breaker=open`. */
-import { Kind, type KindCode } from '../trace/format.ts'
+import { EventKind, type KindCode } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
 
 /** A word of the grammar: which rows it may mean, and by which names each of them is called. */
@@ -36,10 +36,10 @@ const method =
 
 /** Where no network lies between, a load has its answer in the instant in which it leaves. */
 const answered: Names = (trace, row) => {
-  if (trace.kind(row) === Kind.resume) return method('peer')(trace, row)
+  if (trace.kind(row) === EventKind.resume) return method('peer')(trace, row)
   const { kind } = trace.lane(trace.peer(row))
   const request = trace.request(row)
-  const isThere = kind === 'load' && request > 0 && trace.kind(request) === Kind.arrive
+  const isThere = kind === 'load' && request > 0 && trace.kind(request) === EventKind.arrive
   return isThere ? method('instance')(trace, row) : []
 }
 
@@ -49,7 +49,7 @@ const said = (trace: TraceReader, row: number, field: 'code' | 'name'): unknown 
 
 const rejected = (code: string): Word => {
   const called = method('peer')
-  return word([Kind.reject], (trace, row) =>
+  return word([EventKind.reject], (trace, row) =>
     said(trace, row, 'code') === code ? called(trace, row) : [],
   )
 }
@@ -66,14 +66,14 @@ const joined: Names = (trace, row) => {
   let restart = trace.parent(row)
   while (
     restart !== 0 &&
-    (trace.kind(restart) !== Kind.restart || trace.instance(restart) !== lane)
+    (trace.kind(restart) !== EventKind.restart || trace.instance(restart) !== lane)
   )
     restart = trace.parent(restart)
   if (restart === 0) return []
   for (let before = restart - 1; before > 0; before--) {
     if (trace.instance(before) !== lane) continue
-    if (trace.kind(before) === Kind.crash) return []
-    if (trace.kind(before) === Kind.stop) break
+    if (trace.kind(before) === EventKind.crash) return []
+    if (trace.kind(before) === EventKind.stop) break
   }
   return parties(trace, row)
 }
@@ -81,7 +81,7 @@ const joined: Names = (trace, row) => {
 /** Tables that a statement names behind certain words: a statement of its own, or within `with`. */
 const statement = (behind: string, of = /^/): Word => {
   const pattern = new RegExp(`${behind}\\s+(?:only\\s+)?("[^"]+"|[\\w.]+)`, 'gi')
-  return word([Kind.query], (trace, row) => {
+  return word([EventKind.query], (trace, row) => {
     const sql = trace.name(row).trim()
     const tables = of.test(sql) ? [...sql.matchAll(pattern)].map(([, table]) => table!) : []
     return tables.map((table) => table.replaceAll('"', ''))
@@ -93,55 +93,55 @@ const committed: Names = (trace, row) =>
 
 /** All words that stand before a colon, but for `check`. */
 export const words: ReadonlyMap<string, Word> = new Map([
-  ['crash', word([Kind.crash], parties)],
-  ['restart', word([Kind.restart], parties)],
-  ['start', word([Kind.ready], joined)],
-  ['launch', word([Kind.launch], other)],
-  ['drain', word([Kind.drain], other)],
-  ['stop', word([Kind.stop], parties)],
-  ['pause', word([Kind.pause], parties)],
-  ['unpause', word([Kind.unpause], parties)],
-  ['slow', word([Kind.slow], parties)],
-  ['unslow', word([Kind.unslow], parties)],
-  ['partition', word([Kind.partition], parties)],
-  ['heal', word([Kind.heal], parties)],
-  ['drop', word([Kind.drop], named)],
-  ['duplicate', word([Kind.duplicate], named)],
-  ['delay', word([Kind.delay], named)],
-  ['call', word([Kind.send, Kind.arrive], method('peer'))],
-  ['answer', word([Kind.resume, Kind.reply], answered)],
+  ['crash', word([EventKind.crash], parties)],
+  ['restart', word([EventKind.restart], parties)],
+  ['start', word([EventKind.ready], joined)],
+  ['launch', word([EventKind.launch], other)],
+  ['drain', word([EventKind.drain], other)],
+  ['stop', word([EventKind.stop], parties)],
+  ['pause', word([EventKind.pause], parties)],
+  ['unpause', word([EventKind.unpause], parties)],
+  ['slow', word([EventKind.slow], parties)],
+  ['unslow', word([EventKind.unslow], parties)],
+  ['partition', word([EventKind.partition], parties)],
+  ['heal', word([EventKind.heal], parties)],
+  ['drop', word([EventKind.drop], named)],
+  ['duplicate', word([EventKind.duplicate], named)],
+  ['delay', word([EventKind.delay], named)],
+  ['call', word([EventKind.send, EventKind.arrive], method('peer'))],
+  ['answer', word([EventKind.resume, EventKind.reply], answered)],
   ['timeout', rejected('timeout')],
   ['refused', rejected('refused')],
   ['lost', rejected('lost')],
-  ['fail', word([Kind.fail, Kind.nack], failed)],
-  ['publish', word([Kind.publish], named)],
-  ['deliver', word([Kind.deliver], named)],
-  ['dead', word([Kind.deadLetter], named)],
-  ['copy', word([Kind.route], named)],
-  ['assign', word([Kind.assign], parties)],
+  ['fail', word([EventKind.fail, EventKind.nack], failed)],
+  ['publish', word([EventKind.publish], named)],
+  ['deliver', word([EventKind.deliver], named)],
+  ['dead', word([EventKind.deadLetter], named)],
+  ['copy', word([EventKind.route], named)],
+  ['assign', word([EventKind.assign], parties)],
   ['select', statement(String.raw`(?<!delete\s+)\b(?:from|join)`, /^(?:select|with)\b/i)],
   ['insert', statement(String.raw`(?:^|\()\s*insert\s+into`)],
   ['update', statement(String.raw`(?:^|\()\s*update`)],
   ['delete', statement(String.raw`(?:^|\()\s*delete\s+from`)],
-  ['commit', word([Kind.query], committed)],
+  ['commit', word([EventKind.query], committed)],
 ])
 
 /** `breaker=open`: a name in `state`, and the value it takes. */
 export function stateWord(name: string): Word {
-  return word([Kind.state], (trace, row) =>
+  return word([EventKind.state], (trace, row) =>
     trace.name(row) === name ? [String(trace.payload(row))] : [],
   )
 }
 
 /** Faults at which a run is entered where no instant of it is named. */
 export const firstFaults: readonly KindCode[] = [
-  Kind.crash,
-  Kind.partition,
-  Kind.slow,
-  Kind.pause,
-  Kind.drop,
-  Kind.duplicate,
-  Kind.delay,
+  EventKind.crash,
+  EventKind.partition,
+  EventKind.slow,
+  EventKind.pause,
+  EventKind.drop,
+  EventKind.duplicate,
+  EventKind.delay,
 ]
 /** See {@link firstFaults}; one from outside goes before a service's own. */
-export const firstRequests: readonly KindCode[] = [Kind.send, Kind.arrive]
+export const firstRequests: readonly KindCode[] = [EventKind.send, EventKind.arrive]

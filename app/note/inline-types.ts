@@ -1,6 +1,6 @@
 /** What running text is made of. */
 import type { RunName } from './link-syntax.ts'
-import type { Instant } from './resolve-instant.ts'
+import type { EventLink } from './resolve-instant.ts'
 
 /** Running text. */
 export type Inline =
@@ -16,7 +16,7 @@ export type Inline =
       readonly run: RunName | null
     }
   /** `[killed](@crash:order)`: an instant of a run. */
-  | { readonly kind: 'instant'; readonly at: Instant; readonly inside: readonly Inline[] }
+  | { readonly kind: 'instant'; readonly at: EventLink; readonly inside: readonly Inline[] }
   /** `[1]`: the place in the code marked `// [1]`. */
   | { readonly kind: 'footnote'; readonly number: number }
   /** A word of the glossary; `term` is its entry. */

@@ -4,7 +4,7 @@ import type { LabDescription } from '../protocol/lab-description.ts'
 import { linksIn } from './links.ts'
 import { canStandFor, writtenAs } from './number-format.ts'
 import { parseBlocks } from './parse-blocks.ts'
-import { type MeantRun, runInWords } from './resolve-run.ts'
+import { type ResolvedRun, runInWords } from './resolve-run.ts'
 import type { MakeRun } from './run-cache.ts'
 import { provedNote, withNumbers } from './verify-note.ts'
 
@@ -114,7 +114,7 @@ const fileOf = (text: string, figures = '') =>
 
 async function proved(text: string, figures = ''): Promise<readonly string[]> {
   const file = fileOf(text, figures)
-  const made: MeantRun[] = []
+  const made: ResolvedRun[] = []
   const proofs = await provedNote(file, lab, async (meant) => {
     made.push(meant)
     return run

@@ -4,7 +4,7 @@ import { TermFinder } from './glossary-terms.ts'
 import type { Inline } from './inline-types.ts'
 import { slugOf } from './link-syntax.ts'
 import { inlinesFrom, plainly, type Reader } from './parse-inline.ts'
-import type { Instant } from './resolve-instant.ts'
+import type { EventLink } from './resolve-instant.ts'
 import { type Live, Story } from './run-context.ts'
 
 /** A piece of a note, as high as it needs. */
@@ -36,7 +36,7 @@ export interface Question {
 /** An answer; the right one is a link to an instant that happens. */
 export interface Answer {
   readonly inside: readonly Inline[]
-  readonly at: Instant | null
+  readonly at: EventLink | null
 }
 interface Running {
   readonly inside: readonly Inline[]
@@ -155,7 +155,7 @@ function answerFrom({ tokens }: Tokens.ListItem, reader: Reader): Answer {
   return { inside, at: firstInstant(inside) }
 }
 
-function firstInstant(inside: readonly Inline[]): Instant | null {
+function firstInstant(inside: readonly Inline[]): EventLink | null {
   for (const part of inside) {
     const at =
       part.kind === 'instant' ? part.at : 'inside' in part ? firstInstant(part.inside) : null

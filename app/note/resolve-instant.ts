@@ -1,15 +1,15 @@
 /** Finds the events of a run that a note's links name. */
-import { instead, listed } from '../lab/suggestions.ts'
+import { formatList, suggestAlternatives } from '../lab/suggestions.ts'
 import type { LabDescription } from '../protocol/lab-description.ts'
 import type { RunResult } from '../protocol/run.ts'
-import { Kind, type KindCode } from '../trace/format.ts'
+import { EventKind, type KindCode } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { firstFaults, firstRequests, stateWord, type Word, words } from './event-selectors.ts'
 import type { RunName } from './link-syntax.ts'
 import { checkOf } from './resolve-number.ts'
 
 /** `[killed](@crash:order)`: an instant of a run. */
-export interface Instant {
+export interface EventLink {
   /** Null where no run was named so far. */
   readonly run: RunName | null
   /** `crash:order,2`; empty for where a run is best entered: see {@link beginningOf}. */
@@ -17,7 +17,7 @@ export interface Instant {
   /** The link's title: the pane to look at. */
   readonly pane: string | null
   /** The one before it in its paragraph and of the same run. */
-  readonly after: Instant | null
+  readonly after: EventLink | null
 }
 
 /** A finished run whose whole trace is there. */
@@ -41,11 +41,11 @@ interface Standing {
  * The event that is meant: the next after the one before it in its paragraph, in the same request
  * if that has one, else in any. `,n` is the nth of the run, wherever it stands.
  */
-export function placeOf(instant: Instant, lab: Known, run: Traced): Place {
+export function placeOf(instant: EventLink, lab: Known, run: Traced): Place {
   return found(instant, reached(instant.after, lab, run), lab, run)
 }
 
-function found(instant: Instant, from: Standing, lab: Known, run: Traced): Place {
+function found(instant: EventLink, from: Standing, lab: Known, run: Traced): Place {
   const place = meantRow(instant, from, lab, run)
   return typeof place === 'number' ? carriedOut(run.trace, place) : place
 }
@@ -55,15 +55,15 @@ const nearRows = 10_000
 
 /** A statement is shown where its database has carried it out, if it has. */
 function carriedOut(trace: TraceReader, row: number): number {
-  if (row === 0 || trace.kind(row) !== Kind.query) return row
+  if (row === 0 || trace.kind(row) !== EventKind.query) return row
   const last = Math.min(trace.count, row + nearRows)
   for (let at = row + 1; at <= last; at++) {
-    if (trace.kind(at) === Kind.execute && trace.parent(at) === row) return at
+    if (trace.kind(at) === EventKind.execute && trace.parent(at) === row) return at
   }
   return row
 }
 
-function meantRow({ what, after }: Instant, from: Standing, lab: Known, run: Traced): Place {
+function meantRow({ what, after }: EventLink, from: Standing, lab: Known, run: Traced): Place {
   const { trace } = run
   if (what === '') return beginningOf(trace)
   if (what === 'end') return trace.count
@@ -84,7 +84,7 @@ function meantRow({ what, after }: Instant, from: Standing, lab: Known, run: Tra
 }
 
 /** Where the links up to that one have led; one that does not happen leads nowhere. */
-function reached(instant: Instant | null, lab: Known, run: Traced): Standing {
+function reached(instant: EventLink | null, lab: Known, run: Traced): Standing {
   if (instant === null) return { row: 0, request: 0 }
   const before = reached(instant.after, lab, run)
   const row = found(instant, before, lab, run)
@@ -111,7 +111,7 @@ function meaningOf(named: string): Meaning | string {
   const word = words.get(name)
   if (word !== undefined) return { word, whom: colon < 0 ? null : named.slice(colon + 1) }
   const all = [...words.keys(), 'check', 'end']
-  return `There is no "${name}": ${instead(name, all)} A value in \`state\` is name=value.`
+  return `There is no "${name}": ${suggestAlternatives(name, all)} A value in \`state\` is name=value.`
 }
 
 function rowsNamed(trace: TraceReader, { word, whom }: Meaning): readonly number[] {
@@ -153,7 +153,12 @@ function beginningOf(trace: TraceReader): Place {
   return faults.find((row) => row > first) ?? depthOf(trace, first)
 }
 
-const answers: ReadonlySet<number> = new Set([Kind.reply, Kind.fail, Kind.resume, Kind.reject])
+const answers: ReadonlySet<number> = new Set([
+  EventKind.reply,
+  EventKind.fail,
+  EventKind.resume,
+  EventKind.reject,
+])
 
 /** The last place in the code that a request comes to before anything in it is answered. */
 function depthOf(trace: TraceReader, request: number): number {
@@ -187,15 +192,15 @@ function neverSeen(trace: TraceReader, named: string, { word, whom }: Meaning): 
   const [state] = named.split('=')
   const seen = new Set(rowsOf(trace, word.kinds).flatMap((row) => word.names(trace, row)))
   if (named.includes('=') && !named.includes(':')) {
-    if (seen.size > 0) return `${never}: \`${state}\` was ${listed([...seen])}.`
+    if (seen.size > 0) return `${never}: \`${state}\` was ${formatList([...seen])}.`
     const names = new Set(rowsOf(trace, word.kinds).map((row) => trace.name(row)))
-    return `${never}: in \`state\` ${instead(state!, [...names])}`
+    return `${never}: in \`state\` ${suggestAlternatives(state!, [...names])}`
   }
   if (whom === null || seen.size === 0) return `${never}, nor anything of the kind.`
-  return `${never}: ${instead(whom, [...seen])}`
+  return `${never}: ${suggestAlternatives(whom, [...seen])}`
 }
 
-function onlyBefore(named: string, { what }: Instant): string {
+function onlyBefore(named: string, { what }: EventLink): string {
   const link = what === '' ? 'the run’s first fault' : `\`${what}\``
   return `\`${named}\` happens only before ${link}, the link in front of it: tell it first, or count (\`${named},1\`).`
 }

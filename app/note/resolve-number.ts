@@ -1,5 +1,5 @@
 /** Where a note's numbers come from: `(=openMs)`, `(=shoppers.checkout.max)`, `(=stillOut)`. */
-import { instead, listed, nearest } from '../lab/suggestions.ts'
+import { formatList, nearest, suggestAlternatives } from '../lab/suggestions.ts'
 import type { LabDescription } from '../protocol/lab-description.ts'
 import type { CheckResult, RunResult } from '../protocol/run.ts'
 import type { SqlAnswer } from '../protocol/sql-query.ts'
@@ -36,7 +36,9 @@ export async function numberOf(
   const dot = source.lastIndexOf('.')
   if (dot > 0) return totalOf(source.slice(0, dot), source.slice(dot + 1), result)
   const names = [...Object.keys(figures), ...lab.knobs.map(({ id }) => id)]
-  return refusal(`There is no figure and no knob "${source}": ${instead(source, names)}`)
+  return refusal(
+    `There is no figure and no knob "${source}": ${suggestAlternatives(source, names)}`,
+  )
 }
 
 const statistics = ['count', 'rate', 'mean', 'p50', 'p95', 'p99', 'max', 'value'] as const
@@ -49,13 +51,14 @@ function totalOf(name: string, statistic: string, { metrics }: Pick<RunResult, '
   if (total === undefined) {
     const names = Object.keys(metrics)
     const meant = nearest(name, names)
-    const others = meant === undefined ? `there are ${listed(names)}.` : `did you mean ${meant}?`
+    const others =
+      meant === undefined ? `there are ${formatList(names)}.` : `did you mean ${meant}?`
     return refusal(`This run has no metric "${name}": ${others}`)
   }
   const there = statistics.filter((word) => total[word] !== undefined)
   const value = isStatistic(statistic) ? total[statistic] : undefined
   if (value === undefined) {
-    return refusal(`${name} has no "${statistic}": ${instead(statistic, there)}`)
+    return refusal(`${name} has no "${statistic}": ${suggestAlternatives(statistic, there)}`)
   }
   return { is: value, unit: '' }
 }
@@ -74,7 +77,7 @@ export function checkOf(
   const check = exact ?? found[0]
   if (check === undefined) {
     const names = lab.checks.map(({ name }) => slugOf(name))
-    return `There is no check that begins with "${beginning}": ${instead(beginning, names)}`
+    return `There is no check that begins with "${beginning}": ${suggestAlternatives(beginning, names)}`
   }
   const asked = checks.find(({ name }) => name === check.name)
   return asked ?? `"${check.name}" is not asked in ${scenario}.`

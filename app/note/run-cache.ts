@@ -6,13 +6,15 @@ import type { Supervisor } from '../supervisor/supervisor.ts'
 import { TraceReader } from '../trace/reader.ts'
 import type { Traced } from './resolve-instant.ts'
 import type { Askable } from './resolve-number.ts'
-import type { MeantRun } from './resolve-run.ts'
+import type { ResolvedRun } from './resolve-run.ts'
 
 /** Rows an answer is read to: one is right, more are counted. */
 const mostRows = 1_000
 
 /** Makes a run that a note means; asked for the same one twice it may answer the first. */
-export type MakeRun = (run: MeantRun) => Promise<Askable & Traced & { readonly result: RunResult }>
+export type MakeRun = (
+  run: ResolvedRun,
+) => Promise<Askable & Traced & { readonly result: RunResult }>
 
 /** Runs a lab's shipped code. Throws if a run does not complete: then nothing can be said of it. */
 export function runsOf(supervisor: Pick<Supervisor, 'run' | 'query'>, lab: LabFiles): MakeRun {

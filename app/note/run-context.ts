@@ -1,7 +1,7 @@
 /** Follows a note from top to bottom, to know which run each of its places speaks of. */
 import type { Token, Tokens } from 'marked'
 import { type InstantAddress, instantAddress, type RunName, runNamed } from './link-syntax.ts'
-import type { Instant } from './resolve-instant.ts'
+import type { EventLink } from './resolve-instant.ts'
 
 /**
  * The run that a paragraph's first link names stays for the paragraphs below. One named later in a
@@ -10,7 +10,7 @@ import type { Instant } from './resolve-instant.ts'
 export class Story {
   #stage: RunName | null = null
   #run: RunName | null = null
-  #last: Instant | null = null
+  #last: EventLink | null = null
   #isInside = false
 
   /** The run that is spoken of here. */
@@ -41,7 +41,7 @@ export class Story {
   }
 
   /** A link to an instant; one that names a run begins there anew. */
-  instant({ run, what }: InstantAddress, pane: string | null): Instant {
+  instant({ run, what }: InstantAddress, pane: string | null): EventLink {
     if (run !== null) {
       this.#run = run
       this.#last = null
@@ -52,7 +52,7 @@ export class Story {
   }
 
   /** `{run scenario="…"}` and its like name a run for what is below. */
-  live(name: Live['name'], settings: Readonly<Record<string, string>>): Instant {
+  live(name: Live['name'], settings: Readonly<Record<string, string>>): EventLink {
     if (name === 'run' || settings.scenario !== undefined) this.#stage = runNamed(settings)
     const pane = {
       run: settings.show ?? 'latency',
@@ -89,5 +89,5 @@ export interface Live {
   readonly name: 'run' | 'topology' | 'sequence' | 'table'
   readonly settings: Readonly<Record<string, string>>
   /** What it shows. */
-  readonly at: Instant
+  readonly at: EventLink
 }

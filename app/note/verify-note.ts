@@ -2,7 +2,7 @@
 
 import { parseCards } from '../lab/cards.ts'
 import { parseNote } from '../lab/parse-note.ts'
-import { instead } from '../lab/suggestions.ts'
+import { suggestAlternatives } from '../lab/suggestions.ts'
 import type { LabDescription } from '../protocol/lab-description.ts'
 import { rowText } from '../trace/text/format-trace.ts'
 import type { Inline } from './inline-types.ts'
@@ -10,13 +10,13 @@ import { lineOf, linksIn, linksOf, type PlacedLink, questionsOf, spacedAddresses
 import { canStandFor, writtenAs } from './number-format.ts'
 import { type Block, parseBlocks, parseCard, type Question } from './parse-blocks.ts'
 import { plainText } from './parse-inline.ts'
-import { type Instant, placeOf } from './resolve-instant.ts'
+import { type EventLink, placeOf } from './resolve-instant.ts'
 import { type Figures, numberOf } from './resolve-number.ts'
-import { type MeantRun, meantRun, runInWords } from './resolve-run.ts'
+import { meantRun, type ResolvedRun, runInWords } from './resolve-run.ts'
 import type { MakeRun } from './run-cache.ts'
 
 /** A place of a note that speaks of a run, and what that run says. */
-export interface Proof {
+export interface NoteAssertion {
   /** Place of the link's `[` in the note's file, and its line, from 1. */
   readonly at: number
   readonly line: number
@@ -24,7 +24,7 @@ export interface Proof {
   /** `=stillOut`, `@crash:order`. */
   readonly address: string
   /** Null where none could be made out. */
-  readonly run: MeantRun | null
+  readonly run: ResolvedRun | null
   /** The run's number as the note would write it, or its event in words; null where none is. */
   readonly found: string | null
   /** Of an instant: the row of that event. */
@@ -33,9 +33,13 @@ export interface Proof {
   readonly problem: string | null
 }
 
-type Told = Pick<Proof, 'run' | 'found' | 'event' | 'problem'>
+type Told = Pick<NoteAssertion, 'run' | 'found' | 'event' | 'problem'>
 const nothing = { run: null, found: null, event: null }
-const wrong = (problem: string, run: MeantRun | null = null): Told => ({ ...nothing, run, problem })
+const wrong = (problem: string, run: ResolvedRun | null = null): Told => ({
+  ...nothing,
+  run,
+  problem,
+})
 
 /** What is looked at: instants alone, or numbers too. */
 type Looked = 'all' | 'instants'
@@ -49,7 +53,7 @@ export async function provedNote(
   lab: LabDescription,
   makeRun: MakeRun,
   what: Looked = 'all',
-): Promise<readonly Proof[]> {
+): Promise<readonly NoteAssertion[]> {
   const note = parseNote(file)
   if (!note.ok) return []
   const { figures, markdown } = note.value
@@ -66,14 +70,14 @@ export async function provedCards(
   lab: LabDescription,
   makeRun: MakeRun,
   what: Looked = 'all',
-): Promise<readonly Proof[]> {
+): Promise<readonly NoteAssertion[]> {
   const cards = parseCards(file)
   if (!cards.ok) return []
   const parts = cards.value.map(parseCard).flatMap((card) => [...card.question, ...card.answer])
   return inOrder(await provedLinks({ file, parts, figures }, lab, makeRun, what))
 }
 
-const inOrder = (proofs: readonly Proof[]) => proofs.toSorted((a, b) => a.at - b.at)
+const inOrder = (proofs: readonly NoteAssertion[]) => proofs.toSorted((a, b) => a.at - b.at)
 
 interface Text {
   readonly file: string
@@ -86,13 +90,13 @@ async function provedLinks(
   lab: LabDescription,
   makeRun: MakeRun,
   what: Looked,
-): Promise<readonly Proof[]> {
-  const proofs: Proof[] = spacedAddresses(file).map((it) => ({
+): Promise<readonly NoteAssertion[]> {
+  const proofs: NoteAssertion[] = spacedAddresses(file).map((it) => ({
     ...it,
     ...nothing,
     line: lineOf(file, it.at),
   }))
-  const instants = new Map<Instant, Proof>()
+  const instants = new Map<EventLink, NoteAssertion>()
   for (const { link, ...place } of linksOf(file, parts)) {
     if (link.kind === 'number' && what === 'instants') continue
     const told =
@@ -113,7 +117,7 @@ async function provedLinks(
  */
 export async function missingOn(
   seeds: readonly number[],
-  prove: (makeRun: MakeRun) => Promise<readonly Proof[]>,
+  prove: (makeRun: MakeRun) => Promise<readonly NoteAssertion[]>,
   makeRuns: () => MakeRun,
 ): Promise<ReadonlyMap<number, readonly number[]>> {
   const missing = new Map<number, number[]>()
@@ -129,7 +133,7 @@ export async function missingOn(
 }
 
 /** The text with each number as its run has it. */
-export function withNumbers(file: string, proofs: readonly Proof[]): string {
+export function withNumbers(file: string, proofs: readonly NoteAssertion[]): string {
   let corrected = file
   for (const { at, address, found, text } of [...proofs].sort((a, b) => b.at - a.at)) {
     if (!address.startsWith('=') || found === null || found === text) continue
@@ -162,7 +166,7 @@ const namesNoRun =
   'No run is named before this number: a link (@scenario/variant) or {run scenario="…"} names one.'
 
 async function provedInstant(
-  instant: Instant,
+  instant: EventLink,
   lab: LabDescription,
   makeRun: MakeRun,
 ): Promise<Told> {
@@ -171,7 +175,10 @@ async function provedInstant(
   if (typeof run === 'string') return wrong(run)
   const panes = [...paneNames, ...lab.charts.map(({ title }) => title)]
   if (instant.pane !== null && !panes.includes(instant.pane)) {
-    return wrong(`There is no pane "${instant.pane}": ${instead(instant.pane, panes)}`, run)
+    return wrong(
+      `There is no pane "${instant.pane}": ${suggestAlternatives(instant.pane, panes)}`,
+      run,
+    )
   }
   const made = await makeRun(run)
   const event = placeOf(instant, lab, made)
@@ -185,8 +192,8 @@ const paneNames = ['latency', 'errors', 'throughput', 'sequence', 'tables', 'che
 /** A question is decided by the run if exactly one answer comes true; the others need not. */
 function judge(
   { asked, answers }: Question,
-  instants: ReadonlyMap<Instant, Proof>,
-  proofs: Proof[],
+  instants: ReadonlyMap<EventLink, NoteAssertion>,
+  proofs: NoteAssertion[],
   file: string,
 ): void {
   const linked = answers.flatMap(({ at }) => (at === null ? [] : [instants.get(at)!]))
@@ -210,7 +217,7 @@ function unusedFigures(
   file: string,
   links: readonly PlacedLink[],
   figures: Figures,
-): readonly Proof[] {
+): readonly NoteAssertion[] {
   const used = new Set(links.map(({ address }) => address))
   return Object.keys(figures)
     .filter((name) => !used.has(`=${name}`))

@@ -1,9 +1,9 @@
 /** The instances of a run as databases know them: connections, and what they wait for. */
 import { databaseOf, keeperOf } from '../engine/database-port.ts'
 import type { Instance } from '../engine/instances/instance.ts'
-import type { Run } from '../engine/simulation-context.ts'
+import type { SimulationContext } from '../engine/simulation-context.ts'
 import type { Health } from './health.ts'
-import { Session } from './job.ts'
+import { DbSession } from './job.ts'
 import type { Actor, Ask, Statement } from './pending-statement.ts'
 
 /** A database of the run. */
@@ -24,20 +24,20 @@ const nothing = () => {}
 
 /** A connection for each instance, made when it first asks for something. */
 export class Clients {
-  readonly #sim: Run
+  readonly #sim: SimulationContext
   readonly #databases: ReadonlyMap<string, Placed>
-  readonly #sessions = new Map<Instance, Session>()
+  readonly #sessions = new Map<Instance, DbSession>()
   readonly #waiting = new Map<Instance, Set<Statement>>()
 
-  constructor(sim: Run, databases: ReadonlyMap<string, Placed>) {
+  constructor(sim: SimulationContext, databases: ReadonlyMap<string, Placed>) {
     this.#sim = sim
     this.#databases = databases
   }
 
-  session(instance: Instance): Session {
+  session(instance: Instance): DbSession {
     let session = this.#sessions.get(instance)
     if (session === undefined) {
-      session = new Session(keeperOf(instance), instance.name)
+      session = new DbSession(keeperOf(instance), instance.name)
       this.#sessions.set(instance, session)
       instance.connected = true
     }

@@ -4,7 +4,7 @@ import type { EncodedParams } from './wire/encode-params.ts'
 import type { DatabaseErrorFields, QueryResult } from './wire/response-parser.ts'
 
 /** One instance's connection: a life of its own, ended by {@link Job.control} `gone`. */
-export class Session {
+export class DbSession {
   /** Whose tables it works with: a service, or an instance that has a database of its own. */
   readonly service: string
   /** `order`, `order#2`. */
@@ -25,7 +25,7 @@ export class Session {
 
 /** A transaction from `db.transaction`. */
 export class Transaction {
-  readonly session: Session
+  readonly session: DbSession
   /** Line of the call in the service's file. */
   readonly line: number
   /** `waiting` until its begin is executed. */
@@ -37,7 +37,7 @@ export class Transaction {
   /** The timeout that closed its connection. Its later statements fail with this error. */
   terminatedBy: DatabaseErrorFields | null = null
 
-  constructor(session: Session, line: number) {
+  constructor(session: DbSession, line: number) {
     this.session = session
     this.line = line
   }
@@ -51,7 +51,7 @@ export type Control = 'none' | 'begin' | 'commit' | 'rollback' | 'gone' | 'migra
 
 /** One thing asked of a database. The engine makes it, with fields of its own besides. */
 export interface Job {
-  readonly session: Session
+  readonly session: DbSession
   /** null for a statement of its own. */
   readonly transaction: Transaction | null
   readonly control: Control

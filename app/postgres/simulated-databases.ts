@@ -4,11 +4,11 @@
 
 import type { Databases } from '../engine/database-port.ts'
 import type { Instance } from '../engine/instances/instance.ts'
-import { Act } from '../engine/scheduler/action-codes.ts'
-import type { Event } from '../engine/scheduler/event.ts'
-import type { Run } from '../engine/simulation-context.ts'
-import type { Remark } from '../protocol/run.ts'
-import { Kind, type RowChange } from '../trace/format.ts'
+import { ActionCode } from '../engine/scheduler/action-codes.ts'
+import type { ScheduledEvent } from '../engine/scheduler/event.ts'
+import type { SimulationContext } from '../engine/simulation-context.ts'
+import type { RunWarning } from '../protocol/run.ts'
+import { EventKind, type RowChange } from '../trace/format.ts'
 import { Clients, type Placed } from './clients.ts'
 import { DatabaseActor } from './embedded/actor.ts'
 import { LastTables } from './final-tables.ts'
@@ -55,7 +55,7 @@ const shownRows = 1_000
 export class SimulatedDatabases implements Databases, ActorHost<Statement>, TimeoutHost<Statement> {
   readonly timers: TimeoutHost<Statement> = this
   readonly changes: RowChange[] = []
-  readonly #sim: Run
+  readonly #sim: SimulationContext
   readonly #databases = new Map<string, Placed>()
   /** What the tables hold when the run is over. */
   readonly last = new LastTables()
@@ -63,7 +63,7 @@ export class SimulatedDatabases implements Databases, ActorHost<Statement>, Time
   readonly #linkUs: number
   readonly #prepared: readonly PreparedDatabase[]
 
-  constructor(sim: Run, options: SimulatedOptions) {
+  constructor(sim: SimulationContext, options: SimulatedOptions) {
     this.#sim = sim
     this.#linkUs = options.linkUs
     this.#prepared = options.databases
@@ -91,13 +91,13 @@ export class SimulatedDatabases implements Databases, ActorHost<Statement>, Time
     const sim = this.#sim
     const nameId = sim.recorder.nameOf(what.sql || what.control)
     const { lane } = instance
-    const row = sim.record(Kind.query, lane, 0, nameId, what.line, sim.span, sim.request, 0)
+    const row = sim.record(EventKind.query, lane, 0, nameId, what.line, sim.span, sim.request, 0)
     if (what.shown !== undefined) sim.payload(what.shown)
     const job = this.#clients.ask(instance, what, nameId, row, resolve, reject)
-    sim.agenda.add(sim.now + this.#linkUs, Act.statement, null, job, null, row, job.request)
+    sim.agenda.add(sim.now + this.#linkUs, ActionCode.statement, null, job, null, row, job.request)
   }
 
-  onStatement(event: Event): boolean {
+  onStatement(event: ScheduledEvent): boolean {
     const job = event.subject as Statement
     if (job.health.holds(event)) return false
     if (event.value === sessionTimer) {
@@ -123,7 +123,7 @@ export class SimulatedDatabases implements Databases, ActorHost<Statement>, Time
     const { now, agenda } = this.#sim
     const until = now + (isOwn ? ownLockTimeoutUs : lockTimeoutUs)
     const whose = isOwn ? 'own' : 'other'
-    agenda.add(until, Act.statement, null, job, whose, job.row, job.request)
+    agenda.add(until, ActionCode.statement, null, job, whose, job.row, job.request)
     return false
   }
   readonly #openers = new WeakMap<Transaction, number>()
@@ -135,32 +135,50 @@ export class SimulatedDatabases implements Databases, ActorHost<Statement>, Time
     return transaction
   }
 
-  onFinished(event: Event): boolean {
+  onFinished(event: ScheduledEvent): boolean {
     const job = event.subject as Statement
     if (job.health.holds(event)) return false
     job.database.finished(job)
     return false
   }
 
-  onAnswer(event: Event): boolean {
+  onAnswer(event: ScheduledEvent): boolean {
     const sim = this.#sim
     const job = event.subject as Statement
     const { lane } = job.instance
     this.#clients.heard(job)
     if (job.error === null) {
       const { rows, rowCount } = job.result!
-      sim.span = sim.record(Kind.rows, lane, 0, job.nameId, 0, event.span, job.request, rowCount)
+      sim.span = sim.record(
+        EventKind.rows,
+        lane,
+        0,
+        job.nameId,
+        0,
+        event.span,
+        job.request,
+        rowCount,
+      )
       if (rows.length > 0) sim.payload(rows.length > shownRows ? rows.slice(0, shownRows) : rows)
       job.resolve(job.result!)
     } else {
-      sim.span = sim.record(Kind.refuse, lane, 0, job.nameId, job.line, event.span, job.request, 0)
+      sim.span = sim.record(
+        EventKind.refuse,
+        lane,
+        0,
+        job.nameId,
+        job.line,
+        event.span,
+        job.request,
+        0,
+      )
       sim.payload({ code: job.error.code, message: job.error.message })
       job.reject(job.error)
     }
     return true
   }
 
-  onGone(event: Event): boolean {
+  onGone(event: ScheduledEvent): boolean {
     const job = event.subject as Statement
     if (job.health.holds(event)) return false
     job.database.arrive(job)
@@ -170,7 +188,7 @@ export class SimulatedDatabases implements Databases, ActorHost<Statement>, Time
   disconnect(instance: Instance, row: number): void {
     const job = this.#clients.leave(instance, row)
     // Behind everything it has sent: the same way, scheduled later.
-    this.#sim.agenda.add(this.#sim.now + this.#linkUs, Act.gone, null, job, null, row, 0)
+    this.#sim.agenda.add(this.#sim.now + this.#linkUs, ActionCode.gone, null, job, null, row, 0)
   }
 
   /** By its own name, or by that of a service that uses it. */
@@ -230,7 +248,7 @@ export class SimulatedDatabases implements Databases, ActorHost<Statement>, Time
     return [...this.#clients.waiting(instance)].some((job) => job.database.isAsleep(job))
   }
 
-  remarks(endUs: number): Remark[] {
+  remarks(endUs: number): RunWarning[] {
     return [...this.#databases.values()].flatMap(({ actor }) => actor.remarks(endUs))
   }
 
@@ -241,7 +259,7 @@ export class SimulatedDatabases implements Databases, ActorHost<Statement>, Time
   executed(job: Statement): void {
     const sim = this.#sim
     const rows = job.result?.rowCount ?? 0
-    sim.record(Kind.execute, job.instance.lane, 0, job.nameId, 0, job.row, job.request, rows)
+    sim.record(EventKind.execute, job.instance.lane, 0, job.nameId, 0, job.row, job.request, rows)
     if (job.error !== null) sim.payload({ code: job.error.code, message: job.error.message })
     else if (job.pages) sim.payload({ pages: job.pages })
     const { fatal } = job.database
@@ -260,12 +278,20 @@ export class SimulatedDatabases implements Databases, ActorHost<Statement>, Time
   finishAfter(costUs: number, job: Statement): void {
     const sim = this.#sim
     const us = Math.round(costUs * job.instance.slowness * job.health.slowness)
-    sim.agenda.add(sim.now + us, Act.finished, null, job, null, sim.recorder.count, job.request)
+    sim.agenda.add(
+      sim.now + us,
+      ActionCode.finished,
+      null,
+      job,
+      null,
+      sim.recorder.count,
+      job.request,
+    )
   }
 
   expireAfter(us: number, job: Statement): void {
     const { agenda, now } = this.#sim
-    agenda.add(now + us, Act.statement, null, job, sessionTimer, job.row, job.request)
+    agenda.add(now + us, ActionCode.statement, null, job, sessionTimer, job.row, job.request)
   }
 
   slownessOf({ instance, health }: Statement): number {
@@ -284,7 +310,7 @@ export class SimulatedDatabases implements Databases, ActorHost<Statement>, Time
     const { instance, request } = job
     sim.agenda.add(
       sim.now + this.#linkUs,
-      Act.answer,
+      ActionCode.answer,
       instance,
       job,
       null,

@@ -6,7 +6,7 @@
 
 import type { Statement } from './embedded/statement-info.ts'
 import type { Job } from './job.ts'
-import { type DatabaseErrorFields, refusal } from './wire/response-parser.ts'
+import { createPgError, type DatabaseErrorFields } from './wire/response-parser.ts'
 
 export const timeoutNames = [
   'statement_timeout',
@@ -34,8 +34,8 @@ const fatal = (code: string, reason: string): DatabaseErrorFields => ({
 })
 
 const errors = {
-  statement_timeout: refusal('57014', 'canceling statement due to statement timeout'),
-  lock_timeout: refusal('55P03', 'canceling statement due to lock timeout'),
+  statement_timeout: createPgError('57014', 'canceling statement due to statement timeout'),
+  lock_timeout: createPgError('55P03', 'canceling statement due to lock timeout'),
   transaction_timeout: fatal('25P04', 'transaction'),
   idle_in_transaction_session_timeout: fatal('25P03', 'idle-in-transaction'),
 } as const

@@ -4,7 +4,7 @@ import type { Limits } from './limits.ts'
 import type { LabFiles, Problem } from './run.ts'
 
 /** An answer to an exercise: service files as its reader left them. */
-export interface Attempt {
+export interface ExerciseSubmission {
   readonly lab: LabFiles
   /** The exercise's id. */
   readonly exercise: string
@@ -20,7 +20,7 @@ export interface Attempt {
 }
 
 /** What an answer came to, as measured by one of the exercise's targets. */
-export interface Measured {
+export interface TargetMeasurement {
   readonly title: string
   readonly unit: string
   readonly value: number
@@ -58,7 +58,7 @@ export interface ExerciseVerdict {
   /** Seeds on which the exercise's own run was asked for. */
   readonly seeds: number
   /** The worst that each target saw in the exercise's own runs. */
-  readonly measured: readonly Measured[]
+  readonly measured: readonly TargetMeasurement[]
   readonly failed: FailedRun | null
   /** Why there is no verdict: code that does not compile or hangs, or a reader's stop. */
   readonly error: Problem | null

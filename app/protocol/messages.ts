@@ -1,8 +1,8 @@
 /** What a lab process is asked and what it answers: plain data over any process boundary. */
 import type { TracePart } from '../trace/format.ts'
-import type { Attempt, Judged } from './exercise.ts'
+import type { ExerciseSubmission, Judged } from './exercise.ts'
 import type { Described } from './lab-description.ts'
-import type { Done, LabFiles, Progress, RunPosition, RunSpec } from './run.ts'
+import type { LabFiles, Progress, RunDoneReport, RunPosition, RunSpec } from './run.ts'
 import type { Answered, QueryCommand } from './sql-query.ts'
 import type { SweepDone, SweepProgress, SweepSpec } from './sweep.ts'
 
@@ -10,7 +10,7 @@ import type { SweepDone, SweepProgress, SweepSpec } from './sweep.ts'
 export type Command =
   | { readonly type: 'run'; readonly run: number; readonly spec: RunSpec }
   | { readonly type: 'sweep'; readonly run: number; readonly spec: SweepSpec }
-  | { readonly type: 'judge'; readonly run: number; readonly spec: Attempt }
+  | { readonly type: 'judge'; readonly run: number; readonly spec: ExerciseSubmission }
   | { readonly type: 'stop'; readonly run: number }
   | { readonly type: 'describe'; readonly run: number; readonly lab: LabFiles }
   | QueryCommand
@@ -29,7 +29,7 @@ export type Report =
     }
   | TracePart
   | Progress
-  | Done
+  | RunDoneReport
   | SweepProgress
   | SweepDone
   | Judged

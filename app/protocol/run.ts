@@ -60,7 +60,7 @@ export interface Problem {
 }
 
 /** What a reader should know of a run, though nothing is wrong with it, and where in the code. */
-export interface Remark {
+export interface RunWarning {
   /** Whole sentences, which do not name the place. */
   readonly message: string
   readonly file: string
@@ -136,7 +136,7 @@ export interface RunResult {
   /** Faults that met nothing: no such call was made, no such message sent. Empty on threads. */
   readonly idleFaults: readonly Fault[]
   /** What would be otherwise on real servers, and what never came to an end. */
-  readonly remarks: readonly Remark[]
+  readonly remarks: readonly RunWarning[]
 }
 
 /** A piece of work that is no event: a migration, a check. */
@@ -161,7 +161,7 @@ export interface Progress {
   readonly series?: readonly MetricSeries[]
 }
 /** The last word about a run, with all that its panes show besides the trace. */
-export interface Done extends Told {
+export interface RunDoneReport extends Told {
   readonly type: 'done'
   readonly run: number
   readonly result: RunResult

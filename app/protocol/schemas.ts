@@ -114,7 +114,7 @@ export const json: z.ZodType<Json, Json> = z.json()
  * A value that is only looked at, not walked: what our own code made and may hold a million rows.
  * `name` is its type's, for the reference.
  */
-export function trusted<T>(name: string): z.ZodType<T, T> {
+export function uncheckedSchema<T>(name: string): z.ZodType<T, T> {
   return z.custom<T>((value) => typeof value === 'object' && value !== null).meta({ title: name })
 }
 

@@ -1,7 +1,7 @@
 /** Reads a replay file, which may come from anybody: whatever is wrong with it is a sentence. */
 import { z } from 'zod'
 import { readLooseJson } from '../formats/lenient-json.ts'
-import { listed } from '../lab/suggestions.ts'
+import { formatList } from '../lab/suggestions.ts'
 import { fault, fileName, knobs, labId, seed, sourceText, variantId } from '../protocol/schemas.ts'
 import { type Replay, replayCharacters, replayFormat } from './replay.ts'
 
@@ -75,7 +75,7 @@ function whatIsWrong({ issues }: z.ZodError): string {
   const place = at === '' ? '' : `${at}.`
   if (issue.code === 'unrecognized_keys') {
     const keys = issue.keys.map((key) => `"${place}${key}"`.slice(0, 60))
-    return `This replay says ${listed(keys.slice(0, 5))}, which format ${replayFormat} does not have.`
+    return `This replay says ${formatList(keys.slice(0, 5))}, which format ${replayFormat} does not have.`
   }
   if (issue.message.endsWith('received undefined')) {
     return `This replay lacks "${at}": the file is not whole.`

@@ -3,7 +3,7 @@
  * As text it is JSON (`.orrery`), small enough to be sent by mail and clear enough to be read.
  */
 import { servicesOf, variantsOf } from '../lab/lab-files.ts'
-import { instead, listed } from '../lab/suggestions.ts'
+import { formatList, suggestAlternatives } from '../lab/suggestions.ts'
 import type { LabFiles, RunResult, RunSpec } from '../protocol/run.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 import { shippedDigest } from './lab-digest.ts'
@@ -110,11 +110,11 @@ export function specOf(replay: Replay, lab: LabFiles): RunSpec | string {
   if (lab.id !== replay.lab) return `This is a run of the lab ${replay.lab}, not of ${lab.id}.`
   const services = servicesOf(lab.files, variant)
   if (services === null) {
-    return `${lab.id} has no variant ${variant}: ${instead(variant, variantsOf(lab.files))}`
+    return `${lab.id} has no variant ${variant}: ${suggestAlternatives(variant, variantsOf(lab.files))}`
   }
   const unknown = Object.keys(code).find((file) => !(file in services))
   if (unknown !== undefined) {
-    return `${lab.id} has no service file ${unknown}: it has ${listed(Object.keys(services))}.`
+    return `${lab.id} has no service file ${unknown}: it has ${formatList(Object.keys(services))}.`
   }
   return {
     lab,

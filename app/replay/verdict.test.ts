@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { outboxRun } from '../../tests/fixtures/outbox-run.ts'
 import { TraceReader } from '../trace/reader.ts'
-import { grouped } from '../trace/text/format-value.ts'
+import { formatCount } from '../trace/text/format-value.ts'
 import { type Seen, verdictOf, verdictText } from './verdict.ts'
 
 function made(crashEvery: number): TraceReader {
@@ -17,7 +17,8 @@ const seen = (change: Partial<Seen> = {}): Seen => ({
   trace: calm,
   ...change,
 })
-const told = (...asked: Parameters<typeof verdictOf>) => verdictText(verdictOf(...asked), grouped)
+const told = (...asked: Parameters<typeof verdictOf>) =>
+  verdictText(verdictOf(...asked), formatCount)
 const batches = ['1', '2', '3']
 
 test('verdict: the same fingerprint is the same run', () => {
@@ -52,7 +53,7 @@ test('verdict: a trace that a limit has cut is no run that has ended', () => {
   Object.assign(short, { lanes: calm.lanes, count: 50 })
   const expected = { fingerprint: 'b', events: long.count, batches: [] }
   expect(told(expected, long, seen({ trace: short }))).toBe(
-    `diverged between events 1 and ${grouped(long.count)}`,
+    `diverged between events 1 and ${formatCount(long.count)}`,
   )
   expect(told(expected, long, seen({ trace: short, events: 50 }))).toBe('diverged at event 51')
 })

@@ -1,5 +1,5 @@
 /** Explains why a replay from an older simulation version produces a different run. */
-import { Kind } from '../trace/format.ts'
+import { EventKind } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { type Replay, simulationVersion } from './replay.ts'
 import type { Verdict } from './verdict.ts'
@@ -15,33 +15,33 @@ interface Correction {
   readonly now: string
 }
 
-const statementKinds = [Kind.execute, Kind.rows, Kind.refuse]
+const statementKinds = [EventKind.execute, EventKind.rows, EventKind.refuse]
 
 const corrections: readonly Correction[] = [
   {
     since: 2,
-    kinds: [Kind.partition],
+    kinds: [EventKind.partition],
     before: 'a network partition dropped the messages that were sent across it',
     now: 'such messages arrive late, or the connection breaks and both ends are notified',
   },
   {
     since: 2,
-    kinds: [Kind.requeue, Kind.deadLetter],
+    kinds: [EventKind.requeue, EventKind.deadLetter],
     before: 'the broker put a requeued message at the front of its queue',
     now: 'the message returns to its original position',
   },
   {
     since: 3,
-    kinds: [Kind.assign],
-    divergesAt: [Kind.assign, Kind.offset, Kind.deliver, Kind.requeue],
+    kinds: [EventKind.assign],
+    divergesAt: [EventKind.assign, EventKind.offset, EventKind.deliver, EventKind.requeue],
     before:
       'a consumer rejoined its group while it could not poll, and an expired offset always resumed at the oldest record',
     now: 'consumer groups follow Kafka in both cases',
   },
   {
     since: 3,
-    kinds: [Kind.timer, Kind.fire],
-    divergesAt: [Kind.timer, Kind.fire],
+    kinds: [EventKind.timer, EventKind.fire],
+    divergesAt: [EventKind.timer, EventKind.fire],
     before: 'timers could fire after less than 1 ms or after a fraction of a millisecond',
     now: 'timers follow Node.js, which waits a whole number of milliseconds and at least 1 ms',
   },

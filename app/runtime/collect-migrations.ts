@@ -3,10 +3,10 @@
 import { type Databases, keeperOf } from '../engine/database-port.ts'
 import type { Instance } from '../engine/instances/instance.ts'
 import type { RecorderPorts } from '../engine/recording/recorder-types.ts'
-import type { Event } from '../engine/scheduler/event.ts'
+import type { ScheduledEvent } from '../engine/scheduler/event.ts'
 import type { Migration } from '../postgres/prepared-database.ts'
-import type { Recording, RunParts } from './run-inputs.ts'
-import { Session } from './run-session.ts'
+import type { Recording, RunInputs } from './run-inputs.ts'
+import { RunSession } from './run-session.ts'
 
 const ignoring = (bytes: (size: number) => ArrayBufferLike): RecorderPorts => ({
   allocate: (_kind, size) => bytes(size),
@@ -20,12 +20,12 @@ const ignoring = (bytes: (size: number) => ArrayBufferLike): RecorderPorts => ({
  * Of a recording only names, lanes and header are used: they tell where it hangs.
  */
 export function rehearse(
-  parts: RunParts,
+  parts: RunInputs,
   recording?: Pick<Recording, 'ports' | 'header'>,
-): { session: Session; migrations: Migration[] } {
+): { session: RunSession; migrations: Migration[] } {
   const migrations: Migration[] = []
   const ignored = ignoring((size) => new ArrayBuffer(size))
-  const session = new Session({
+  const session = new RunSession({
     ...parts,
     recording: { rows: 0, payloadBytes: 0, hash: null },
     ports: { ...ignored, ...recording?.ports, allocate: ignored.allocate },
@@ -58,7 +58,7 @@ class Rehearsal {
   begin(): object {
     return {}
   }
-  onStatement(_event: Event): boolean {
+  onStatement(_event: ScheduledEvent): boolean {
     return false
   }
   disconnect(): void {}

@@ -3,7 +3,7 @@
 import { DatabaseActor } from '../postgres/embedded/actor.ts'
 import { bundlesIn } from '../postgres/embedded/extensions.ts'
 import type { Tables, TablesOnDemand } from '../postgres/embedded/tables.ts'
-import { Session as Connection, type Costs, type Job } from '../postgres/job.ts'
+import { DbSession as Connection, type Costs, type Job } from '../postgres/job.ts'
 import type { Migration, PreparedDatabase } from '../postgres/prepared-database.ts'
 import { migrateServer } from '../postgres/server/migrations.ts'
 import type { ServerPort } from '../postgres/server/port.ts'
@@ -39,16 +39,16 @@ import {
 } from './lab-definition.ts'
 import { freshTurns, labTurn } from './loop-budget.ts'
 import { databaseOf, hasOwnDisks } from './placement.ts'
-import type { Recording, RunParts } from './run-inputs.ts'
-import { Session } from './run-session.ts'
+import type { Recording, RunInputs } from './run-inputs.ts'
+import { RunSession } from './run-session.ts'
 import { CallError, DatabaseError } from './sdk/errors.ts'
-import { labWords } from './sdk/lab-builders.ts'
+import { labBuilders } from './sdk/lab-builders.ts'
 
 export { guardHostFunction, judgeComparison, leaveCode, rehearse }
 
 /** Makes this realm the world that labs and services live in; called once. */
 export const installRealm = (platform: Platform) =>
-  installWorld(guardPlatform(platform), [CallError, DatabaseError, labWords])
+  installWorld(guardPlatform(platform), [CallError, DatabaseError, labBuilders])
 
 /** Evaluates a lab's own files; a mistake in them is a problem, not an exception. */
 export function defineLab(
@@ -68,7 +68,7 @@ export function defineLab(
     for (const [file, module] of Object.entries(modules)) {
       at = `${id}/${file}`
       const names = ['$t', '$b', ...module.imports.map((one) => one.as)]
-      const words = [labTurn, written, ...module.imports.map((one) => labWords[one.name])]
+      const words = [labTurn, written, ...module.imports.map((one) => labBuilders[one.name])]
       const exported = makeFunction(module, names)(...words) as { default?: unknown }
       exports[file] = exported.default
     }
@@ -255,7 +255,7 @@ function ownersOf(databases: readonly PreparedDatabase[]): Map<string, string> {
 
 /** A run ready to advance, and what it needs afterwards. */
 export interface ReadyRun {
-  readonly session: Session
+  readonly session: RunSession
   /** Tables as checks see them, each read when one looks at it, before the next run. */
   readonly tables: () => TablesOnDemand
   /** All of them, as they are shown. */
@@ -265,7 +265,7 @@ export interface ReadyRun {
 
 /** Makes a run over prepared databases, which the host has restored and reseeded. */
 export function makeRun(
-  parts: RunParts,
+  parts: RunInputs,
   databases: readonly PreparedDatabase[],
   recording: Recording,
 ): ReadyRun {
@@ -273,7 +273,7 @@ export function makeRun(
   const { spec } = parts.definition
   resetStackLimit()
   const { hash } = recording.options
-  const session = new Session({
+  const session = new RunSession({
     recording: { ...recording.options, hash: hash && guardHostFunctions(hash) },
     ports: guardHostFunctions(recording.ports),
     header: recording.header,

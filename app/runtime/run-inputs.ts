@@ -6,7 +6,7 @@ import type { Fault } from '../sdk/orrery.d.ts'
 import type { Definition } from './lab-definition.ts'
 
 /** Everything a run is made of but its databases. */
-export interface RunParts {
+export interface RunInputs {
   readonly definition: Definition
   /** Compiled service files by service name. */
   readonly services: Readonly<Record<string, Compiled>>

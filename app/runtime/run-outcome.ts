@@ -1,7 +1,7 @@
 /** How a run that is over is judged, and what comes of it. */
 
-import type { Measured } from '../protocol/exercise.ts'
-import type { CheckResult, Doing, MetricTotal, Problem, Remark } from '../protocol/run.ts'
+import type { TargetMeasurement } from '../protocol/exercise.ts'
+import type { CheckResult, Doing, MetricTotal, Problem, RunWarning } from '../protocol/run.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 import type { MetricSeries } from '../trace/format.ts'
 import type { AskSql } from './checks/sql-check.ts'
@@ -28,7 +28,7 @@ export interface Outcome {
   readonly uncaught: readonly Problem[]
   /** Faults that met nothing. */
   readonly idleFaults: readonly Fault[]
-  readonly remarks: readonly Remark[]
+  readonly remarks: readonly RunWarning[]
   /** By the targets of the exercise that was judged; absent where there is none. */
-  readonly measured?: readonly Measured[]
+  readonly measured?: readonly TargetMeasurement[]
 }

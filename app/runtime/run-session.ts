@@ -4,13 +4,13 @@ import type { Databases } from '../engine/database-port.ts'
 import { watchOrders } from '../engine/faults/reordering.ts'
 import { idleFaults } from '../engine/faults/unmatched-faults.ts'
 import type { Instance } from '../engine/instances/instance.ts'
-import { usOf } from '../engine/instances/timers.ts'
+import { msToUs } from '../engine/instances/timers.ts'
 import { Recorder } from '../engine/recording/recorder.ts'
 import type { RecorderOptions, RecorderPorts } from '../engine/recording/recorder-types.ts'
 import { explainQueuedCall } from '../engine/rpc/startup-hints.ts'
 import { Simulation } from '../engine/simulation.ts'
 import type { Plan, ServicePlan, SimulationPorts } from '../engine/simulation-config.ts'
-import type { Run } from '../engine/simulation-context.ts'
+import type { SimulationContext } from '../engine/simulation-context.ts'
 import { measuredIn } from '../exercise/targets.ts'
 import { versionsOf } from '../lab/lab-files.ts'
 import type { Problem } from '../protocol/run.ts'
@@ -26,18 +26,18 @@ import { loaded } from './load-module.ts'
 import { locate } from './locate-error.ts'
 import { freshTurns } from './loop-budget.ts'
 import { coresOf, databaseOf, hasOwnDisks } from './placement.ts'
-import type { RunParts } from './run-inputs.ts'
+import type { RunInputs } from './run-inputs.ts'
 import type { Judging, Outcome } from './run-outcome.ts'
 import { makeWords } from './sdk/create-sdk.ts'
 import { topicsOf } from './topic-config.ts'
 import { checkNames } from './validate-targets.ts'
 
 /** What a session is made of. */
-export interface SessionInput extends RunParts {
+export interface SessionInput extends RunInputs {
   readonly recording: RecorderOptions
   readonly ports: RecorderPorts
   readonly header: Float64Array
-  readonly databases: ((sim: Run) => Databases) | null
+  readonly databases: ((sim: SimulationContext) => Databases) | null
   /** Only start the services: no load, no faults. */
   readonly bootOnly?: boolean
   /** Makes the run where another host than the simulation executes it. */
@@ -51,7 +51,7 @@ export interface SessionInput extends RunParts {
 export const budgets = { turns: 100_000_000, awaits: 1_000_000 }
 
 /** One run inside the realm, from its first event to its checks. */
-export class Session {
+export class RunSession {
   readonly sim: Simulation
   readonly knobs: Readonly<Record<string, number | string>>
   readonly lanes: readonly Lane[]
@@ -112,8 +112,8 @@ export class Session {
         replicas: typeof replicas === 'function' ? replicas(this.knobs) : replicas,
         database: databaseOf(name, spec, this.knobs),
         hasOwnDisks: hasOwnDisks(spec, this.knobs),
-        restartAfterUs: restartAfterMs === undefined ? -1 : usOf(restartAfterMs),
-        startUs: usOf(typeof startMs === 'function' ? startMs(this.knobs) : startMs),
+        restartAfterUs: restartAfterMs === undefined ? -1 : msToUs(restartAfterMs),
+        startUs: msToUs(typeof startMs === 'function' ? startMs(this.knobs) : startMs),
         cores: coresOf(name, spec, this.knobs),
         places,
         versions: versionsOf(Object.keys(services), name),

@@ -1,6 +1,6 @@
 /** The topics of a lab that are logs, with the values a run's knobs give them. */
 import type { TopicPlan } from '../engine/broker/partitioned-log.ts'
-import { usOf } from '../engine/instances/timers.ts'
+import { msToUs } from '../engine/instances/timers.ts'
 import { type Definition, LabError } from './lab-definition.ts'
 
 const mostPartitions = 64
@@ -22,6 +22,6 @@ export function topicsOf(
       refuse(`1 to ${mostPartitions} partitions, not ${partitions}`)
     }
     if (!(retentionMs > 0)) refuse(`a retentionMs above 0, not ${retentionMs}`)
-    return { name, partitions, retentionUs: usOf(retentionMs) }
+    return { name, partitions, retentionUs: msToUs(retentionMs) }
   })
 }

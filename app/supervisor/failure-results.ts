@@ -1,9 +1,9 @@
 /** What is told of work that was taken away: the sentence, and a result with all that is known. */
 
-import type { Attempt, Judged } from '../protocol/exercise.ts'
+import type { ExerciseSubmission, Judged } from '../protocol/exercise.ts'
 import type { Described } from '../protocol/lab-description.ts'
 import type { Limits } from '../protocol/limits.ts'
-import type { Done, Problem, RunPosition, RunSpec } from '../protocol/run.ts'
+import type { Problem, RunDoneReport, RunPosition, RunSpec } from '../protocol/run.ts'
 import type { SweepDone, SweepSpec } from '../protocol/sweep.ts'
 import type { Exit } from './ports.ts'
 import type { JobKind, Verdict, Watch } from './watchdog.ts'
@@ -144,7 +144,7 @@ export function brokenRun(
   at: RunPosition | null,
   wallMs: number,
   error: Problem,
-): Done {
+): RunDoneReport {
   const result = {
     lab: spec.lab.id,
     variant: spec.variant,
@@ -197,7 +197,12 @@ export function brokenSweep(
 }
 
 /** What is said of an answer that broke its process, or was taken away, after `runs` runs. */
-export function brokenVerdict(run: number, spec: Attempt, runs: number, error: Problem): Judged {
+export function brokenVerdict(
+  run: number,
+  spec: ExerciseSubmission,
+  runs: number,
+  error: Problem,
+): Judged {
   const { lab, exercise, variant = '' } = spec
   const none = { solved: false, seeds: 0, measured: [], failed: null }
   const verdict = { lab: lab.id, exercise, variant, runs, ...none, error }

@@ -1,16 +1,16 @@
 /** One piece of work in a lab process: what was asked, who listens, how it is going. */
 
-import type { Attempt, Judged } from '../protocol/exercise.ts'
+import type { ExerciseSubmission, Judged } from '../protocol/exercise.ts'
 import type { Described } from '../protocol/lab-description.ts'
 import { defaultLimits, type Limits } from '../protocol/limits.ts'
 import type { Command, Report } from '../protocol/messages.ts'
-import type { Done, LabFiles, Problem, RunSpec } from '../protocol/run.ts'
+import type { LabFiles, Problem, RunDoneReport, RunSpec } from '../protocol/run.ts'
 import type { SweepDone, SweepSpec } from '../protocol/sweep.ts'
 import { brokenDescription, brokenRun, brokenSweep, brokenVerdict } from './failure-results.ts'
 import { type JobKind, Watch } from './watchdog.ts'
 
 /** The report that ends a job. */
-export type Final = Done | SweepDone | Judged | Described
+export type Final = RunDoneReport | SweepDone | Judged | Described
 
 /** Tells it from what is said on the way. */
 export const isFinal = (report: Report): report is Final =>
@@ -113,13 +113,13 @@ export class Job {
 }
 
 /** A run that had ended by itself when the request to stop arrived keeps its result. */
-function needsReason(final: Done): boolean {
+function needsReason(final: RunDoneReport): boolean {
   const { error, truncated } = final.result
   return error === null ? truncated : error.code === 'stopped'
 }
 
 function limitsOf(
-  command: { spec: RunSpec | SweepSpec | Attempt } | { lab: LabFiles },
+  command: { spec: RunSpec | SweepSpec | ExerciseSubmission } | { lab: LabFiles },
 ): Partial<Limits> {
   if (!('spec' in command)) return {}
   return ('base' in command.spec ? command.spec.base.limits : command.spec.limits) ?? {}

@@ -13,7 +13,7 @@ import type {
 } from '../protocol/sweep.ts'
 import { joinedComparisons } from '../sweep/comparisons.ts'
 import { joinCoverage } from '../sweep/coverage.ts'
-import type { Supervisor, Work } from './supervisor.ts'
+import type { JobHandle, Supervisor } from './supervisor.ts'
 
 /**
  * Sweeps in `parts` processes at once. What it finds does not depend on their number: the first
@@ -24,11 +24,11 @@ export function spreadSweep(
   spec: SweepSpec,
   parts: number,
   listener: (report: Report) => void = () => {},
-): Work<SweepDone> {
+): JobHandle<SweepDone> {
   if (parts <= 1) return supervisor.sweep(spec, listener)
   const latest: SweepProgress[] = []
   let failure: Problem | null = null
-  const works: Work<SweepDone>[] = Array.from({ length: parts }, (_, index) => {
+  const works: JobHandle<SweepDone>[] = Array.from({ length: parts }, (_, index) => {
     const work = supervisor.sweep({ ...spec, part: { index, of: parts } }, (report) => {
       if (report.type === 'sweep-progress') {
         latest[index] = report

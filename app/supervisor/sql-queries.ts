@@ -3,7 +3,7 @@
  * A run whose process is gone, or has let go of it, is made again: it is a function of its spec.
  */
 
-import type { Done, RunSpec } from '../protocol/run.ts'
+import type { RunDoneReport, RunSpec } from '../protocol/run.ts'
 import type { Answered, SqlAnswer, SqlQuestion } from '../protocol/sql-query.ts'
 import type { LabProcess } from './ports.ts'
 
@@ -13,7 +13,7 @@ export interface QuestionPorts {
   readonly next: () => number
   /** The process a finished run was made in, if it is still there. */
   readonly holder: (run: number) => LabProcess | null
-  readonly make: (spec: RunSpec) => Promise<Done>
+  readonly make: (spec: RunSpec) => Promise<RunDoneReport>
 }
 
 /** A run that is lost over its own question this often is not made again for it. */

@@ -1,6 +1,6 @@
 import { describe, expect, test, vi } from 'vitest'
 import type { Command, Report } from '../protocol/messages.ts'
-import type { Done, Progress, RunPosition, RunSpec } from '../protocol/run.ts'
+import type { Progress, RunDoneReport, RunPosition, RunSpec } from '../protocol/run.ts'
 import type { Clock, Exit, LabProcess } from './ports.ts'
 import { onlyProblem } from './sql-queries.ts'
 import { createSupervisor, type SupervisorOptions } from './supervisor.ts'
@@ -94,8 +94,8 @@ const alive = (run: number, events: number, memoryMb = 100): Report => ({
 const progress = (run: number, phase: Progress['phase']): Report => {
   return { type: 'progress', run, phase, virtualMs: 0, endMs: 1, events: 0 }
 }
-function done(run: number, overrides: Partial<Done['result']> = {}): Done {
-  const result: Done['result'] = {
+function done(run: number, overrides: Partial<RunDoneReport['result']> = {}): RunDoneReport {
+  const result: RunDoneReport['result'] = {
     lab: 'outbox',
     variant: 'pattern',
     scenario: 'steady',

@@ -4,10 +4,10 @@
  * nor Electron; processes and time are ports.
  */
 
-import type { Attempt, Judged } from '../protocol/exercise.ts'
+import type { ExerciseSubmission, Judged } from '../protocol/exercise.ts'
 import type { Described } from '../protocol/lab-description.ts'
 import type { Report } from '../protocol/messages.ts'
-import type { Done, LabFiles, Problem, RunSpec } from '../protocol/run.ts'
+import type { LabFiles, Problem, RunDoneReport, RunSpec } from '../protocol/run.ts'
 import type { SqlAnswer, SqlQuestion } from '../protocol/sql-query.ts'
 import type { SweepDone, SweepSpec } from '../protocol/sweep.ts'
 import { exitProblem, problemOf, stoppedProblem } from './failure-results.ts'
@@ -36,7 +36,7 @@ export interface SupervisorOptions {
 }
 
 /** Work in progress; `done` resolves in every case and never rejects. */
-export interface Work<T> {
+export interface JobHandle<T> {
   readonly id: number
   /** Asks it to end, and ends it if it does not listen. */
   stop(): void
@@ -45,10 +45,10 @@ export interface Work<T> {
 
 /** Runs labs in processes of their own. */
 export interface Supervisor {
-  run(spec: RunSpec, listener?: (report: Report) => void): Work<Done>
-  sweep(spec: SweepSpec, listener?: (report: Report) => void): Work<SweepDone>
+  run(spec: RunSpec, listener?: (report: Report) => void): JobHandle<RunDoneReport>
+  sweep(spec: SweepSpec, listener?: (report: Report) => void): JobHandle<SweepDone>
   /** Tries an answer to an exercise; its progress is told as a sweep's. */
-  judge(spec: Attempt, listener?: (report: Report) => void): Work<Judged>
+  judge(spec: ExerciseSubmission, listener?: (report: Report) => void): JobHandle<Judged>
   describe(lab: LabFiles): Promise<Described>
   /** Asks a finished run, which was made with `spec`; answers in every case. */
   query(of: number, spec: RunSpec, question: SqlQuestion): Promise<SqlAnswer>
@@ -95,16 +95,25 @@ class ProcessSupervisor implements Supervisor {
     this.#addSpares()
   }
 
-  run(spec: RunSpec, listener: (report: Report) => void = () => {}): Work<Done> {
-    return this.#work({ type: 'run', run: this.#nextRun++, spec }, listener) as Work<Done>
+  run(spec: RunSpec, listener: (report: Report) => void = () => {}): JobHandle<RunDoneReport> {
+    return this.#work(
+      { type: 'run', run: this.#nextRun++, spec },
+      listener,
+    ) as JobHandle<RunDoneReport>
   }
 
-  sweep(spec: SweepSpec, listener: (report: Report) => void = () => {}): Work<SweepDone> {
-    return this.#work({ type: 'sweep', run: this.#nextRun++, spec }, listener) as Work<SweepDone>
+  sweep(spec: SweepSpec, listener: (report: Report) => void = () => {}): JobHandle<SweepDone> {
+    return this.#work(
+      { type: 'sweep', run: this.#nextRun++, spec },
+      listener,
+    ) as JobHandle<SweepDone>
   }
 
-  judge(spec: Attempt, listener: (report: Report) => void = () => {}): Work<Judged> {
-    return this.#work({ type: 'judge', run: this.#nextRun++, spec }, listener) as Work<Judged>
+  judge(
+    spec: ExerciseSubmission,
+    listener: (report: Report) => void = () => {},
+  ): JobHandle<Judged> {
+    return this.#work({ type: 'judge', run: this.#nextRun++, spec }, listener) as JobHandle<Judged>
   }
 
   describe(lab: LabFiles): Promise<Described> {
@@ -127,7 +136,7 @@ class ProcessSupervisor implements Supervisor {
     }
   }
 
-  #work(command: WorkCommand, listener: (report: Report) => void): Work<Final> {
+  #work(command: WorkCommand, listener: (report: Report) => void): JobHandle<Final> {
     const job = new Job(command, listener)
     if (this.#closed) {
       // Windows still ask while the app is closing.

@@ -3,7 +3,7 @@ import type { Report } from '../protocol/messages.ts'
 import type { SweepDone, SweepSpec } from '../protocol/sweep.ts'
 import { joinCoverage } from '../sweep/coverage.ts'
 import { spreadSweep } from './parallel-sweep.ts'
-import type { Supervisor, Work } from './supervisor.ts'
+import type { JobHandle, Supervisor } from './supervisor.ts'
 
 /**
  * Sweeps in `parts` processes, then reduces the example of each broken check in one of them. Like
@@ -14,7 +14,7 @@ export function search(
   spec: SweepSpec,
   parts: number,
   listener: (report: Report) => void = () => {},
-): Work<SweepDone> {
+): JobHandle<SweepDone> {
   let stopped = false
   const swept = spreadSweep(supervisor, spec, parts, (report) => {
     if (report.type !== 'sweep-done') listener(report)

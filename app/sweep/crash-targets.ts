@@ -7,7 +7,7 @@ import type { Replica } from '../engine/instances/instance.ts'
 import type { Simulation } from '../engine/simulation.ts'
 import type { SkipReason, SweepSpec } from '../protocol/sweep.ts'
 import type { Fault, When } from '../sdk/orrery.d.ts'
-import { chunkRows, endsLife, Kind } from '../trace/format.ts'
+import { chunkRows, EventKind, endsLife } from '../trace/format.ts'
 import { databasePrefix, ownName } from '../trace/target-names.ts'
 import { callCrashes, legacyTargetName, sweepRestartMs } from './crash-points.ts'
 
@@ -25,11 +25,26 @@ const timedPoints = 10
 /** Those times end this long before the run does, so that the target can restart and recover. */
 const recoveryUs = 1_000_000
 
-const startsHandler = new Set<number>([Kind.arrive, Kind.receive, Kind.start, Kind.deliver])
-const endsHandler = new Set<number>([Kind.reply, Kind.fail, Kind.ack, Kind.nack])
+const startsHandler = new Set<number>([
+  EventKind.arrive,
+  EventKind.receive,
+  EventKind.start,
+  EventKind.deliver,
+])
+const endsHandler = new Set<number>([
+  EventKind.reply,
+  EventKind.fail,
+  EventKind.ack,
+  EventKind.nack,
+])
 /** These rows have no effect outside the instance. */
-const diagnostics = new Set<number>([Kind.log, Kind.state, Kind.count])
-const brokerSteps = new Set<number>([Kind.accept, Kind.deliver, Kind.ack, Kind.nack])
+const diagnostics = new Set<number>([EventKind.log, EventKind.state, EventKind.count])
+const brokerSteps = new Set<number>([
+  EventKind.accept,
+  EventKind.deliver,
+  EventKind.ack,
+  EventKind.nack,
+])
 
 /** Lists the crash targets of a finished run that had no crash injected. */
 export function findCrashTargets(
@@ -124,12 +139,12 @@ function readActivity({ recorder, messaging }: Simulation): Activity[] {
     const client = lane === messaging.lane ? activity[peer]! : own
     if (brokerSteps.has(kind)) client.messagesUs.push(timeUs)
     if (brokerSteps.has(kind) || peer === messaging.lane) client.usesBroker = true
-    if (kind === Kind.execute) own.statementsUs.push(timeUs)
+    if (kind === EventKind.execute) own.statementsUs.push(timeUs)
     if (endsHandler.has(kind)) {
       // A handler without SDK calls has no other point between its request and its response.
       if (own.handlerRow !== 0) own.rows.push(own.handlerRow)
       own.rows.push(row)
-    } else if (kind === Kind.ready) {
+    } else if (kind === EventKind.ready) {
       own.rows.push(row)
       own.uptimes.push({ fromUs: timeUs, untilUs: Number.POSITIVE_INFINITY })
     } else if (endsLife(kind)) {

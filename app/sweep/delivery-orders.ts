@@ -21,7 +21,7 @@
  * latencies are drawn, the draws after it are others. So programs that look at the clock, and
  * networks that draw, may know more outcomes than there are orders.
  */
-import { type Orders, patienceMs } from '../engine/faults/reordering.ts'
+import { type DeliveryReorderer, patienceMs } from '../engine/faults/reordering.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 import { choicesOf } from './order-choices.ts'
 import { groupBy, interleave, sampleGroups } from './sampling.ts'
@@ -66,7 +66,7 @@ export class OrderSource implements Source {
   #current: { branch: Branch; node: Node } | null = null
   #undisturbed: boolean
 
-  constructor(undisturbed: Orders, bounds: OrderBounds, share: Share, seed = 1) {
+  constructor(undisturbed: DeliveryReorderer, bounds: OrderBounds, share: Share, seed = 1) {
     this.#bounds = bounds
     const { index, of, limit } = share
     this.#undisturbed = index === 0
@@ -127,7 +127,7 @@ export class OrderSource implements Source {
     return null
   }
 
-  ran(orders: Orders): void {
+  ran(orders: DeliveryReorderer): void {
     const { branch, node } = this.#current!
     // Who waited in vain was late and overtaken by fewer: a delay, from which no order goes on.
     if (orders.missed > 0) return
@@ -140,7 +140,7 @@ export class OrderSource implements Source {
   }
 
   /** Schedules with one overtaking more, of deliveries that come due after the last one. */
-  #further(node: Node, orders: Orders): { nodes: Node[]; pruned: number } {
+  #further(node: Node, orders: DeliveryReorderer): { nodes: Node[]; pruned: number } {
     const { withinMs, concerns } = this.#bounds
     const choices = choicesOf(orders.log!, (withinMs ?? patienceMs) * 1000)
     const patience = withinMs === undefined ? {} : { withinMs }

@@ -1,5 +1,5 @@
 /** A schedule is all that differs between the runs of a sweep: a seed and a list of faults. */
-import type { Orders } from '../engine/faults/reordering.ts'
+import type { DeliveryReorderer } from '../engine/faults/reordering.ts'
 import type { SkipReason } from '../protocol/sweep.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 
@@ -60,7 +60,7 @@ export interface Source {
   readonly scope: Scope
   next(): Planned | null
   /** How the watched plan that {@link next} answered last went. */
-  ran(orders: Orders): void
+  ran(orders: DeliveryReorderer): void
 }
 
 /** Which plans of a seed are meant: all, or every `of`-th from `index` on, and at most `limit`. */

@@ -19,7 +19,7 @@ const leftAt = 4 * maxThreads
 
 type CrashFault = Extract<Fault, { kind: 'crash' }>
 
-/** The memory behind {@link Levers}. */
+/** The memory behind {@link ControlFlags}. */
 export interface LeverMemory {
   readonly whole: SharedArrayBuffer
   readonly slowness: SharedArrayBuffer
@@ -44,7 +44,7 @@ export function allocateLevers(faults: readonly Fault[]): LeverMemory {
 }
 
 /** One thread's view of the levers. */
-export class Levers {
+export class ControlFlags {
   readonly points: readonly CrashFault[]
   readonly #whole: Int32Array
   readonly #slowness: Float64Array

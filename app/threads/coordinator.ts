@@ -8,8 +8,8 @@ import type { Instance, Replica, Service } from '../engine/instances/instance.ts
 import { sampleLevels } from '../engine/limits.ts'
 import { headerFields, type Plan, type SimulationPorts } from '../engine/simulation-config.ts'
 import type { Problem } from '../protocol/run.ts'
-import { Kind, type Lane } from '../trace/format.ts'
-import type { Levers } from './control-flags.ts'
+import { EventKind, type Lane } from '../trace/format.ts'
+import type { ControlFlags } from './control-flags.ts'
 import { Remote } from './instance-proxy.ts'
 import type { Post } from './message-batcher.ts'
 import { type Drain, type WallAgenda, WallSimulation } from './real-time-simulation.ts'
@@ -54,7 +54,7 @@ export interface HubParts {
   readonly recorder: SharedRecorder
   readonly agenda: WallAgenda
   readonly drain: Drain
-  readonly levers: Levers
+  readonly levers: ControlFlags
   readonly threads: Threads
 }
 
@@ -73,7 +73,7 @@ export function makeHub(
 
 /** A run whose instances live in threads of their own. */
 export class Hub extends WallSimulation {
-  readonly levers: Levers
+  readonly levers: ControlFlags
   /** Messages of all instances, for the rate that is shown. */
   messages = 0
   readonly #header: Float64Array
@@ -158,12 +158,12 @@ export class Hub extends WallSimulation {
     value: number,
   ): number {
     const row = super.record(kind, lane, peer, name, line, parent, request, value)
-    if ((kind === Kind.crash && lane !== this.messaging.lane) || kind === Kind.stop)
+    if ((kind === EventKind.crash && lane !== this.messaging.lane) || kind === EventKind.stop)
       this.#ended(lane, row)
-    else if (kind === Kind.drain) this.#left(peer)
-    else if (kind === Kind.pause) this.levers.pause(lane)
-    else if (kind === Kind.unpause) this.levers.unpause(lane)
-    else if (kind === Kind.slow || kind === Kind.unslow) this.levers.slow(lane, value)
+    else if (kind === EventKind.drain) this.#left(peer)
+    else if (kind === EventKind.pause) this.levers.pause(lane)
+    else if (kind === EventKind.unpause) this.levers.unpause(lane)
+    else if (kind === EventKind.slow || kind === EventKind.unslow) this.levers.slow(lane, value)
     return row
   }
 

@@ -1,9 +1,9 @@
 /** Crashes bound to SDK calls, counted by the threads whose calls they are. */
 import { CrashPoints } from '../engine/faults/crash.ts'
 import type { Instance } from '../engine/instances/instance.ts'
-import { usOf } from '../engine/instances/timers.ts'
+import { msToUs } from '../engine/instances/timers.ts'
 import type { Simulation } from '../engine/simulation.ts'
-import type { Levers } from './control-flags.ts'
+import type { ControlFlags } from './control-flags.ts'
 
 /** What a crash is, told to the hub. */
 export interface CrashNews {
@@ -14,11 +14,11 @@ export interface CrashNews {
 
 /** Counts the calls of one instance, with all others in shared memory. */
 export class CrashCalls extends CrashPoints {
-  readonly #levers: Levers
+  readonly #levers: ControlFlags
   readonly #tell: (news: CrashNews) => void
   #dying: CrashNews | null = null
 
-  constructor(sim: Simulation, levers: Levers, tell: (news: CrashNews) => void) {
+  constructor(sim: Simulation, levers: ControlFlags, tell: (news: CrashNews) => void) {
     super(sim)
     this.#levers = levers
     this.#tell = tell
@@ -42,7 +42,7 @@ export class CrashCalls extends CrashPoints {
       }
       if (!levers.reached(index)) continue
       const { restartAfterMs } = fault
-      const restartAfterUs = restartAfterMs === undefined ? -1 : usOf(restartAfterMs)
+      const restartAfterUs = restartAfterMs === undefined ? -1 : msToUs(restartAfterMs)
       this.#dying = { because, restartAfterUs, line }
       if (when.side === 'after') return 2
       this.die(instance)

@@ -1,12 +1,12 @@
 /** The database of a service from its own thread: statements leave by message and are answered. */
 
 import type { Instance } from '../engine/instances/instance.ts'
-import { Session, Transaction } from '../postgres/job.ts'
+import { DbSession, Transaction } from '../postgres/job.ts'
 import type { Ask } from '../postgres/pending-statement.ts'
-import { type EncodedParams, Twofold } from '../postgres/wire/encode-params.ts'
+import { AmbiguousJsonParam, type EncodedParams } from '../postgres/wire/encode-params.ts'
 import type { DatabaseErrorFields, QueryResult } from '../postgres/wire/response-parser.ts'
-import { Kind } from '../trace/format.ts'
-import type { StationRun } from './instance-context.ts'
+import { EventKind } from '../trace/format.ts'
+import type { InstanceContext } from './instance-context.ts'
 import { messagesIn, Outbox, type Post } from './message-batcher.ts'
 import { Unasked } from './stub-databases.ts'
 
@@ -50,24 +50,26 @@ interface Waiting {
 const shownRows = 1_000
 
 const sentParams = (params: EncodedParams | null): readonly SentParam[] | null =>
-  params?.map((param) => (param instanceof Twofold ? [param.text, param.json] : param)) ?? null
+  params?.map((param) =>
+    param instanceof AmbiguousJsonParam ? [param.text, param.json] : param,
+  ) ?? null
 
 /** Parameters as they were before they crossed. */
 export const receivedParams = (params: readonly SentParam[] | null): EncodedParams | null =>
   (params?.map((param) =>
-    Array.isArray(param) ? new Twofold(param[0], param[1]) : param,
+    Array.isArray(param) ? new AmbiguousJsonParam(param[0], param[1]) : param,
   ) as EncodedParams | null) ?? null
 
 /** One instance's connection to its database. */
 export class RemoteDatabase extends Unasked {
-  readonly #station: StationRun
+  readonly #station: InstanceContext
   readonly #outbox: Outbox
   readonly #waiting = new Map<number, Waiting>()
   readonly #transactions = new Map<Transaction, { number: number; opener: number }>()
   #jobs = 0
   #opened = 0
 
-  constructor(station: StationRun, post: Post) {
+  constructor(station: InstanceContext, post: Post) {
     super()
     this.#station = station
     this.#outbox = new Outbox(post)
@@ -83,7 +85,7 @@ export class RemoteDatabase extends Unasked {
     const station = this.#station
     const { span, request } = station
     const nameId = station.recorder.nameOf(sql || control)
-    const row = station.record(Kind.query, lane, 0, nameId, line, span, request, 0)
+    const row = station.record(EventKind.query, lane, 0, nameId, line, span, request, 0)
     if (shown !== undefined) station.payload(shown)
     const known = transaction === null ? undefined : this.#transactions.get(transaction)
     const id = ++this.#jobs
@@ -106,7 +108,7 @@ export class RemoteDatabase extends Unasked {
 
   /** A transaction of the code that runs now. */
   begin(instance: Instance, line: number): Transaction {
-    const session = new Session(instance.service.name, instance.name)
+    const session = new DbSession(instance.service.name, instance.name)
     const transaction = new Transaction(session, line)
     const opener = this.#station.request
     this.#transactions.set(transaction, { number: ++this.#opened, opener })
@@ -133,13 +135,22 @@ export class RemoteDatabase extends Unasked {
     station.event(row, job.request, () => {
       if (result !== null) {
         const { rows, rowCount } = result
-        station.span = station.record(Kind.rows, lane, 0, job.nameId, 0, row, job.request, rowCount)
+        station.span = station.record(
+          EventKind.rows,
+          lane,
+          0,
+          job.nameId,
+          0,
+          row,
+          job.request,
+          rowCount,
+        )
         if (rows.length > 0)
           station.payload(rows.length > shownRows ? rows.slice(0, shownRows) : rows)
         waiting.resolve(result)
       } else {
         const { request, nameId, line } = job
-        station.span = station.record(Kind.refuse, lane, 0, nameId, line, row, request, 0)
+        station.span = station.record(EventKind.refuse, lane, 0, nameId, line, row, request, 0)
         station.payload({ code: error!.code, message: error!.message })
         waiting.reject(error!)
       }

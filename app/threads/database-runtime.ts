@@ -5,16 +5,16 @@
 import { type ActorOptions, DatabaseActor } from '../postgres/embedded/actor.ts'
 import {
   type ActorHost,
+  DbSession,
   type HistoryRow,
   type Job,
-  Session,
   type TimeoutHost,
   Transaction,
 } from '../postgres/job.ts'
 import type { PreparedDatabase } from '../postgres/prepared-database.ts'
-import type { Remark } from '../protocol/run.ts'
-import { Kind, type RowChange, type TableShape } from '../trace/format.ts'
-import type { Levers } from './control-flags.ts'
+import type { RunWarning } from '../protocol/run.ts'
+import { EventKind, type RowChange, type TableShape } from '../trace/format.ts'
+import type { ControlFlags } from './control-flags.ts'
 import { receivedParams, type SentJob } from './database-client.ts'
 import { messagesIn, Outbox, type Post } from './message-batcher.ts'
 import type { WallAgenda } from './real-time-simulation.ts'
@@ -37,7 +37,7 @@ export interface DeskParts {
   readonly owns: (service: string, table: string) => void
   readonly recorder: SharedRecorder
   readonly agenda: WallAgenda
-  readonly levers: Levers
+  readonly levers: ControlFlags
   readonly header: Float64Array
   /** Calls back after so long, ms. */
   readonly later: (ms: number, task: () => void) => void
@@ -53,7 +53,7 @@ export interface DeskResult {
   readonly shown: DeskResult['tables']
   readonly shapes: readonly TableShape[]
   readonly changes: readonly RowChange[]
-  readonly remarks: readonly Remark[]
+  readonly remarks: readonly RunWarning[]
 }
 
 interface DeskJob
@@ -65,7 +65,7 @@ interface DeskJob
   tookMs: number
 }
 interface Client {
-  readonly session: Session
+  readonly session: DbSession
   readonly lane: number
   readonly outbox: Outbox
   readonly transactions: Map<number, Transaction>
@@ -103,7 +103,7 @@ export class DatabaseDesk implements ActorHost<DeskJob>, TimeoutHost<DeskJob> {
   /** An instance connects. */
   open({ connection, service, instance, lane }: Opening, post: Post): void {
     this.#clients.set(connection, {
-      session: new Session(service, instance),
+      session: new DbSession(service, instance),
       lane,
       outbox: new Outbox(post),
       transactions: new Map(),
@@ -181,7 +181,17 @@ export class DatabaseDesk implements ActorHost<DeskJob>, TimeoutHost<DeskJob> {
     const { client, nameId, row, request, result, error } = job
     const rows = result?.rowCount ?? 0
     const now = agenda.present()
-    job.executed = recorder.row(now, Kind.execute, client.lane, 0, nameId, 0, row, request, rows)
+    job.executed = recorder.row(
+      now,
+      EventKind.execute,
+      client.lane,
+      0,
+      nameId,
+      0,
+      row,
+      request,
+      rows,
+    )
     if (error !== null) recorder.payload({ code: error.code, message: error.message })
     const fine = agenda.fine()
     job.tookMs = (fine - this.#startedAt) / 1000

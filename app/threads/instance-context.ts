@@ -17,7 +17,7 @@ export interface Waiting {
 }
 
 /** The engine around one instance, whose others are reached by message. */
-export interface StationRun extends WallSimulation {
+export interface InstanceContext extends WallSimulation {
   readonly crashPoints: CrashCalls
   readonly outbox: Outbox
   readonly instance: Instance

@@ -9,17 +9,17 @@ import { launch, retire, type Wish } from '../engine/instances/platform.ts'
 import type { CallFailure } from '../engine/rpc/call-types.ts'
 import { send } from '../engine/rpc/send-request.ts'
 import { Deque } from '../engine/scheduler/deque.ts'
-import type { Problem, Remark } from '../protocol/run.ts'
+import type { Problem, RunWarning } from '../protocol/run.ts'
 import { type Taking, take } from '../runtime/sdk/messaging.ts'
-import { Kind } from '../trace/format.ts'
-import type { Levers } from './control-flags.ts'
+import { EventKind } from '../trace/format.ts'
+import type { ControlFlags } from './control-flags.ts'
 import { messagesIn, Outbox, type Post } from './message-batcher.ts'
 import { errorAgain, type ThrownError, toHub, toInstance } from './messages.ts'
 import type { WallSimulation } from './real-time-simulation.ts'
 
 /** The run on threads, as the end of one of them knows it. */
 interface HubRun extends WallSimulation {
-  readonly levers: Levers
+  readonly levers: ControlFlags
   /** Messages of all instances, for the rate that is shown. */
   messages: number
   /** An error of a service's code that its thread has already recorded. */
@@ -76,7 +76,7 @@ obey[toHub.metric] = ({ hub }, [, kind, name, value]) =>
 obey[toHub.problem] = ({ hub }, [, problem, thrown]) =>
   hub.noteProblem(problem as Problem, thrown as boolean)
 obey[toHub.warning] = ({ hub }, [, key, remark]) =>
-  hub.warnings.add(key as string, () => remark as Remark)
+  hub.warnings.add(key as string, () => remark as RunWarning)
 obey[toHub.end] = ({ hub }, [, problem]) => hub.end(problem as Problem)
 
 /** A promise with what settles it. */
@@ -163,7 +163,7 @@ export class Remote {
   #afterwards([kind, first, second]: readonly unknown[]): void {
     const { hub, instance } = this
     if (kind === toHub.problem) hub.noteProblem(first as Problem, second as boolean)
-    else if (kind === toHub.warning) hub.warnings.add(first as string, () => second as Remark)
+    else if (kind === toHub.warning) hub.warnings.add(first as string, () => second as RunWarning)
     else if (kind === toHub.end) hub.end(first as Problem)
     else if (kind === toHub.threw)
       hub.failures.thrown(errorAgain(second as ThrownError), instance, '')
@@ -233,7 +233,7 @@ export class Remote {
     const at = line as number
     const { lane } = instance
     hub.rows.into(row as number, time as number)
-    call.sentRow = hub.record(Kind.send, lane, peer, call.name, at, hub.span, hub.request, 0)
+    call.sentRow = hub.record(EventKind.send, lane, peer, call.name, at, hub.span, hub.request, 0)
     const bytes = hub.payload(payload)
     call.resolve = (value) => this.#settled(id, value)
     call.reject = (failure) => this.#refused(id, failure)

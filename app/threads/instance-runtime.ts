@@ -1,6 +1,6 @@
 /** One life of an instance in a thread of its own: its words, its clock, its one processor. */
 
-import { placed } from '../engine/error-location.ts'
+import { withSourceLocation } from '../engine/error-location.ts'
 import { Instance, type Replica } from '../engine/instances/instance.ts'
 import { copy } from '../engine/network/clone-payload.ts'
 import { headerFields, type SimulationPorts } from '../engine/simulation-config.ts'
@@ -10,11 +10,11 @@ import type { Problem } from '../protocol/run.ts'
 import { ambient } from '../runtime/load-module.ts'
 import { locate } from '../runtime/locate-error.ts'
 import { budgets } from '../runtime/run-session.ts'
-import type { Levers } from './control-flags.ts'
+import type { ControlFlags } from './control-flags.ts'
 import type { LifeSpec } from './coordinator.ts'
 import { CrashCalls, type CrashNews } from './crash-points.ts'
 import { RemoteDatabase } from './database-client.ts'
-import type { Handler, StationRun, Waiting } from './instance-context.ts'
+import type { Handler, InstanceContext, Waiting } from './instance-context.ts'
 import { stationWords } from './instance-sdk.ts'
 import { messagesIn, Outbox, type Post } from './message-batcher.ts'
 import { thrownError, toHub, toInstance } from './messages.ts'
@@ -32,7 +32,7 @@ export interface StationParts {
   readonly module: Compiled
   readonly recorder: SharedRecorder
   readonly agenda: WallAgenda
-  readonly levers: Levers
+  readonly levers: ControlFlags
   readonly header: Float64Array
   readonly nativeThen: SimulationPorts['nativeThen']
   readonly drain: Drain
@@ -48,7 +48,7 @@ export interface StationParts {
 const noLoad = { services: [], topics: [], links: [], loads: [], faults: [] }
 
 /** The engine around one instance; everybody else is reached through the hub. */
-export class Station extends WallSimulation implements StationRun {
+export class Station extends WallSimulation implements InstanceContext {
   override readonly crashPoints: CrashCalls
   readonly outbox: Outbox
   readonly instance: Instance
@@ -250,7 +250,7 @@ export class Station extends WallSimulation implements StationRun {
       try {
         this.outbox.push([toHub.done, id, copy(value), this.span])
       } catch (error) {
-        threw(placed(error as TypeError, this.instance.program, handler.line))
+        threw(withSourceLocation(error as TypeError, this.instance.program, handler.line))
       }
     }
     const threw = (error: unknown) => {

@@ -1,8 +1,8 @@
 /** The words of a service on a thread: those that reach others go by message, the rest is local. */
 
-import { placed } from '../engine/error-location.ts'
+import { withSourceLocation } from '../engine/error-location.ts'
 import type { Instance } from '../engine/instances/instance.ts'
-import { usOf } from '../engine/instances/timers.ts'
+import { msToUs } from '../engine/instances/timers.ts'
 import { copy } from '../engine/network/clone-payload.ts'
 import type { CallFailure } from '../engine/rpc/call-types.ts'
 import { identityWords } from '../runtime/sdk/create-sdk.ts'
@@ -19,7 +19,7 @@ import {
 import { messageWords, type Post } from '../runtime/sdk/messaging.ts'
 import { type PlatformDesk, platformWords } from '../runtime/sdk/platform.ts'
 import { tellSecond } from '../runtime/sdk/rpc.ts'
-import { at0, never } from '../runtime/sdk/source-line.ts'
+import { pendingForever, withoutSourceLine } from '../runtime/sdk/source-line.ts'
 import { timeWords } from '../runtime/sdk/time.ts'
 import { timerWords } from '../runtime/sdk/timers.ts'
 import { contextWords } from '../runtime/sdk/trace-context.ts'
@@ -30,7 +30,7 @@ import {
   checkHandle,
   type HandleSettings,
 } from '../runtime/sdk/validate-rpc-arguments.ts'
-import type { StationRun } from './instance-context.ts'
+import type { InstanceContext } from './instance-context.ts'
 import { toHub } from './messages.ts'
 import type { Processor } from './processor.ts'
 
@@ -39,7 +39,7 @@ type Task = (payload: unknown, about: unknown) => unknown
 
 /** All words of one life. */
 export function stationWords(
-  station: StationRun,
+  station: InstanceContext,
   instance: Instance,
   knobs: Readonly<Record<string, unknown>>,
   work: Processor['ask'],
@@ -68,24 +68,30 @@ export function stationWords(
 }
 
 /** The row of what is sent now, and when that is; the hub writes it, since it knows to whom. */
-function place(station: StationRun): [row: number, time: number] {
+function place(station: InstanceContext): [row: number, time: number] {
   station.outbox.refuseMore()
   return [station.rows.reserve(station.instance.lane), station.now]
 }
 
 /** Asks the hub, from a line of the service, for something that it settles. */
-function asked(station: StationRun, line: number, ask: (id: number) => void): Promise<unknown> {
+function asked(
+  station: InstanceContext,
+  line: number,
+  ask: (id: number) => void,
+): Promise<unknown> {
   const id = station.nextId()
   const promise = new Promise((resolve, reject) => {
     const refuse = (failure: unknown) =>
-      reject(placed(new CallError(failure as CallFailure), station.instance.program, line))
+      reject(
+        withSourceLocation(new CallError(failure as CallFailure), station.instance.program, line),
+      )
     station.waiting.set(id, { resolve, reject: refuse })
   })
   ask(id)
   return promise
 }
 
-function callWords(station: StationRun, instance: Instance): Words {
+function callWords(station: InstanceContext, instance: Instance): Words {
   const $call = (
     line: number,
     target: string,
@@ -93,15 +99,15 @@ function callWords(station: StationRun, instance: Instance): Words {
     payload?: unknown,
     settings?: CallSettings,
   ) => {
-    if (!instance.alive) return never()
+    if (!instance.alive) return pendingForever()
     const site = { sim: station, instance, name: 'call', line }
     const { method, options } = checkCall(site, target, name, settings)
     const side = station.crashPoints.pass(instance, 'call', method, line)
-    if (side === 1) return never()
+    if (side === 1) return pendingForever()
     const { deployment, span, request, outbox } = station
     if (deployment.replica(target) === undefined) deployment.service(target)
     const sent = copyArgument(site, 'payload', payload)
-    const timeoutUs = options?.timeoutMs === undefined ? -1 : usOf(options.timeoutMs)
+    const timeoutUs = options?.timeoutMs === undefined ? -1 : msToUs(options.timeoutMs)
     const promise = asked(station, line, (id) =>
       outbox.push([
         ...[toHub.call, id, target, method, sent, line, timeoutUs, span, request],
@@ -119,11 +125,11 @@ function callWords(station: StationRun, instance: Instance): Words {
     station.methods.set(method, { name: method, line, run })
     station.outbox.push([toHub.handle, method, concurrency ?? -1, line])
   }
-  return { $call, call: at0($call), $handle, handle: at0($handle) }
+  return { $call, call: withoutSourceLine($call), $handle, handle: withoutSourceLine($handle) }
 }
 
 /** The way to the broker, which is the hub's. */
-function postOf(station: StationRun): Post {
+function postOf(station: InstanceContext): Post {
   const { outbox, takers } = station
   return {
     send(what) {
@@ -147,7 +153,7 @@ function postOf(station: StationRun): Post {
 }
 
 /** The way to the platform, which is the hub's. */
-function deskOf(station: StationRun): PlatformDesk {
+function deskOf(station: InstanceContext): PlatformDesk {
   const ask = (kind: number, what: readonly unknown[], line: number) => {
     const { span, request, outbox } = station
     return asked(station, line, (id) =>
@@ -162,7 +168,7 @@ function deskOf(station: StationRun): PlatformDesk {
 
 /** The way of a service's numbers to the hub, which has the run's metrics. */
 const numbersTo =
-  ({ outbox }: StationRun): TakeNumber =>
+  ({ outbox }: InstanceContext): TakeNumber =>
   (kind, name, value) => {
     outbox.push([toHub.metric, kind, name, value])
   }

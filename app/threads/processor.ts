@@ -2,11 +2,11 @@
 
 import type { Job as AnyJob } from '../engine/instances/cpu.ts'
 import type { Instance } from '../engine/instances/instance.ts'
-import { usOf } from '../engine/instances/timers.ts'
+import { msToUs } from '../engine/instances/timers.ts'
 import { Deque } from '../engine/scheduler/deque.ts'
-import { Kind } from '../trace/format.ts'
-import type { Levers } from './control-flags.ts'
-import type { StationRun } from './instance-context.ts'
+import { EventKind } from '../trace/format.ts'
+import type { ControlFlags } from './control-flags.ts'
+import type { InstanceContext } from './instance-context.ts'
 
 type Job = Omit<AnyJob<(value: undefined) => void>, 'next'>
 
@@ -17,13 +17,13 @@ const gapUs = 50
 
 /** Works off jobs one after another, in slices. */
 export class Processor {
-  readonly #station: StationRun
-  readonly #levers: Levers
+  readonly #station: InstanceContext
+  readonly #levers: ControlFlags
   readonly #backlog = new Deque<Job>()
   #job: Job | null = null
   #leftUs = 0
 
-  constructor(station: StationRun, levers: Levers) {
+  constructor(station: InstanceContext, levers: ControlFlags) {
     this.#station = station
     this.#levers = levers
   }
@@ -41,9 +41,9 @@ export class Processor {
     waiter: Job['waiter'],
   ): void => {
     const station = this.#station
-    const us = usOf(ms)
+    const us = msToUs(ms)
     const { request } = station
-    const row = station.record(Kind.work, lane, 0, 0, line, station.span, request, us)
+    const row = station.record(EventKind.work, lane, 0, 0, line, station.span, request, us)
     const job = { us, waiter, row, request }
     if (this.#job === null) this.#begin(job)
     else this.#backlog.push(job)
@@ -63,7 +63,7 @@ export class Processor {
     const station = this.#station
     const { lane } = station.instance
     station.event(job.row, job.request, () => {
-      station.span = station.record(Kind.worked, lane, 0, 0, 0, job.row, job.request, 0)
+      station.span = station.record(EventKind.worked, lane, 0, 0, 0, job.row, job.request, 0)
       const next = this.#backlog.shift()
       if (next === undefined) this.#job = null
       else this.#begin(next)

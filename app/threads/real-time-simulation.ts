@@ -1,6 +1,6 @@
 /** The engine by the clock on the wall: its agenda gives out what is due, rows tell real time. */
 
-import { type Awaited, Event } from '../engine/scheduler/event.ts'
+import { type Awaited, ScheduledEvent } from '../engine/scheduler/event.ts'
 import { Agenda } from '../engine/scheduler/scheduler.ts'
 import { Simulation } from '../engine/simulation.ts'
 import type { Plan, SimulationPorts } from '../engine/simulation-config.ts'
@@ -9,13 +9,14 @@ import type { SharedRecorder } from './shared-recorder.ts'
 /** Real time since the run's start, µs; 0 until it starts. Fractions are kept. */
 export type WallClock = () => number
 
-const before = (a: Event, b: Event) => a.time < b.time || (a.time === b.time && a.order < b.order)
+const before = (a: ScheduledEvent, b: ScheduledEvent) =>
+  a.time < b.time || (a.time === b.time && a.order < b.order)
 
 /** What is to happen when, by real time. Nothing is ever due early; late is as it comes. */
 export class WallAgenda extends Agenda {
   /** The clock itself, with its fractions. */
   readonly fine: WallClock
-  readonly #heap: Event[] = []
+  readonly #heap: ScheduledEvent[] = []
   #added = 0
 
   constructor(clock: WallClock) {
@@ -46,7 +47,7 @@ export class WallAgenda extends Agenda {
     span: number,
     request: number,
   ): void {
-    const event = new Event()
+    const event = new ScheduledEvent()
     Object.assign(event, { time, action, owner, subject, value, span, request })
     event.order = this.#added++
     const heap = this.#heap
@@ -73,7 +74,7 @@ export class WallAgenda extends Agenda {
   }
 
   /** The next event that is due, with the time at which it is taken. */
-  override take(): Event | null {
+  override take(): ScheduledEvent | null {
     const present = this.present()
     const first = this.#heap[0]
     if (first === undefined || first.time > present) return null
@@ -85,7 +86,7 @@ export class WallAgenda extends Agenda {
 
   override free(): void {}
 
-  #sink(event: Event): void {
+  #sink(event: ScheduledEvent): void {
     const heap = this.#heap
     let place = 0
     for (;;) {

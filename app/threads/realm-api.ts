@@ -3,11 +3,11 @@ import type { Plan } from '../engine/simulation-config.ts'
 import type { Compiled, MakeFunction } from '../protocol/compiled-module.ts'
 import { enterRun, nativeThen } from '../runtime/globals/install-globals.ts'
 import { LabError } from '../runtime/lab-definition.ts'
-import type { RunParts } from '../runtime/run-inputs.ts'
-import { Session } from '../runtime/run-session.ts'
+import type { RunInputs } from '../runtime/run-inputs.ts'
+import { RunSession } from '../runtime/run-session.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 import type { Lane } from '../trace/format.ts'
-import { allocateLevers, type LeverMemory, Levers } from './control-flags.ts'
+import { allocateLevers, ControlFlags, type LeverMemory } from './control-flags.ts'
 import { type Hub, type LifeSpec, makeHub, type Threads } from './coordinator.ts'
 import { Station } from './instance-runtime.ts'
 import type { Post } from './message-batcher.ts'
@@ -28,7 +28,7 @@ export interface ThreadsSetUp {
 }
 /** A run on threads: its session judges it, its hub drives it. */
 export interface ThreadsRun {
-  readonly session: Session
+  readonly session: RunSession
   readonly hub: Hub
   readonly levers: LeverMemory
   readonly endMs: number
@@ -48,13 +48,13 @@ const known: ReadonlySet<string> = new Set<Fault['kind']>([
 ])
 
 /** Makes a run of real threads. Throws a {@link LabError} for what a real clock cannot do. */
-export function makeThreadsRun(parts: RunParts, setUp: ThreadsSetUp): ThreadsRun {
+export function makeThreadsRun(parts: RunInputs, setUp: ThreadsSetUp): ThreadsRun {
   const { memory, clock, drain, threads, joined } = setUp
   const { definition } = parts
   let hub: Hub | null = null
   let memoryOfLevers: LeverMemory | null = null
   let endMs = 0
-  const session = new Session({
+  const session = new RunSession({
     ...parts,
     recording: { rows: 0, payloadBytes: 0, hash: null },
     ports: { allocate: (_kind, bytes) => new ArrayBuffer(bytes), named() {}, joined() {} },
@@ -69,7 +69,7 @@ export function makeThreadsRun(parts: RunParts, setUp: ThreadsSetUp): ThreadsRun
       const recorder = new SharedRecorder(trace, 0, [], joined)
       recorder.lane({ name: '', service: '', kind: 'service' })
       const agenda = new WallAgenda(clock)
-      const levers = new Levers(memoryOfLevers)
+      const levers = new ControlFlags(memoryOfLevers)
       hub = makeHub(plan, ports, { recorder, agenda, drain, levers, threads })
       return hub
     },
@@ -121,7 +121,7 @@ export function makeStation(setUp: StationSetUp): Station {
     ...setUp,
     recorder: new SharedRecorder(trace, lane, [...life.lanes]),
     agenda: new WallAgenda(clock),
-    levers: new Levers(setUp.levers),
+    levers: new ControlFlags(setUp.levers),
     header: trace.header(lane),
     nativeThen,
     turn: () => trace.turn(lane),

@@ -9,7 +9,7 @@ import {
   chunkBytes,
   chunkOf,
   chunkRows,
-  Kind,
+  EventKind,
   payloadChunkBytes,
 } from '../trace/format.ts'
 
@@ -231,7 +231,7 @@ export class SharedTrace {
     for (let ready = 0; ready < most; ready++) {
       ready = this.readyRows(ready, () => true)
       if (ready < most)
-        this.chunks[Math.floor(ready / chunkRows)]!.kind[ready % chunkRows] = Kind.log
+        this.chunks[Math.floor(ready / chunkRows)]!.kind[ready % chunkRows] = EventKind.log
     }
   }
 
@@ -243,7 +243,8 @@ export class SharedTrace {
     for (let index = Math.max(0, most - reservedAtMost); index < most; index++) {
       const chunk = this.chunks[Math.floor(index / chunkRows)]!
       const place = index % chunkRows
-      if (chunk.kind[place] === 0 && chunk.instance[place] === thread) chunk.kind[place] = Kind.log
+      if (chunk.kind[place] === 0 && chunk.instance[place] === thread)
+        chunk.kind[place] = EventKind.log
     }
     if (load(this.#counters, turnAt + thread) % 2 === 1) this.turn(thread)
     compareExchange(this.#counters, at.nameLock, thread + 1, 0)

@@ -8,7 +8,7 @@
  *   order     stored          ▐━━━━━━━━▌
  *   order       publish                ▐━▌
  */
-import { endsLife, Kind } from './format.ts'
+import { EventKind, endsLife } from './format.ts'
 import type { TraceReader } from './reader.ts'
 import type { Span } from './spans.ts'
 
@@ -39,7 +39,7 @@ export function criticalPath(trace: TraceReader, spans: readonly Span[]): Map<Sp
 
 /** The row that a row had to wait for: of stored work that of who stored it, not the clock's. */
 function causeOf(trace: TraceReader, spans: readonly Span[], row: number): number {
-  if (trace.kind(row) !== Kind.rejoin) return trace.parent(row)
+  if (trace.kind(row) !== EventKind.rejoin) return trace.parent(row)
   return spans.find(({ kind, endRow }) => kind === 'stored' && endRow === row)?.row ?? 0
 }
 
@@ -60,7 +60,7 @@ function spentIn(
   row: number,
 ): Span | undefined {
   // A message that waited at the broker leads into its delivery.
-  if (trace.kind(row) === Kind.deliver) return spans.findLast((span) => span.row === row)
+  if (trace.kind(row) === EventKind.deliver) return spans.findLast((span) => span.row === row)
   return (
     spans.findLast((span) => span.endRow === row && span.row <= cause) ??
     spans.findLast((span) => span.row === cause) ??

@@ -5,7 +5,7 @@
 import type { Fault } from '../sdk/orrery.d.ts'
 
 /** What a row says happened. Numbers are part of the fingerprint: append, never renumber. */
-export const Kind = {
+export const EventKind = {
   /**
    * A call leaves. instance → peer; name = method; payload; roots a request when the load sends it.
    */
@@ -151,17 +151,18 @@ export const Kind = {
   obeyed: 73,
 } as const
 /** Name of a kind. */
-export type KindName = keyof typeof Kind
+export type KindName = keyof typeof EventKind
 /** Number of a kind. */
-export type KindCode = (typeof Kind)[KindName]
+export type KindCode = (typeof EventKind)[KindName]
 
 /** Does a row of this kind end the life of its instance? */
-export const endsLife = (kind: number): boolean => kind === Kind.crash || kind === Kind.stop
+export const endsLife = (kind: number): boolean =>
+  kind === EventKind.crash || kind === EventKind.stop
 
 /** Kind names by number. */
 export const kindNames: readonly string[] = (() => {
   const names: string[] = []
-  for (const [name, code] of Object.entries(Kind)) names[code] = name
+  for (const [name, code] of Object.entries(EventKind)) names[code] = name
   return names
 })()
 

@@ -1,5 +1,5 @@
 /** Who sent a message and who got it, whichever of its rows one looks at. */
-import { Kind } from './format.ts'
+import { EventKind } from './format.ts'
 import type { TraceReader } from './reader.ts'
 
 /** Lane numbers of both ends of a message; 0 for an end that is not known. */
@@ -9,15 +9,20 @@ export interface Ends {
 }
 
 const leaving = new Set<number>([
-  Kind.send,
-  Kind.reply,
-  Kind.fail,
-  Kind.publish,
-  Kind.ack,
-  Kind.nack,
-  Kind.drop,
+  EventKind.send,
+  EventKind.reply,
+  EventKind.fail,
+  EventKind.publish,
+  EventKind.ack,
+  EventKind.nack,
+  EventKind.drop,
 ])
-const arriving = new Set<number>([Kind.receive, Kind.resume, Kind.reject, Kind.confirm])
+const arriving = new Set<number>([
+  EventKind.receive,
+  EventKind.resume,
+  EventKind.reject,
+  EventKind.confirm,
+])
 
 /** Sender and receiver of the message a row is about. */
 export function endsOf(trace: TraceReader, row: number): Ends {
@@ -27,9 +32,9 @@ export function endsOf(trace: TraceReader, row: number): Ends {
   if (leaving.has(kind)) return { from: instance, to: peer }
   if (arriving.has(kind)) return { from: peer, to: instance }
   // Rows that stand for both ends: the lanes' kinds say which is which.
-  if (kind === Kind.arrive) return ordered(trace, instance, peer, 'load', true)
-  if (kind === Kind.accept) return ordered(trace, instance, peer, 'broker', false)
-  if (kind === Kind.deliver) return ordered(trace, instance, peer, 'broker', true)
+  if (kind === EventKind.arrive) return ordered(trace, instance, peer, 'load', true)
+  if (kind === EventKind.accept) return ordered(trace, instance, peer, 'broker', false)
+  if (kind === EventKind.deliver) return ordered(trace, instance, peer, 'broker', true)
   return { from: instance, to: peer }
 }
 
@@ -47,24 +52,34 @@ function ordered(
 
 /** Rows whose value is the row they answer. */
 const answering = new Set<number>([
-  Kind.start,
-  Kind.reply,
-  Kind.fail,
-  Kind.resume,
-  Kind.reject,
-  Kind.confirm,
-  Kind.ack,
-  Kind.nack,
-  Kind.obeyed,
+  EventKind.start,
+  EventKind.reply,
+  EventKind.fail,
+  EventKind.resume,
+  EventKind.reject,
+  EventKind.confirm,
+  EventKind.ack,
+  EventKind.nack,
+  EventKind.obeyed,
 ])
 
 /** Which kinds of row tell that a message of this kind has left. */
 const departures: ReadonlyMap<number, readonly number[]> = new Map<number, readonly number[]>([
-  [Kind.receive, [Kind.send]],
-  [Kind.resume, [Kind.reply]],
-  [Kind.reject, [Kind.fail]],
-  [Kind.accept, [Kind.publish]],
-  [Kind.drop, [Kind.send, Kind.reply, Kind.fail, Kind.publish, Kind.ack, Kind.nack]],
+  [EventKind.receive, [EventKind.send]],
+  [EventKind.resume, [EventKind.reply]],
+  [EventKind.reject, [EventKind.fail]],
+  [EventKind.accept, [EventKind.publish]],
+  [
+    EventKind.drop,
+    [
+      EventKind.send,
+      EventKind.reply,
+      EventKind.fail,
+      EventKind.publish,
+      EventKind.ack,
+      EventKind.nack,
+    ],
+  ],
 ])
 
 /** The row where the message that arrives (or is lost) at `row` had left; 0 if it has none. */
@@ -76,7 +91,11 @@ export function departureOf(trace: TraceReader, row: number): number {
 }
 
 /** What befell a message, told in the row after the one it left by. */
-export const fates: ReadonlySet<number> = new Set([Kind.drop, Kind.duplicate, Kind.delay])
+export const fates: ReadonlySet<number> = new Set([
+  EventKind.drop,
+  EventKind.duplicate,
+  EventKind.delay,
+])
 
 /** Was the message that left at a row lost, late or doubled? */
 export function isBefallen(trace: TraceReader, row: number): boolean {
@@ -88,7 +107,7 @@ export function isBefallen(trace: TraceReader, row: number): boolean {
  * The row that asked for what `row` brings: of an answer its call (or publish), of an
  * acknowledgement its delivery; 0 if the row brings nothing.
  */
-export function callOf(trace: TraceReader, row: number): number {
+export function findRequestRow(trace: TraceReader, row: number): number {
   return answering.has(trace.kind(row)) ? trace.value(row) : 0
 }
 

@@ -7,10 +7,10 @@
  *   stock      order.created            ▐████▌
  */
 
-import { Kind } from './format.ts'
+import { EventKind } from './format.ts'
 import type { Handlers } from './indexes/handlers.ts'
 import { isDown, type Outages } from './indexes/outages.ts'
-import { callOf } from './message-endpoints.ts'
+import { findRequestRow } from './message-endpoints.ts'
 import type { TraceReader } from './reader.ts'
 import { statementRow } from './text/describe-event.ts'
 
@@ -143,34 +143,34 @@ class SpanBuilder {
     const trace = this.#trace
     const parent = trace.parent(row)
     switch (trace.kind(row)) {
-      case Kind.send:
+      case EventKind.send:
         this.#begin('call', row, this.#runningAt(row))
         break
-      case Kind.arrive:
+      case EventKind.arrive:
         this.#handle('handler', row, this.#begin('call', row, null))
         break
-      case Kind.receive:
+      case EventKind.receive:
         this.#handle('handler', row, this.#spans.get(parent) ?? null)
         break
-      case Kind.deliver:
+      case EventKind.deliver:
         this.#handle('delivery', row, this.#spans.get(trace.parent(parent)) ?? null)
         break
-      case Kind.start:
+      case EventKind.start:
         this.#wait(row, parent)
         break
-      case Kind.rejoin:
+      case EventKind.rejoin:
         this.#takeUp(row)
         break
-      case Kind.publish:
+      case EventKind.publish:
         this.#begin('publish', row, this.#runningAt(row))
         break
-      case Kind.query:
+      case EventKind.query:
         if (trace.name(row) !== 'begin') this.#begin('statement', row, this.#runningAt(row))
         break
-      case Kind.sleep:
+      case EventKind.sleep:
         this.#begin('sleep', row, this.#runningAt(row))
         break
-      case Kind.work:
+      case EventKind.work:
         this.#begin('work', row, this.#runningAt(row))
         break
       default:
@@ -181,23 +181,31 @@ class SpanBuilder {
   #close(row: number, parent: number): void {
     const trace = this.#trace
     switch (trace.kind(row)) {
-      case Kind.reply:
-      case Kind.fail:
-      case Kind.ack:
-      case Kind.nack:
+      case EventKind.reply:
+      case EventKind.fail:
+      case EventKind.ack:
+      case EventKind.nack:
         this.#answer(row)
         break
-      case Kind.resume:
-      case Kind.reject:
-      case Kind.confirm:
-        this.#end(this.#spans.get(callOf(trace, row)), row, trace.kind(row) === Kind.reject)
+      case EventKind.resume:
+      case EventKind.reject:
+      case EventKind.confirm:
+        this.#end(
+          this.#spans.get(findRequestRow(trace, row)),
+          row,
+          trace.kind(row) === EventKind.reject,
+        )
         break
-      case Kind.rows:
-      case Kind.refuse:
-        this.#end(this.#spans.get(statementRow(trace, row)), row, trace.kind(row) === Kind.refuse)
+      case EventKind.rows:
+      case EventKind.refuse:
+        this.#end(
+          this.#spans.get(statementRow(trace, row)),
+          row,
+          trace.kind(row) === EventKind.refuse,
+        )
         break
-      case Kind.wake:
-      case Kind.worked:
+      case EventKind.wake:
+      case EventKind.worked:
         this.#end(this.#spans.get(parent), row, false)
         break
     }
@@ -247,7 +255,7 @@ class SpanBuilder {
 
   #answer(row: number): void {
     const kind = this.#trace.kind(row)
-    const failed = kind === Kind.fail || kind === Kind.nack
+    const failed = kind === EventKind.fail || kind === EventKind.nack
     const handling = this.#handling.get(this.#handlers.of(row))
     this.#end(handling, row, failed)
     if (this.#handlers.answersAtOnce(row)) this.#end(handling?.above ?? undefined, row, failed)

@@ -30,7 +30,7 @@ export const databaseNamed = (target: string): string | null =>
  * Does a name mean this one: `*`, its service, itself, or its place? The first instance of a
  * service may have no number, and is `order#1` all the same.
  */
-export function isNamed(name: string, lane: Omit<Lane, 'kind'>): boolean {
+export function matchesTarget(name: string, lane: Omit<Lane, 'kind'>): boolean {
   if (name === '*' || name === lane.service || name === lane.name) return true
   if (name.startsWith(placePrefix)) return name.slice(placePrefix.length) === lane.place
   return name.endsWith('#1') && lane.name === lane.service && name.slice(0, -2) === lane.name

@@ -2,7 +2,7 @@
  * A list of whole numbers below 2³² that grows: four bytes each, where an array takes eight or
  * more.
  */
-export class Numbers {
+export class Uint32List {
   length = 0
   #items = new Uint32Array(256)
 

@@ -5,7 +5,7 @@
  */
 
 import type { Emit } from '../../app/contract/dispatcher.ts'
-import { fail } from '../../app/contract/errors.ts'
+import { createError } from '../../app/contract/errors.ts'
 import type { Files } from '../../app/lab/lab-files.ts'
 import type { LabFiles } from '../../app/protocol/run.ts'
 import { reasonOf } from '../storage/fs-errors.ts'
@@ -258,7 +258,11 @@ export class Consent {
       this.#isDirty = false
     } catch (error) {
       const cause = `the record of approved code could not be saved: ${reasonOf(error)}`
-      throw fail('storage', `${consequence} because ${cause}.`, recordsFile(this.#dataFolder))
+      throw createError(
+        'storage',
+        `${consequence} because ${cause}.`,
+        recordsFile(this.#dataFolder),
+      )
     }
   }
 

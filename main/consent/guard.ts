@@ -3,8 +3,8 @@
  * wrapping the supervisor covers every feature that runs code.
  */
 
-import { fail, type OrreryError } from '../../app/contract/errors.ts'
-import { listed } from '../../app/lab/suggestions.ts'
+import { createError, type OrreryError } from '../../app/contract/errors.ts'
+import { formatList } from '../../app/lab/suggestions.ts'
 import type { RunSpec } from '../../app/protocol/run.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import type { Consent } from './consent.ts'
@@ -14,9 +14,9 @@ const maxNamedFiles = 3
 export function consentError(files: readonly string[]): OrreryError {
   const others = files.length - maxNamedFiles
   const names = others > 0 ? [...files.slice(0, maxNamedFiles), `${others} more`] : files
-  return fail(
+  return createError(
     'consent',
-    `The code in ${listed(names)} came from a replay or an import and has not been approved. ` +
+    `The code in ${formatList(names)} came from a replay or an import and has not been approved. ` +
       'Review and approve it first.',
   )
 }

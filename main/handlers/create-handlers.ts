@@ -1,7 +1,7 @@
 /** The table of handlers: what each method of the contract does, the same in both hosts. */
 import type { Result } from '../../app/contract/api.ts'
 import type { Handlers } from '../../app/contract/dispatcher.ts'
-import { fail } from '../../app/contract/errors.ts'
+import { createError } from '../../app/contract/errors.ts'
 import type { RunSpec } from '../../app/protocol/run.ts'
 import type { SweepSpec } from '../../app/protocol/sweep.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
@@ -10,7 +10,7 @@ import { Desk, type DeskOptions } from '../labs/lab-service.ts'
 import { Find } from '../labs/search-service.ts'
 import type { Given } from '../pending-replays.ts'
 import { Runs } from '../run-manager.ts'
-import { Writer } from '../storage/atomic-writer.ts'
+import { AtomicWriter } from '../storage/atomic-writer.ts'
 import type { Replays } from '../storage/replays.ts'
 import type { History } from '../storage/run-history.ts'
 import type { Study } from '../storage/study.ts'
@@ -71,7 +71,7 @@ export function createServices(options: ServicesOptions): Handlers {
     find: (asked) => find.find(asked),
     ...belongingsHandlers(
       about.dataFolder,
-      new Writer(),
+      new AtomicWriter(),
       () =>
         Promise.all(
           [options.ownLabs, files, options.study, options.replays, options.history].map((it) =>
@@ -92,7 +92,7 @@ const writing = (desk: Desk, files: UserFiles): WritingHandlers => ({
   saveFile: async ({ lab, file, text, baseHash }) => {
     const { saved } = await desk.inTurn(async () => {
       const known = await desk.serviceFiles(lab)
-      if (!known.has(file)) throw fail('not-found', `${lab} has no service file ${file}.`)
+      if (!known.has(file)) throw createError('not-found', `${lab} has no service file ${file}.`)
       await desk.beforeSaveEdit(lab, file, text)
       const wasEdited = files.isEdited(lab)
       const saved = files.saveEdit(lab, file, text, baseHash)

@@ -2,7 +2,7 @@
 
 import type { ownLabMethods } from '../../app/contract/custom-labs.ts'
 import type { Handlers } from '../../app/contract/dispatcher.ts'
-import { fail } from '../../app/contract/errors.ts'
+import { createError } from '../../app/contract/errors.ts'
 import type { Consent } from '../consent/consent.ts'
 import type { OwnLabs } from '../labs/custom-labs.ts'
 import type { Desk } from '../labs/lab-service.ts'
@@ -17,7 +17,7 @@ export function ownLabHandlers(
 ): Pick<Handlers, keyof typeof ownLabMethods> {
   const owned = (id: string) => {
     if (own.has(id)) return
-    throw fail('invalid', `${id} is no lab of your own: copy it, and change the copy.`)
+    throw createError('invalid', `${id} is no lab of your own: copy it, and change the copy.`)
   }
   return {
     copyLab: ({ lab }) =>
@@ -37,7 +37,7 @@ export function ownLabHandlers(
     saveLabFile: async ({ lab, file, text, baseHash }) => {
       owned(lab)
       if (text === null && !file.startsWith('services/')) {
-        throw fail('invalid', `A lab can’t be without ${file}.`)
+        throw createError('invalid', `A lab can’t be without ${file}.`)
       }
       // Loading the lab restricts it if it holds pending code, so this change stays pending too.
       if (consent.hasPending) await desk.inTurn(() => desk.lab(lab))

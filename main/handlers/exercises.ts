@@ -1,7 +1,7 @@
 /** What a window asks about exercises. */
 
 import type { Handlers } from '../../app/contract/dispatcher.ts'
-import { fail } from '../../app/contract/errors.ts'
+import { createError } from '../../app/contract/errors.ts'
 import type { exerciseMethods } from '../../app/contract/exercises.ts'
 import { changesOf } from '../../app/exercise/solution-diff.ts'
 import { servicesOf } from '../../app/lab/lab-files.ts'
@@ -22,7 +22,7 @@ export function exerciseHandlers(
   const known = async (lab: string, exercise: string) => {
     desk.requireConsent(await desk.lab(lab))
     const found = (await desk.exercises(lab)).find(({ id }) => id === exercise)
-    if (found === undefined) throw fail('not-found', `${lab} has no exercise ${exercise}.`)
+    if (found === undefined) throw createError('not-found', `${lab} has no exercise ${exercise}.`)
     return found
   }
   return {
@@ -48,7 +48,7 @@ export function exerciseHandlers(
       const { solutions = [], error } = await supervisor.describe(shipped)
       const solution = solutions.find((one) => one.exercise === exercise)
       if (solution === undefined) {
-        throw fail('not-found', error?.message ?? `${exercise} has no solution.`)
+        throw createError('not-found', error?.message ?? `${exercise} has no solution.`)
       }
       const changes = changesOf(servicesOf(shipped.files, variant)!, solution.edits)
       return { changes, answer: solution.answer }

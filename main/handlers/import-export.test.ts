@@ -3,7 +3,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { isDataFile } from '../../app/contract/import-export.ts'
-import { Writer } from '../storage/atomic-writer.ts'
+import { AtomicWriter } from '../storage/atomic-writer.ts'
 import { belongingsHandlers } from './import-export.ts'
 
 const folders: string[] = []
@@ -20,7 +20,7 @@ function dataFolder(files: Record<string, string | Buffer>) {
     writeFileSync(path.join(folder, file), text)
   }
   // Its methods need no caller.
-  const all = belongingsHandlers(folder, new Writer(), async () => {})
+  const all = belongingsHandlers(folder, new AtomicWriter(), async () => {})
   const call = <Answer>(method: keyof typeof all, params: object) =>
     Promise.resolve((all[method] as (params: object) => Answer | Promise<Answer>)(params))
   const read = (file: string) => readFileSync(path.join(folder, file), 'utf8')

@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Caller, Handlers } from '../../app/contract/dispatcher.ts'
-import { fail } from '../../app/contract/errors.ts'
+import { createError } from '../../app/contract/errors.ts'
 import type { belongingsMethods, SkippedFile } from '../../app/contract/import-export.ts'
-import type { Writer } from '../storage/atomic-writer.ts'
+import type { AtomicWriter } from '../storage/atomic-writer.ts'
 import { createExport, listDataFiles } from '../transfer/data-export.ts'
 import { DataImport, type ImportContext } from '../transfer/data-import.ts'
 import {
@@ -20,7 +20,7 @@ const chunkBytes = 2 << 20
 /** `flush` writes the app's unsaved changes, and `afterBatch` runs after files were imported. */
 export function belongingsHandlers(
   folder: string,
-  writer: Writer,
+  writer: AtomicWriter,
   flush: () => Promise<unknown>,
   beforeImport: ImportHook = () => {},
   afterBatch: () => void = () => {},
@@ -68,7 +68,7 @@ function toFailure({ file, reason, detail }: SkippedFile): Error {
     'write-failed': `it could not be written (${detail})`,
   }[reason]
   const code = reason === 'unreadable' || reason === 'write-failed' ? 'storage' : 'invalid'
-  return fail(code, `${file} was not imported: ${explanation}.`)
+  return createError(code, `${file} was not imported: ${explanation}.`)
 }
 
 function exportHandlers(context: ImportContext): Pick<Handlers, 'startExport' | 'readExport'> {
@@ -84,7 +84,7 @@ function exportHandlers(context: ImportContext): Pick<Handlers, 'startExport' | 
     readExport: ({ offset }, caller) => {
       const bytes = downloads.get(caller)
       if (bytes === undefined)
-        throw fail('not-found', 'The export was interrupted. Start it again.')
+        throw createError('not-found', 'The export was interrupted. Start it again.')
       if (offset + chunkBytes >= bytes.length) downloads.delete(caller)
       // Electron would send the whole underlying buffer of a view, so the chunk is a copy.
       return { bytes: new Uint8Array(bytes.subarray(offset, offset + chunkBytes)) }
@@ -101,7 +101,8 @@ function importHandlers(
   context: ImportContext,
 ): Pick<Handlers, 'uploadImport' | 'previewImport' | 'applyImport' | 'closeImport'> {
   const imports = new WeakMap<Caller, Upload | DataImport>()
-  const interrupted = () => fail('not-found', 'The import was interrupted. Choose the file again.')
+  const interrupted = () =>
+    createError('not-found', 'The import was interrupted. Choose the file again.')
   const getUpload = (caller: Caller): Upload => {
     const upload = imports.get(caller)
     if (upload === undefined || upload instanceof DataImport) throw interrupted()

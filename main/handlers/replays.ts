@@ -1,7 +1,7 @@
 /** What a window asks about replay files. */
 
 import type { Handlers } from '../../app/contract/dispatcher.ts'
-import { fail } from '../../app/contract/errors.ts'
+import { createError } from '../../app/contract/errors.ts'
 import type { historyMethods } from '../../app/contract/history.ts'
 import type { replayMethods } from '../../app/contract/replays.ts'
 import { readReplay } from '../../app/replay/parse-replay.ts'
@@ -48,7 +48,7 @@ export function replayHandlers(
     replayText: ({ run, rows }, caller) => {
       const { spec, known } = runs.ended(run, caller)
       const replay = replayOf(spec, known)
-      if (typeof replay === 'string') throw fail('invalid', replay)
+      if (typeof replay === 'string') throw createError('invalid', replay)
       consent.recordSavedRun(replay.code)
       const whole = writeReplay({ ...replay, rows })
       // Rows are for convenience; a file that can't be read again is for nobody.
@@ -61,7 +61,7 @@ export function replayHandlers(
       const replay = await replays.read('at' in source ? { text: history.text(source.at) } : source)
       const { files } = await desk.lab(replay.lab)
       const spec = specOf(replay, files)
-      if (typeof spec === 'string') throw fail('invalid', spec)
+      if (typeof spec === 'string') throw createError('invalid', spec)
       await recordCode(replay)
       return { replay, labChanged: labHasChanged(replay, files) }
     },

@@ -7,7 +7,7 @@ import { parseGlossary, type Term } from '../../app/lab/glossary.ts'
 import { chaptersOf, readingOrder } from '../../app/lab/reading-order.ts'
 import type { Described, LabDescription } from '../../app/protocol/lab-description.ts'
 import type { LabFiles, Problem } from '../../app/protocol/run.ts'
-import { Writer } from '../storage/atomic-writer.ts'
+import { AtomicWriter } from '../storage/atomic-writer.ts'
 import type { OwnLabs } from './custom-labs.ts'
 import { type Lab, LabFolders, unplaced } from './lab-folders.ts'
 
@@ -37,7 +37,7 @@ export class Catalogue {
   readonly #ownLabs: LabFolders | null
   readonly #cacheFile: string
   readonly #describe: (lab: LabFiles) => Promise<Described>
-  readonly #writer = new Writer()
+  readonly #writer = new AtomicWriter()
   /** Content hash → description. Problems are not kept: they may be the machine's. */
   readonly #known: Map<string, LabDescription>
   /** The same of the build's making. */

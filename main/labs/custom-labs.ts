@@ -3,9 +3,9 @@ import { existsSync, mkdirSync, rmSync } from 'node:fs'
 import { mkdir, rename, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import type { Emit } from '../../app/contract/dispatcher.ts'
-import { fail } from '../../app/contract/errors.ts'
+import { createError } from '../../app/contract/errors.ts'
 import { labId } from '../../app/protocol/schemas.ts'
-import { temporaryEnd, Writer } from '../storage/atomic-writer.ts'
+import { AtomicWriter, temporaryEnd } from '../storage/atomic-writer.ts'
 import { backUpUnlessUtf8 } from '../storage/backup-copies.ts'
 import { reasonOf } from '../storage/fs-errors.ts'
 import { Texts } from '../storage/text-files.ts'
@@ -18,11 +18,11 @@ export class OwnLabs {
   /** Where they lie, one folder each. */
   readonly folder: string
   readonly #data: string
-  readonly #writer: Writer
+  readonly #writer: AtomicWriter
   readonly #texts: Texts
   readonly #broadcast: Emit
 
-  constructor(dataFolder: string, writer = new Writer(), broadcast: Emit = () => {}) {
+  constructor(dataFolder: string, writer = new AtomicWriter(), broadcast: Emit = () => {}) {
     this.folder = path.join(dataFolder, 'labs')
     this.#data = dataFolder
     this.#writer = writer
@@ -97,7 +97,7 @@ export class OwnLabs {
       await rename(half, folder)
     } catch (error) {
       rmSync(half, { recursive: true, force: true })
-      throw fail('storage', `The lab could not be copied: ${reasonOf(error)}.`, folder)
+      throw createError('storage', `The lab could not be copied: ${reasonOf(error)}.`, folder)
     }
     return { lab, folder }
   }
@@ -121,9 +121,9 @@ export class OwnLabs {
   /** Takes it back out. */
   async restore(id: string): Promise<void> {
     if (this.has(id))
-      throw fail('invalid', `There is a lab “${id}” again: rename one of the folders.`)
+      throw createError('invalid', `There is a lab “${id}” again: rename one of the folders.`)
     if (!existsSync(this.#binned(id)))
-      throw fail('not-found', `There is no lab “${id}” in the bin.`)
+      throw createError('not-found', `There is no lab “${id}” in the bin.`)
     await this.#move(this.#binned(id), this.#folderOf(id))
   }
 
@@ -142,7 +142,11 @@ export class OwnLabs {
       await mkdir(path.dirname(to), { recursive: true, mode: 0o700 })
       await rename(from, to)
     } catch (error) {
-      throw fail('storage', `${path.basename(from)} could not be moved: ${reasonOf(error)}.`, from)
+      throw createError(
+        'storage',
+        `${path.basename(from)} could not be moved: ${reasonOf(error)}.`,
+        from,
+      )
     }
   }
 

@@ -3,7 +3,7 @@
 import type { LabContents, LabProgress, LabSummary, Result } from '../../app/contract/api.ts'
 import { definitionParts } from '../../app/contract/custom-labs.ts'
 import type { Emit, Handlers } from '../../app/contract/dispatcher.ts'
-import { fail } from '../../app/contract/errors.ts'
+import { createError } from '../../app/contract/errors.ts'
 import type { StudyCard } from '../../app/contract/study.ts'
 import {
   describeUnusedEdits,
@@ -11,7 +11,7 @@ import {
   servicesOf,
   variantsOf,
 } from '../../app/lab/lab-files.ts'
-import type { Attempt } from '../../app/protocol/exercise.ts'
+import type { ExerciseSubmission } from '../../app/protocol/exercise.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import type { RunSpec } from '../../app/protocol/run.ts'
 import type { Consent } from '../consent/consent.ts'
@@ -70,7 +70,7 @@ export class Desk {
 
   async lab(id: string): Promise<Lab> {
     const lab = await this.#catalogue.lab(id)
-    if (lab === null) throw fail('not-found', `There is no lab “${id}”.`)
+    if (lab === null) throw createError('not-found', `There is no lab “${id}”.`)
     this.#serviceFiles.set(id, new Set(Object.keys(servicesOf(lab.files.files, 'pattern') ?? {})))
     // A lab that holds pending code must be restricted before any change to it is saved or run.
     if (lab.own) this.#consent.inspectLab(lab.files)
@@ -112,7 +112,7 @@ export class Desk {
     const lab = await this.lab(params.lab)
     const variant = params.variant === mine ? (params.base ?? 'pattern') : params.variant
     const services = servicesOf(lab.files.files, variant)
-    if (services === null) throw fail('not-found', `${lab.id} has no variant ${variant}.`)
+    if (services === null) throw createError('not-found', `${lab.id} has no variant ${variant}.`)
     const edits = params.variant === mine ? await this.#files.edits(lab.id) : {}
     this.requireConsent(lab, edits)
     const { scenario, seed, knobs, faults, withoutScenarioFaults = false } = params
@@ -200,7 +200,7 @@ export class Desk {
   }
 
   /** The reader's own files as an answer, with what is not yet saved. */
-  async attempt(id: string, exercise: string, unsaved: Texts = {}): Promise<Attempt> {
+  async attempt(id: string, exercise: string, unsaved: Texts = {}): Promise<ExerciseSubmission> {
     const stored = await this.lab(id)
     const edits = await this.#files.edits(id)
     this.requireConsent(stored, edits)

@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { Writer, type WriterClock } from './atomic-writer.ts'
+import { AtomicWriter, type WriterClock } from './atomic-writer.ts'
 
 let folder: string
 let file: string
@@ -38,7 +38,7 @@ const content = () => readFileSync(file, 'utf8')
 
 test('writer: writes 250 ms after the last key, once', async () => {
   const clock = new FakeClock()
-  const writer = new Writer(clock)
+  const writer = new AtomicWriter(clock)
   const saves = ['a', 'ab', 'abc'].map((text) => {
     const save = writer.save(file, text)
     clock.pass(100)
@@ -56,7 +56,7 @@ test('writer: writes 250 ms after the last key, once', async () => {
 
 test('writer: who never stops typing is saved all the same (500 ms after the first key)', async () => {
   const clock = new FakeClock()
-  const writer = new Writer(clock)
+  const writer = new AtomicWriter(clock)
   const first = writer.save(file, '0')
   for (let i = 1; i <= 5; i++) {
     clock.pass(100)
@@ -70,7 +70,7 @@ test('writer: who never stops typing is saved all the same (500 ms after the fir
 
 test('writer: a key pressed while the file is being written is not lost', async () => {
   const clock = new FakeClock()
-  const writer = new Writer(clock)
+  const writer = new AtomicWriter(clock)
   const first = writer.save(file, 'first')
   clock.pass(300)
   const second = writer.save(file, 'second')
@@ -83,7 +83,7 @@ test('writer: a key pressed while the file is being written is not lost', async 
 })
 
 test('writer: null removes, flush writes at once, flushNow before it returns', async () => {
-  const writer = new Writer(new FakeClock())
+  const writer = new AtomicWriter(new FakeClock())
   const saved = writer.save(file, 'text')
   await writer.flush()
   await saved
@@ -98,7 +98,7 @@ test('writer: null removes, flush writes at once, flushNow before it returns', a
 })
 
 test('writer: a disk that refuses is said, and the text is kept for the next try', async () => {
-  const writer = new Writer(new FakeClock())
+  const writer = new AtomicWriter(new FakeClock())
   // A file where the folder should be: no user, root included, can write below it.
   writeFileSync(path.dirname(file), '')
   const refused = writer.save(file, 'precious')

@@ -11,7 +11,7 @@ import {
 } from 'node:fs'
 import { mkdir, open, rename, rm } from 'node:fs/promises'
 import path from 'node:path'
-import { fail } from '../../app/contract/errors.ts'
+import { createError } from '../../app/contract/errors.ts'
 import { realClock } from '../../workers/fork-lab-process.ts'
 import { reasonOf } from './fs-errors.ts'
 
@@ -50,7 +50,7 @@ export interface WriterClock {
 }
 
 /** The writers that have unsaved changes. Each part of the data folder has its own writer. */
-const busyWriters = new Set<Writer>()
+const busyWriters = new Set<AtomicWriter>()
 
 /** Returns whether any writer in this process is still going to overwrite a file. */
 export function hasUnsavedChanges(file: string): boolean {
@@ -58,7 +58,7 @@ export function hasUnsavedChanges(file: string): boolean {
 }
 
 /** Writes files a moment after their last change, each one atomically, never two at once. */
-export class Writer {
+export class AtomicWriter {
   readonly #clock: WriterClock
   readonly #pending = new Map<string, Pending>()
   /** Files being written, so that a later write of the same file comes after. */
@@ -158,7 +158,7 @@ export class Writer {
       (error: Error) => {
         const message = `${path.basename(file)} could not be saved: ${reasonOf(error)}.`
         pending.refused = true
-        for (const { reject } of waiting) reject(fail('storage', message, file))
+        for (const { reject } of waiting) reject(createError('storage', message, file))
         // A change made meanwhile has its own timer.
         if (pending.waiting.length > 0) return
         pending.cancel = this.#clock.after(againMs, () => void this.#write(file))

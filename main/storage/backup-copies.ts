@@ -2,7 +2,7 @@
 import { isUtf8 } from 'node:buffer'
 import { constants, copyFileSync, existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
-import { fail } from '../../app/contract/errors.ts'
+import { createError } from '../../app/contract/errors.ts'
 import { isMissing, reasonOf } from './fs-errors.ts'
 
 /** Formats a time for use in a file name on every platform. */
@@ -33,6 +33,6 @@ export function backUpUnlessUtf8(file: string): void {
   } catch (error) {
     if (isMissing(error)) return
     const reason = `the existing file could not be backed up (${reasonOf(error)})`
-    throw fail('storage', `${path.basename(file)} could not be saved: ${reason}.`, file)
+    throw createError('storage', `${path.basename(file)} could not be saved: ${reason}.`, file)
   }
 }

@@ -4,7 +4,7 @@ import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { OwnLabs } from '../labs/custom-labs.ts'
 import { LabFolders } from '../labs/lab-folders.ts'
-import { Writer } from './atomic-writer.ts'
+import { AtomicWriter } from './atomic-writer.ts'
 import { Entries } from './json-file.ts'
 import { History } from './run-history.ts'
 
@@ -27,7 +27,7 @@ test.each([
 ])('damaged JSON: %s leaves the other entries intact', async (_, bytes) => {
   const file = path.join(folder, 'answers.json')
   writeFileSync(file, bytes)
-  const entries = new Entries(file, new Writer(), () => {})
+  const entries = new Entries(file, new AtomicWriter(), () => {})
   await entries.change({ added: 3 })
   expect(JSON.parse(readFileSync(file, 'utf8'))).toEqual({ 'Größe “x”': 1, added: 3 })
   expect(readBackups(folder)).toEqual([bytes])

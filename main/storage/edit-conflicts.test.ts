@@ -15,11 +15,11 @@ import type { FileConflict } from '../../app/contract/api.ts'
 import type { Emit } from '../../app/contract/dispatcher.ts'
 import { hashText } from '../../app/formats/text-hash.ts'
 import { OwnLabs } from '../labs/custom-labs.ts'
-import { Writer } from './atomic-writer.ts'
+import { AtomicWriter } from './atomic-writer.ts'
 import { UserFiles } from './user-files.ts'
 
 let folder: string
-let writer: Writer
+let writer: AtomicWriter
 let files: UserFiles
 let labs: OwnLabs
 let conflicts: FileConflict[]
@@ -31,7 +31,7 @@ beforeEach(() => {
     if (event === 'fileConflict') conflicts.push(payload as FileConflict)
   }
   // The clock never fires, so a write stays pending until the test flushes it.
-  writer = new Writer({ now: () => 0, after: () => () => {} })
+  writer = new AtomicWriter({ now: () => 0, after: () => () => {} })
   files = new UserFiles(folder, broadcast, writer)
   labs = new OwnLabs(folder, writer, broadcast)
 })

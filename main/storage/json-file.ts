@@ -4,9 +4,9 @@
  */
 import { copyFileSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
-import { fail } from '../../app/contract/errors.ts'
+import { createError } from '../../app/contract/errors.ts'
 import type { Json } from '../../app/protocol/schemas.ts'
-import type { Writer } from './atomic-writer.ts'
+import type { AtomicWriter } from './atomic-writer.ts'
 import { decodeLooseJson, isJsonObject } from './damaged-text.ts'
 import { isMissing, reasonOf } from './fs-errors.ts'
 
@@ -19,7 +19,7 @@ export type Changes = Readonly<Record<string, Json | undefined>>
 /** One such file. */
 export class Entries {
   readonly #file: string
-  readonly #writer: Writer
+  readonly #writer: AtomicWriter
   readonly #say: Say
   #entries: ReadonlyMap<string, Json> = new Map()
   /** Tells whether the disk has another file than the one that was read last. */
@@ -29,7 +29,7 @@ export class Entries {
   /** Its text says more than the entries do, and is copied before it is replaced. */
   #saysMore = false
 
-  constructor(file: string, writer: Writer, say: Say) {
+  constructor(file: string, writer: AtomicWriter, say: Say) {
     this.#file = file
     this.#writer = writer
     this.#say = say
@@ -51,11 +51,11 @@ export class Entries {
     }
     this.#entries = entries
     if (this.#barred !== null) {
-      throw fail('storage', `${this.#name} could not be saved: ${this.#barred}.`, this.#file)
+      throw createError('storage', `${this.#name} could not be saved: ${this.#barred}.`, this.#file)
     }
     if (this.#saysMore && this.#copy() === null) {
       const reason = 'it is damaged, and a backup copy could not be written'
-      throw fail('storage', `${this.#name} could not be saved: ${reason}.`, this.#file)
+      throw createError('storage', `${this.#name} could not be saved: ${reason}.`, this.#file)
     }
     const text = `${JSON.stringify(Object.fromEntries(entries), null, 2)}\n`
     await this.#writer.save(this.#file, text)

@@ -1,8 +1,8 @@
 /** Files of one entry a line, as JSON, the oldest first: `reviews.jsonl`, `cards.jsonl`. */
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import { fail } from '../../app/contract/errors.ts'
-import { Writer } from './atomic-writer.ts'
+import { createError } from '../../app/contract/errors.ts'
+import { AtomicWriter } from './atomic-writer.ts'
 import { backUpFile } from './backup-copies.ts'
 import { decodeLines } from './damaged-text.ts'
 import { isMissing, reasonOf } from './fs-errors.ts'
@@ -19,12 +19,12 @@ export interface Entry<Value> {
 export class Lines<Value extends object> {
   readonly #file: string
   readonly #entry: Entry<Value>
-  readonly #writer: Writer
+  readonly #writer: AtomicWriter
   readonly #say: Say
   /** The numbers of the lines that the last read could not decode. */
   #damagedLines: readonly number[] = []
 
-  constructor(file: string, entry: Entry<Value>, writer = new Writer(), say: Say = () => {}) {
+  constructor(file: string, entry: Entry<Value>, writer = new AtomicWriter(), say: Say = () => {}) {
     this.#say = say
     this.#file = file
     this.#entry = entry
@@ -130,7 +130,7 @@ export class Lines<Value extends object> {
       this.#say(`The damaged ${name} was backed up as ${path.basename(copy)}.`, copy)
     } catch (error) {
       const reason = `it is damaged, and a backup copy could not be written (${reasonOf(error)})`
-      throw fail('storage', `${name} could not be saved: ${reason}.`, this.#file)
+      throw createError('storage', `${name} could not be saved: ${reason}.`, this.#file)
     }
   }
 
@@ -142,7 +142,7 @@ export class Lines<Value extends object> {
     } catch (error) {
       if (!isMissing(error)) {
         const message = `${this.#entry.called} can’t be read: ${reasonOf(error)}.`
-        throw fail('storage', message, this.#file)
+        throw createError('storage', message, this.#file)
       }
     }
     const lines = decodeLines(bytes)

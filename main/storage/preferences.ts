@@ -2,7 +2,7 @@
 import path from 'node:path'
 import { type Preferences, preferences } from '../../app/contract/preferences.ts'
 import type { Json } from '../../app/protocol/schemas.ts'
-import type { Writer } from './atomic-writer.ts'
+import type { AtomicWriter } from './atomic-writer.ts'
 import { Entries, type Say } from './json-file.ts'
 
 const known: Readonly<Record<string, { safeParse(value: unknown): { success: boolean } }>> =
@@ -12,7 +12,7 @@ const known: Readonly<Record<string, { safeParse(value: unknown): { success: boo
 export class PreferencesFile {
   readonly #entries: Entries
 
-  constructor(folder: string, writer: Writer, say: Say) {
+  constructor(folder: string, writer: AtomicWriter, say: Say) {
     this.#entries = new Entries(path.join(folder, 'preferences.json'), writer, say)
   }
 

@@ -3,7 +3,7 @@ import path from 'node:path'
 import { type LessonAnswer, lessonAnswer } from '../../app/contract/study.ts'
 import type { Json } from '../../app/protocol/schemas.ts'
 import { type LabProgress, progress as stage } from '../../app/protocol/schemas.ts'
-import type { Writer } from './atomic-writer.ts'
+import type { AtomicWriter } from './atomic-writer.ts'
 import { type Changes, Entries, type Say } from './json-file.ts'
 
 /** `progress.json`, `exercises.json` and `answers.json`. */
@@ -18,7 +18,7 @@ export class ProgressFiles {
   /** That nothing can be saved is known to the reader. */
   readonly #isRefused: () => boolean
 
-  constructor(folder: string, writer: Writer, say: Say, isRefused: () => boolean) {
+  constructor(folder: string, writer: AtomicWriter, say: Say, isRefused: () => boolean) {
     this.#labs = new Entries(path.join(folder, 'progress.json'), writer, say)
     this.#exercises = new Entries(path.join(folder, 'exercises.json'), writer, say)
     this.#answers = new Entries(path.join(folder, 'answers.json'), writer, say)

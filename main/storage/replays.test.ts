@@ -3,7 +3,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { type Replay, writeReplay } from '../../app/replay/replay.ts'
-import { Writer } from './atomic-writer.ts'
+import { AtomicWriter } from './atomic-writer.ts'
 import { Replays } from './replays.ts'
 
 const replay: Replay = {
@@ -35,7 +35,7 @@ beforeEach(() => {
     queueMicrotask(task)
     return () => {}
   }
-  replays = new Replays(folder, new Writer({ now: () => 0, after }))
+  replays = new Replays(folder, new AtomicWriter({ now: () => 0, after }))
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 const onDisk = () => readdirSync(path.join(folder, 'runs')).sort()

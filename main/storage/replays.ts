@@ -1,12 +1,12 @@
 /** Kept runs: replay files below the data folder, which the reader may copy, send and remove. */
 import { readdir, readFile, stat } from 'node:fs/promises'
 import path from 'node:path'
-import { fail } from '../../app/contract/errors.ts'
+import { createError } from '../../app/contract/errors.ts'
 import { isReplayFile, type KeptReplay } from '../../app/contract/replays.ts'
 import { textOfFile } from '../../app/formats/decode-text.ts'
 import { readReplay } from '../../app/replay/parse-replay.ts'
 import { type Replay, replayCharacters, writeReplay } from '../../app/replay/replay.ts'
-import { Writer } from './atomic-writer.ts'
+import { AtomicWriter } from './atomic-writer.ts'
 import { isMissing, reasonOf } from './fs-errors.ts'
 
 /** Files of one fingerprint that differ, say in code that made no difference. */
@@ -15,9 +15,9 @@ const mostTwins = 100
 /** The folder `runs/`. */
 export class Replays {
   readonly #folder: string
-  readonly #writer: Writer
+  readonly #writer: AtomicWriter
 
-  constructor(dataFolder: string, writer = new Writer()) {
+  constructor(dataFolder: string, writer = new AtomicWriter()) {
     this.#folder = path.join(dataFolder, 'runs')
     this.#writer = writer
   }
@@ -37,7 +37,10 @@ export class Replays {
       await this.#writer.save(path.join(this.#folder, file), writeReplay(replay))
       return file
     }
-    throw fail('storage', `${mostTwins} kept runs have this fingerprint: remove one of them first.`)
+    throw createError(
+      'storage',
+      `${mostTwins} kept runs have this fingerprint: remove one of them first.`,
+    )
   }
 
   /** All that are there, the last first. */
@@ -70,7 +73,11 @@ export class Replays {
     } catch (error) {
       // It is made with the first run that is kept.
       if (isMissing(error)) return []
-      throw fail('storage', `The kept runs could not be read: ${reasonOf(error)}.`, this.#folder)
+      throw createError(
+        'storage',
+        `The kept runs could not be read: ${reasonOf(error)}.`,
+        this.#folder,
+      )
     }
   }
 
@@ -98,7 +105,7 @@ export class Replays {
 
   async #existing(file: string): Promise<string> {
     const text = await this.#textOf(file)
-    if (text === null) throw fail('not-found', `${file} is no longer among the kept runs.`)
+    if (text === null) throw createError('not-found', `${file} is no longer among the kept runs.`)
     return text
   }
 
@@ -112,13 +119,13 @@ export class Replays {
       return textOfFile(await readFile(file)) ?? ''
     } catch (error) {
       if (isMissing(error)) return null
-      throw fail('storage', `${name} could not be read: ${reasonOf(error)}.`, file)
+      throw createError('storage', `${name} could not be read: ${reasonOf(error)}.`, file)
     }
   }
 }
 
 function parsed(text: string): Replay {
   const replay = readReplay(text)
-  if (typeof replay === 'string') throw fail('invalid', replay)
+  if (typeof replay === 'string') throw createError('invalid', replay)
   return replay
 }

@@ -1,9 +1,9 @@
 /** `history.jsonl`: the runs that the reader made, each as what makes it again. */
 import path from 'node:path'
-import { fail } from '../../app/contract/errors.ts'
+import { createError } from '../../app/contract/errors.ts'
 import { isPastEntry, type PastEntry, type PastRun } from '../../app/contract/history.ts'
 import { type Replay, writeReplay } from '../../app/replay/replay.ts'
-import { Writer } from './atomic-writer.ts'
+import { AtomicWriter } from './atomic-writer.ts'
 import type { Say } from './json-file.ts'
 import { Lines } from './jsonl-file.ts'
 
@@ -17,7 +17,7 @@ export type Told = Pick<PastRun, 'title' | 'verdict' | 'failed'>
 export class History {
   readonly #lines: Lines<PastEntry>
 
-  constructor(folder: string, writer = new Writer(), say?: Say) {
+  constructor(folder: string, writer = new AtomicWriter(), say?: Say) {
     const entry = { called: 'The runs of other days', isValid: isPastEntry }
     this.#lines = new Lines(path.join(folder, 'history.jsonl'), entry, writer, say)
   }
@@ -53,7 +53,7 @@ export class History {
   /** The run of that time as a replay file's text. Throws `not-found`. */
   text(at: string): string {
     const entry = this.#lines.all().find((one) => one.at === at)
-    if (entry === undefined) throw fail('not-found', 'This run is no longer in the history.')
+    if (entry === undefined) throw createError('not-found', 'This run is no longer in the history.')
     return JSON.stringify(entry.run)
   }
 

@@ -3,7 +3,7 @@ import path from 'node:path'
 import { type ExerciseResult, isResult } from '../../app/contract/exercises.ts'
 import { isCard, isReview, type StudyCard } from '../../app/contract/study.ts'
 import type { Review } from '../../app/study/schedule.ts'
-import { Writer } from './atomic-writer.ts'
+import { AtomicWriter } from './atomic-writer.ts'
 import type { Say } from './json-file.ts'
 import { type Entry, Lines } from './jsonl-file.ts'
 
@@ -13,9 +13,9 @@ export class Study {
   readonly cards: Lines<StudyCard>
   readonly results: Lines<ExerciseResult>
 
-  readonly #writer: Writer
+  readonly #writer: AtomicWriter
 
-  constructor(folder: string, writer = new Writer(), say?: Say) {
+  constructor(folder: string, writer = new AtomicWriter(), say?: Say) {
     const lines = <Value extends object>(file: string, entry: Entry<Value>) =>
       new Lines(path.join(folder, file), entry, writer, say)
     this.#writer = writer

@@ -2,10 +2,10 @@
 import { mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import path from 'node:path'
-import { fail } from '../../app/contract/errors.ts'
+import { createError } from '../../app/contract/errors.ts'
 import { textOfFile } from '../../app/formats/decode-text.ts'
 import { hashText } from '../../app/formats/text-hash.ts'
-import type { Writer } from './atomic-writer.ts'
+import type { AtomicWriter } from './atomic-writer.ts'
 import { isMissing, reasonOf } from './fs-errors.ts'
 import type { Say } from './json-file.ts'
 
@@ -29,14 +29,14 @@ interface Version {
 
 /** The reader's text files. */
 export class Texts {
-  readonly #writer: Writer
+  readonly #writer: AtomicWriter
   readonly #say: Say
   /** Files that are there and could not be read: what is not known is not written over. */
   readonly #unread = new Set<string>()
   /** For each file with a pending write, the hashes of the versions that the write may replace. */
   readonly #replaceable = new Map<string, readonly (string | undefined)[]>()
 
-  constructor(writer: Writer, say: Say) {
+  constructor(writer: AtomicWriter, say: Say) {
     this.#writer = writer
     this.#say = say
   }
@@ -75,7 +75,7 @@ export class Texts {
         keepCopy(file, current, options)
       } catch (error) {
         const reason = `it was changed elsewhere, and that version could not be copied: ${reasonOf(error)}`
-        throw fail('storage', `${path.basename(file)} could not be saved: ${reason}.`, file)
+        throw createError('storage', `${path.basename(file)} could not be saved: ${reason}.`, file)
       }
     }
     if (pending === undefined) this.#replaceable.set(file, [current?.hash])
@@ -111,7 +111,8 @@ export class Texts {
       this.#say(`The ${name} that could not be read is kept as ${aside}.`, file)
     } catch (error) {
       const reason = `it is there, can’t be read, and can’t be moved: ${reasonOf(error)}`
-      if (!isMissing(error)) throw fail('storage', `${name} could not be saved: ${reason}.`, file)
+      if (!isMissing(error))
+        throw createError('storage', `${name} could not be saved: ${reason}.`, file)
     }
     this.#unread.delete(file)
   }

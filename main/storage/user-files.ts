@@ -10,7 +10,7 @@ import type { Emit } from '../../app/contract/dispatcher.ts'
 import { hashText } from '../../app/formats/text-hash.ts'
 import { expandFileName, oneForEach } from '../../app/lab/lab-files.ts'
 import { fileName, labId } from '../../app/protocol/schemas.ts'
-import { temporaryEnd, Writer } from './atomic-writer.ts'
+import { AtomicWriter, temporaryEnd } from './atomic-writer.ts'
 import { isMissing, reasonOf } from './fs-errors.ts'
 import { PreferencesFile } from './preferences.ts'
 import { ProgressFiles } from './progress.ts'
@@ -28,7 +28,7 @@ const isEditName = (file: string): boolean =>
 export class UserFiles {
   readonly #folder: string
   readonly #broadcast: Emit
-  readonly #writer: Writer
+  readonly #writer: AtomicWriter
   readonly #texts: Texts
   readonly preferences: PreferencesFile
   readonly progress: ProgressFiles
@@ -40,7 +40,7 @@ export class UserFiles {
   #isCleared = false
 
   /** A folder that can't be written or read is used as far as it goes: see {@link refusal}. */
-  constructor(folder: string, broadcast: Emit, writer = new Writer()) {
+  constructor(folder: string, broadcast: Emit, writer = new AtomicWriter()) {
     this.#folder = folder
     this.#broadcast = broadcast
     this.#writer = writer

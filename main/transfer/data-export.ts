@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { dataFolders, findPathProblem, jsonObjectFiles } from '../../app/contract/data-paths.ts'
-import { fail } from '../../app/contract/errors.ts'
+import { createError } from '../../app/contract/errors.ts'
 import type { SkippedFile, SkipReason } from '../../app/contract/import-export.ts'
 import { temporaryEnd } from '../storage/atomic-writer.ts'
 import { formatTimestamp } from '../storage/backup-copies.ts'
@@ -47,7 +47,7 @@ export function listDataFiles(folder: string): { files: string[]; omitted: Skipp
   try {
     for (const name of readdirSync(folder)) visit([name])
   } catch (error) {
-    throw fail('storage', `The data folder could not be read: ${reasonOf(error)}.`, folder)
+    throw createError('storage', `The data folder could not be read: ${reasonOf(error)}.`, folder)
   }
   const collisions = findCollisions(found)
   for (const [file, other] of collisions) omit(file, 'name-collision', other)

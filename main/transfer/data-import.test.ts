@@ -13,7 +13,7 @@ import { afterEach, expect, test, vi } from 'vitest'
 import type { Caller } from '../../app/contract/dispatcher.ts'
 import type { ImportSummary } from '../../app/contract/import-export.ts'
 import { belongingsHandlers } from '../handlers/import-export.ts'
-import { Writer } from '../storage/atomic-writer.ts'
+import { AtomicWriter } from '../storage/atomic-writer.ts'
 import type { ImportHook } from './import-hook.ts'
 
 type Files = Readonly<Record<string, string | Buffer>>
@@ -51,7 +51,7 @@ function createFolder(files: Files = {}, hook?: ImportHook) {
     writeFileSync(path.join(folder, file), content)
   }
   // The timers of this writer never fire, so an import that waited for one would never finish.
-  const writer = new Writer({ now: () => 0, after: () => () => {} })
+  const writer = new AtomicWriter({ now: () => 0, after: () => () => {} })
   const handlers = belongingsHandlers(folder, writer, () => writer.flush(), hook)
   const caller: Caller = { emit: () => {}, onGone: () => {} }
   const preview = async (bytes: Buffer) => {
@@ -296,7 +296,7 @@ test('import: changes made after the preview are merged or backed up', async () 
 test('import: a file stays if it cannot be read or backed up, or has unsaved changes', async () => {
   const existing = { backups: 'not a folder', 'notes/a.md': 'mine', 'notes/b.md/c': '' }
   const { folder, preview, applyBatch, read } = createFolder(existing)
-  const stuck = new Writer({ now: () => 0, after: () => () => {} })
+  const stuck = new AtomicWriter({ now: () => 0, after: () => () => {} })
   void stuck.save(path.join(folder, 'notes/c.md'), 'unsaved')
   const notes = ['a', 'b', 'c', 'd'].map((name) => [`notes/${name}.md`, 'theirs'])
   const { rejected } = await preview(toExport(Object.fromEntries(notes)))

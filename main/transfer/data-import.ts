@@ -4,7 +4,7 @@ import path from 'node:path'
 import { findPathProblem, jsonLinesFiles } from '../../app/contract/data-paths.ts'
 import type { FileChange, ImportSummary, SkippedFile } from '../../app/contract/import-export.ts'
 import { textOfFile } from '../../app/formats/decode-text.ts'
-import { hasUnsavedChanges, type Writer } from '../storage/atomic-writer.ts'
+import { type AtomicWriter, hasUnsavedChanges } from '../storage/atomic-writer.ts'
 import { findBackupPath, findUnusedPath } from '../storage/backup-copies.ts'
 import { decodeIntactLines } from '../storage/damaged-text.ts'
 import { isMissing, reasonOf } from '../storage/fs-errors.ts'
@@ -15,7 +15,7 @@ import { findCollisions } from './name-collisions.ts'
 
 export interface ImportContext {
   readonly folder: string
-  readonly writer: Writer
+  readonly writer: AtomicWriter
   /** Writes the app's unsaved changes to the disk. */
   readonly flush: () => Promise<unknown>
   readonly beforeImport: ImportHook

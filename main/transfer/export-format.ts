@@ -1,6 +1,6 @@
 /** Writes and reads the export file, `orrery-data-….json`. `docs/files.md` describes the format. */
 import { jsonLinesFiles } from '../../app/contract/data-paths.ts'
-import { fail } from '../../app/contract/errors.ts'
+import { createError } from '../../app/contract/errors.ts'
 import { encodingOf, textOfFile } from '../../app/formats/decode-text.ts'
 import { decodeIntactLines } from '../storage/damaged-text.ts'
 import { JsonSyntaxError, type JsonValue, parseStrictJson } from './strict-json.ts'
@@ -50,7 +50,10 @@ export function encodeExport(files: DataFiles): Buffer {
 }
 
 export function exportTooLarge(): Error {
-  return fail('invalid', 'An export cannot exceed 2 GB. Copy the data folder itself instead.')
+  return createError(
+    'invalid',
+    'An export cannot exceed 2 GB. Copy the data folder itself instead.',
+  )
 }
 
 /** Throws `invalid` unless the whole export is well formed. It does not check the paths. */
@@ -58,14 +61,14 @@ export function decodeExport(bytes: Buffer): DataFiles {
   const root = parse(bytes)
   if (!(root instanceof Map) || root.get('orrery') !== 'data') {
     const advice = 'Choose a file named orrery-data-….json that Orrery saved.'
-    throw fail('invalid', `This file is not an Orrery data export. ${advice}`)
+    throw createError('invalid', `This file is not an Orrery data export. ${advice}`)
   }
   const format = root.has('format') ? root.get('format') : formatVersion
   if (format !== formatVersion) {
     const found =
       typeof format === 'number' ? `format ${format}` : `${describe(format)} as its format`
     const problem = `This export has ${found}, but this version of Orrery reads only format ${formatVersion}.`
-    throw fail('invalid', `${problem} Update Orrery, or export the data again.`)
+    throw createError('invalid', `${problem} Update Orrery, or export the data again.`)
   }
   const files = new Map<string, Buffer>()
   for (const [file, text] of readSection('files', root.get('files'))) {
@@ -87,7 +90,7 @@ function parse(bytes: Buffer): JsonValue {
   } catch (error) {
     if (!(error instanceof JsonSyntaxError)) throw error
     const problem = `This file is not valid JSON at line ${error.line}, column ${error.column}`
-    throw fail(
+    throw createError(
       'invalid',
       `${problem}: ${error.message}. Repair the file, or export the data again.`,
     )
@@ -122,5 +125,5 @@ function describe(value: JsonValue | undefined): string {
 }
 
 function damaged(problem: string): Error {
-  return fail('invalid', `This export is damaged: ${problem}. Export the data again.`)
+  return createError('invalid', `This export is damaged: ${problem}. Export the data again.`)
 }

@@ -4,7 +4,7 @@ import { Segments } from '../controls/Segments.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
 import { catalogueStore } from '../store/lab.ts'
-import { prefer, usePreference } from '../store/preferences.ts'
+import { updatePreferences, usePreference } from '../store/preferences.ts'
 import { printAddress } from '../store/url-state.ts'
 import { LabGrid, ProgressDot } from './LabGrid.tsx'
 import { courseName, type Held, type Part, partsOf } from './outline.ts'
@@ -32,7 +32,7 @@ function CourseChoice({ chosen }: { chosen: Course | undefined }) {
         label={t('catalogue.course')}
         value={chosen?.id ?? byChapter}
         options={[{ value: byChapter, label: t('catalogue.allCourses') }, ...options]}
-        onChange={(id) => prefer({ course: id === byChapter ? null : id })}
+        onChange={(id) => updatePreferences({ course: id === byChapter ? null : id })}
       />
     </div>
   )

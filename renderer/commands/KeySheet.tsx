@@ -1,7 +1,7 @@
 import { Dialog } from '../controls/Dialog.tsx'
 import { Switch } from '../controls/Switch.tsx'
 import { t } from '../i18n/translate.ts'
-import { prefer, usePreference } from '../store/preferences.ts'
+import { updatePreferences, usePreference } from '../store/preferences.ts'
 import { printChord } from './chord.ts'
 import { onMac } from './command-registry.ts'
 import { actions } from './command-table.ts'
@@ -35,7 +35,7 @@ export function KeySheet({ open, onClose }: { open: boolean; onClose: () => void
           </section>
         ))}
       </section>
-      <Switch checked={singleKeys} onChange={(on) => prefer({ singleKeys: on })}>
+      <Switch checked={singleKeys} onChange={(on) => updatePreferences({ singleKeys: on })}>
         {t('keys.singleKeysActOutside')}
       </Switch>
     </Dialog>

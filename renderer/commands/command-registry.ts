@@ -32,7 +32,7 @@ export function useActions(doers: Doers): void {
 }
 
 /** Does an action, if anything can. */
-export function act(id: ActionId): boolean {
+export function runCommand(id: ActionId): boolean {
   const run = doersStore.get().doers.get(id)
   run?.()
   return run !== undefined
@@ -42,7 +42,7 @@ export function act(id: ActionId): boolean {
 export const onMac = typeof navigator !== 'undefined' && /Mac/.test(navigator.platform)
 
 /** The keys of an action as they are printed beside it, if it has any. */
-export function keysOf(id: ActionId): string | undefined {
+export function formatShortcut(id: ActionId): string | undefined {
   const chord = actionOf(id).keys[0]
   return chord === undefined ? undefined : printChord(chord, onMac)
 }
@@ -65,7 +65,7 @@ export function listenToKeys(): () => void {
       singleKeys: preferencesStore.get().singleKeys,
     })
     if (!action || event.isComposing || (action.where === 'anywhere') !== early) return
-    if (act(action.id as ActionId)) {
+    if (runCommand(action.id as ActionId)) {
       event.preventDefault()
       event.stopPropagation()
     }

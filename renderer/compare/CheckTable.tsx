@@ -2,12 +2,12 @@ import { type CheckResult, isViolated, verdictWord } from '../../app/protocol/ru
 import { Icon } from '../controls/Icon.tsx'
 import { signOf } from '../current-run/check-labels.ts'
 import { t } from '../i18n/translate.ts'
-import type { Comparable, Found } from './compute-comparison.ts'
+import type { Comparable, RunDiff } from './compute-comparison.ts'
 import type { Names } from './run-labels.ts'
 
 /** The checks of both runs: those whose outcome differs first. */
 export function CheckTable(props: {
-  found: Found
+  found: RunDiff
   names: Names
   /** Leads to a line of the events. */
   onSeek: (line: number) => void

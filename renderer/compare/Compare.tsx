@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import { partingText } from '../../app/compare/format-diff.ts'
-import { keysOf, useActions } from '../commands/command-registry.ts'
+import { formatShortcut, useActions } from '../commands/command-registry.ts'
 import { Button, IconButton } from '../controls/Button.tsx'
 import { Empty } from '../controls/Empty.tsx'
 import { Icon } from '../controls/Icon.tsx'
@@ -12,7 +12,7 @@ import { measuredReason } from '../run-settings/threads-notice.ts'
 import { CheckTable } from './CheckTable.tsx'
 import { CostTable } from './CostTable.tsx'
 import { comparison } from './comparison-store.ts'
-import { type Found, scheduleDifferences } from './compute-comparison.ts'
+import { type RunDiff, scheduleDifferences } from './compute-comparison.ts'
 import { Events } from './Events.tsx'
 import { ChooseOther, VariantButtons } from './RunPicker.tsx'
 import { namesOf } from './run-labels.ts'
@@ -58,7 +58,9 @@ function NotYet() {
     return (
       <Empty>
         <p>{t('compare.twoRunsOfOne')}</p>
-        {run === 'idle' && <p>{t('compare.pressRunThen', { keys: keysOf('run') ?? '' })}</p>}
+        {run === 'idle' && (
+          <p>{t('compare.pressRunThen', { keys: formatShortcut('run') ?? '' })}</p>
+        )}
       </Empty>
     )
   }
@@ -79,7 +81,7 @@ function NotYet() {
   )
 }
 
-function Compared({ found }: { found: Found }) {
+function Compared({ found }: { found: RunDiff }) {
   const [part, setPart] = useState<Part>('events')
   const go = (move: () => void) => () => {
     setPart('events')
@@ -133,7 +135,7 @@ function Compared({ found }: { found: Found }) {
 
 /** How many events differ, and the way from one to the next. */
 function Moves(props: {
-  found: Found
+  found: RunDiff
   moves: Record<'next-difference' | 'previous-difference', () => void>
 }) {
   const { found, moves } = props
@@ -147,14 +149,14 @@ function Moves(props: {
       <IconButton
         icon="previous"
         label={t('compare.differenceBefore')}
-        keys={keysOf('previous-difference')}
+        keys={formatShortcut('previous-difference')}
         disabled={differ === 0}
         onClick={moves['previous-difference']}
       />
       <IconButton
         icon="next"
         label={t('compare.nextDifference')}
-        keys={keysOf('next-difference')}
+        keys={formatShortcut('next-difference')}
         disabled={differ === 0}
         onClick={moves['next-difference']}
       />
@@ -163,7 +165,7 @@ function Moves(props: {
 }
 
 /** Where they part, in a sentence that leads there. */
-function Parting(props: { found: Found; onGo: () => void; onRequest: () => void }) {
+function Parting(props: { found: RunDiff; onGo: () => void; onRequest: () => void }) {
   const { found, onGo, onRequest } = props
   const { alignment, divergence, requestParting, a, b } = found
   const names = namesOf(found)

@@ -2,11 +2,11 @@ import { Fragment } from 'react'
 import type { CostLine } from '../../app/compare/cost-table.ts'
 import { costText, differenceText, shareText } from '../../app/compare/format-cost.ts'
 import { t } from '../i18n/translate.ts'
-import type { Found } from './compute-comparison.ts'
+import type { RunDiff } from './compute-comparison.ts'
 import type { Names } from './run-labels.ts'
 
 /** What each run cost, side by side. */
-export function CostTable({ found, names }: { found: Found; names: Names }) {
+export function CostTable({ found, names }: { found: RunDiff; names: Names }) {
   const { costs: lines, a, b } = found
   const cut = a.result.truncated || b.result.truncated
   const isMeasured = a.result.host === 'threads' || b.result.host === 'threads'

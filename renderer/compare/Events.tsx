@@ -4,8 +4,8 @@ import { countUpTo } from '../../app/compare/binary-search.ts'
 import { differenceWordsOf, signs } from '../../app/compare/format-diff.ts'
 import { servicesOf } from '../../app/trace/indexes/lane-order.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
-import { partnersOf, whatHappened } from '../../app/trace/text/describe-event.ts'
-import { durationText, grouped, timeText } from '../../app/trace/text/format-value.ts'
+import { describeEventDetail, partnersOf } from '../../app/trace/text/describe-event.ts'
+import { formatCount, formatDuration, formatTime } from '../../app/trace/text/format-value.ts'
 import { Switch } from '../controls/Switch.tsx'
 import { LongList } from '../controls/VirtualList.tsx'
 import { useStore } from '../create-store.ts'
@@ -14,7 +14,7 @@ import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
 import { laneColour } from '../theme/colours.ts'
 import { comparison } from './comparison-store.ts'
-import type { Found } from './compute-comparison.ts'
+import type { RunDiff } from './compute-comparison.ts'
 import { shownLines } from './lines.ts'
 import type { Names } from './run-labels.ts'
 
@@ -29,7 +29,7 @@ const spoken = (): Readonly<Record<MatchCode, string>> => ({
 })
 
 /** Both traces aligned: what both have on one line, what one has alone on a line of its own. */
-export function Events({ found, names }: { found: Found; names: Names }) {
+export function Events({ found, names }: { found: RunDiff; names: Names }) {
   const [onlyDifferences, setOnlyDifferences] = useState(false)
   const request = useRun((run) => run.filter.request)
   const { alignment } = found
@@ -122,11 +122,11 @@ function Half(props: {
   const lane = trace.instance(row)
   return (
     <span className="compare-half">
-      <span className="compare-time">{timeText(trace.time(row))}</span>
+      <span className="compare-time">{formatTime(trace.time(row))}</span>
       <i className="swatch" style={{ background: colours[lane] ?? 'var(--s0)' }} />
       <span className="cut compare-text">
         {trace.lane(lane).name} <b>{trace.kindName(row)}</b> {partnersOf(trace, row)}{' '}
-        {whatHappened(trace, row)}
+        {describeEventDetail(trace, row)}
       </span>
       {note !== '' && <span className="compare-note">{note}</span>}
     </span>
@@ -135,7 +135,7 @@ function Half(props: {
 
 function noteA(alignment: Alignment, line: number): string {
   if (alignment.match(line) !== Match.apartA) return ''
-  return t('compare.bEvent', { event: grouped(alignment.mateOfA(alignment.rowA(line))) })
+  return t('compare.bEvent', { event: formatCount(alignment.mateOfA(alignment.rowA(line))) })
 }
 
 /** In what B differs from A, beside what it says. */
@@ -145,12 +145,12 @@ function noteB(alignment: Alignment, line: number): string {
   switch (alignment.match(line)) {
     case Match.moved: {
       const us = alignment.b.time(rowB) - alignment.a.time(rowA)
-      return `${us > 0 ? '+' : '−'}${durationText(Math.abs(us))}`
+      return `${us > 0 ? '+' : '−'}${formatDuration(Math.abs(us))}`
     }
     case Match.changed:
       return differenceWordsOf(alignment.differences(line))
     case Match.apartB:
-      return t('compare.aEvent', { event: grouped(alignment.mateOfB(rowB)) })
+      return t('compare.aEvent', { event: formatCount(alignment.mateOfB(rowB)) })
     default:
       return ''
   }

@@ -2,11 +2,11 @@ import type { Count } from '../../app/compare/costs.ts'
 import { isViolated } from '../../app/protocol/run.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { t } from '../i18n/translate.ts'
-import type { Found } from './compute-comparison.ts'
+import type { RunDiff } from './compute-comparison.ts'
 import { namesOf } from './run-labels.ts'
 
 /** Above the lanes of one of two runs: whose they are, what its checks said, what it cost. */
-export function RunHead({ found, of }: { found: Found; of: 'a' | 'b' }) {
+export function RunHead({ found, of }: { found: RunDiff; of: 'a' | 'b' }) {
   const { checks } = found[of].result
   const failed = checks.filter(isViolated).map(({ name }) => name)
   const { counts } = found.costsOf[of]

@@ -5,11 +5,11 @@ import { Menu, MenuChoice } from '../controls/Menu.tsx'
 import { useStore } from '../create-store.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
-import { type KeptRun, keptRuns } from '../run-history/finished-runs.ts'
+import { finishedRuns, type RunRecord } from '../run-history/finished-runs.ts'
 import { verdictText } from '../run-history/tree.ts'
 import { labStore } from '../store/lab.ts'
-import { signatureOf } from '../store/settings.ts'
-import { mine, pattern, variantsOf } from '../store/variant-files.ts'
+import { runCacheKey } from '../store/settings.ts'
+import { pattern, userVariant, variantsOf } from '../store/variant-files.ts'
 import { type Choice, comparison, withVariant } from './comparison-store.ts'
 
 /** Variants whose run would not be the shown one, the reader's own code among them. */
@@ -18,17 +18,17 @@ function useVariants(): readonly string[] {
   const edits = useStore(labStore, (state) => state.edits)
   const spec = useRun((run) => run.spec)
   if (contents === null || spec === null || contents.summary.id !== spec.lab) return []
-  const shown = signatureOf(spec)
+  const shown = runCacheKey(spec)
   const hasOwn = Object.keys(edits).length > 0
   const isOther = (variant: string, of: Params<'startRun'>) =>
-    signatureOf(withVariant(of, variant, edits)) !== shown
+    runCacheKey(withVariant(of, variant, edits)) !== shown
   // What one compares with most comes first.
-  const all = [...new Set([pattern, mine, ...variantsOf(contents)])]
-  return all.filter((variant) => isOther(variant, spec) && (variant !== mine || hasOwn))
+  const all = [...new Set([pattern, userVariant, ...variantsOf(contents)])]
+  return all.filter((variant) => isOther(variant, spec) && (variant !== userVariant || hasOwn))
 }
 
-function useEarlier(): readonly KeptRun[] {
-  const runs = useStore(keptRuns.store, (state) => state.runs)
+function useEarlier(): readonly RunRecord[] {
+  const runs = useStore(finishedRuns.store, (state) => state.runs)
   const result = useRun((run) => run.result)
   // Nothing can be laid beside the events of a measured run.
   return runs.filter((run) => run.result !== result && run.result.host === 'simulation')
@@ -54,7 +54,7 @@ export function VariantButtons() {
           icon="compare"
           onClick={() => comparison.choose({ kind: 'variant', variant })}
         >
-          {t('compare.with', { other: variant === mine ? t('compare.myCode') : variant })}
+          {t('compare.with', { other: variant === userVariant ? t('compare.myCode') : variant })}
         </Button>
       ))}
       {earlier.length > 0 && (
@@ -83,7 +83,7 @@ export function ChooseOther() {
 function OtherMenu(props: {
   label: string
   variants: readonly string[]
-  earlier: readonly KeptRun[]
+  earlier: readonly RunRecord[]
 }) {
   const { label, variants, earlier } = props
   const choice = useStore(comparison.store, (state) => state.choice)
@@ -105,7 +105,8 @@ function OtherMenu(props: {
           ...variants.map((variant) => ({
             value: textOf({ kind: 'variant', variant }),
             label: variant,
-            about: variant === mine ? t('compare.yourCodeAsIt') : t('compare.onTheSameSchedule'),
+            about:
+              variant === userVariant ? t('compare.yourCodeAsIt') : t('compare.onTheSameSchedule'),
           })),
           ...earlier.map((run) => ({
             value: textOf({ kind: 'kept', id: run.id }),

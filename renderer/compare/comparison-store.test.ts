@@ -2,7 +2,7 @@ import { beforeEach, expect, test } from 'vitest'
 import { aligned } from '../../app/compare/alignment.ts'
 import type { Params } from '../../app/contract/api.ts'
 import type { Client } from '../../app/contract/client.ts'
-import type { Done, RunResult } from '../../app/protocol/run.ts'
+import type { RunDoneReport, RunResult } from '../../app/protocol/run.ts'
 import { drawn, drawnBy } from '../../tests/fixtures/trace.ts'
 import { RunStore } from '../current-run/run-store.ts'
 import { KeptRuns } from '../run-history/finished-runs.ts'
@@ -92,7 +92,7 @@ class World {
     for (const part of drawnBy(story).parts()) this.send('trace', { ...part, run })
     const result = { fingerprint: `f${run}`, checks: [], metrics: {}, events: 5, error }
     const done = { type: 'done', run, result, series: [], shapes: [], changes: [] }
-    this.send('done', done as unknown as Done)
+    this.send('done', done as unknown as RunDoneReport)
     this.settle()
   }
   /** Shows a run of some code. */

@@ -9,13 +9,13 @@ import { type Frames, windowFrames } from '../current-run/frames.ts'
 import { endedOf } from '../current-run/run-state.ts'
 import { RunStore, runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
-import { type KeptRuns, keptRuns } from '../run-history/finished-runs.ts'
+import { finishedRuns, type KeptRuns } from '../run-history/finished-runs.ts'
 import { measuredReason } from '../run-settings/threads-notice.ts'
 import { client } from '../store/client.ts'
 import { labStore } from '../store/lab.ts'
-import { signatureOf } from '../store/settings.ts'
-import { type Files, mine } from '../store/variant-files.ts'
-import { type Comparable, comparing, type Found } from './compute-comparison.ts'
+import { runCacheKey } from '../store/settings.ts'
+import { type Files, userVariant } from '../store/variant-files.ts'
+import { type Comparable, comparing, type RunDiff } from './compute-comparison.ts'
 
 /** What the shown run is compared with. */
 export type Choice =
@@ -27,7 +27,7 @@ export interface CompareState {
   readonly choice: Choice | null
   /** `waiting`: the shown run has not ended; `same`: B would be the shown run itself. */
   readonly phase: 'none' | 'waiting' | 'running' | 'aligning' | 'same' | 'failed' | 'done'
-  readonly found: Found | null
+  readonly found: RunDiff | null
   /** Why there is nothing to show. */
   readonly problem: string | null
   /** A line that was chosen, as long as the cursor stays at its row of A. */
@@ -63,7 +63,7 @@ export class Comparison {
   #a: unknown = null
   #choice: Choice | null = null
   #wanted: Params<'startRun'> | null = null
-  #work: Generator<undefined, Found> | null = null
+  #work: Generator<undefined, RunDiff> | null = null
 
   constructor(ports: ComparisonPorts) {
     this.#ports = ports
@@ -121,7 +121,7 @@ export class Comparison {
     const { kept } = this.#ports
     const wanted = choice.kind === 'variant' ? this.#specOf(a, choice.variant) : null
     const b = wanted === null ? kept.get((choice as { id: number }).id) : this.#madeOf(wanted)
-    if (wanted !== null && signatureOf(wanted) === signatureOf(a.spec)) {
+    if (wanted !== null && runCacheKey(wanted) === runCacheKey(a.spec)) {
       // The shown run became what it was compared with.
       this.store.set({ phase: 'same', ...nothing })
     } else if (b?.result.host === 'threads') {
@@ -137,9 +137,9 @@ export class Comparison {
 
   /** A kept run of that code and schedule. */
   #madeOf(wanted: Params<'startRun'>): Comparable | undefined {
-    const signature = signatureOf(wanted)
+    const signature = runCacheKey(wanted)
     return this.#ports.kept.state.runs.find(
-      ({ spec }) => signatureOf(spec) === signature && spec.exercise === wanted.exercise,
+      ({ spec }) => runCacheKey(spec) === signature && spec.exercise === wanted.exercise,
     )
   }
 
@@ -243,14 +243,16 @@ export function withVariant(
   edits: Files,
 ): Params<'startRun'> {
   const { code: _, base: __, ...schedule } = spec
-  return variant === mine ? { ...schedule, variant, code: { ...edits } } : { ...schedule, variant }
+  return variant === userVariant
+    ? { ...schedule, variant, code: { ...edits } }
+    : { ...schedule, variant }
 }
 
 /** The window's comparison. */
 export const comparison = new Comparison({
   runs: runStore,
   other: new RunStore({ client, frames: windowFrames }),
-  kept: keptRuns,
+  kept: finishedRuns,
   frames: windowFrames,
   edits: () => labStore.get().edits,
 })

@@ -16,7 +16,7 @@ export interface Comparable extends FinishedRun {
 }
 
 /** What a comparison found. */
-export interface Found {
+export interface RunDiff {
   readonly a: Comparable
   readonly b: Comparable
   readonly alignment: Alignment
@@ -28,7 +28,7 @@ export interface Found {
 }
 
 /** Compares; yields now and then, so that a long run does not hold up the window. */
-export function* comparing(a: Comparable, b: Comparable): Generator<undefined, Found> {
+export function* comparing(a: Comparable, b: Comparable): Generator<undefined, RunDiff> {
   const traceA = a.readings.trace
   const traceB = b.readings.trace
   const divergence = firstDivergence(traceA, traceB)

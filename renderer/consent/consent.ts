@@ -5,7 +5,7 @@ import { createStore } from '../create-store.ts'
 import { followingStore } from '../current-run/follow-mode.ts'
 import { removeOwn } from '../custom-labs/own-lab.ts'
 import { t } from '../i18n/translate.ts'
-import { client, tell, tellFailure } from '../store/client.ts'
+import { client, showError, showNotice } from '../store/client.ts'
 import { labStore, openLab } from '../store/lab.ts'
 
 export interface ConsentRequest {
@@ -53,13 +53,13 @@ export function whenCardApproved(run: Params<'reviewCode'>, start: () => void): 
       if (asked !== generation) return
       if (files.length === 0) start()
       else showRequest({ kind: 'card', lab, files, onApproved })
-    }, tellFailure)
+    }, showError)
 }
 
 export async function approve({ lab, files, onApproved }: ConsentRequest): Promise<void> {
   const hashes = files.map(({ hash }) => hash)
   // If the disk refuses the approval, it still holds until the app closes.
-  await client().approveCode({ lab, hashes }).catch(tellFailure)
+  await client().approveCode({ lab, hashes }).catch(showError)
   if (labStore.get().id !== lab) return
   consentStore.set({ ofRun: null })
   if (labStore.get().contents?.needsConsent) await openLab({ lab })
@@ -82,7 +82,7 @@ export function watchImportedCode(): () => void {
       .then(({ files }) => {
         if (reviewed !== lab || files.length === 0) return
         consentStore.set({ ofLab: requestForLab(lab, contents.summary.title, files) })
-      }, tellFailure)
+      }, showError)
   }
   update()
   return labStore.subscribe(update)
@@ -92,7 +92,7 @@ function requestForLab(lab: string, title: string, files: readonly PendingFile[]
   if (files.some(({ origin }) => origin === 'lab')) {
     return { kind: 'lab', lab, files, onDeclined: () => void removeOwn(lab, title) }
   }
-  const onDeclined = () => void discardEdits(lab, files).catch(tellFailure)
+  const onDeclined = () => void discardEdits(lab, files).catch(showError)
   return { kind: 'workspace', lab, files, onDeclined }
 }
 
@@ -107,7 +107,7 @@ async function discardEdits(lab: string, files: readonly PendingFile[]): Promise
     await reopen()
   }
   await reopen()
-  tell(t('consent.discarded'), {
-    action: { label: t('consent.undo'), run: () => void undo().catch(tellFailure) },
+  showNotice(t('consent.discarded'), {
+    action: { label: t('consent.undo'), run: () => void undo().catch(showError) },
   })
 }

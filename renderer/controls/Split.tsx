@@ -6,7 +6,7 @@ import {
   type PanelImperativeHandle,
   Separator,
 } from 'react-resizable-panels'
-import { prefer, preferencesStore } from '../store/preferences.ts'
+import { preferencesStore, updatePreferences } from '../store/preferences.ts'
 
 /** One pane of a {@link Split}. Sizes are px along the split. */
 export interface Pane {
@@ -45,7 +45,7 @@ export function Split(props: {
         sizes[`${id}.${pane.id}`] = Math.round((share * wholePx) / 100)
       }
     }
-    prefer({ sizes })
+    updatePreferences({ sizes })
   }
   return (
     <Group

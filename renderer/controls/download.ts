@@ -1,7 +1,7 @@
 /** Files for the reader to keep: made in the window, handed to the browser. */
 
 import { t } from '../i18n/translate.ts'
-import { tell } from '../store/client.ts'
+import { showNotice } from '../store/client.ts'
 
 /** Kinds of content, by what a file's name ends in. */
 const types = {
@@ -53,7 +53,7 @@ export function download(name: string, content: Blob | readonly BlobPart[]): voi
   // The browser takes what it needs when the link is followed, a moment after.
   setTimeout(() => URL.revokeObjectURL(url), 60_000)
   if (window.orrery) return
-  tell(t('save.savedAs', { name, size: sizeText(blob.size) }), {
+  showNotice(t('save.savedAs', { name, size: sizeText(blob.size) }), {
     detail: t('save.itIsWhereYour'),
   })
 }

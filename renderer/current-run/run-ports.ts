@@ -2,7 +2,7 @@
 
 import type { Client } from '../../app/contract/client.ts'
 import { standing } from '../../app/contract/stall-message.ts'
-import type { Done, Problem, Progress } from '../../app/protocol/run.ts'
+import type { Problem, Progress, RunDoneReport } from '../../app/protocol/run.ts'
 import type { TracePart } from '../../app/trace/format.ts'
 import type { Frames } from './frames.ts'
 
@@ -16,7 +16,7 @@ export interface RunPorts {
 export type Arrival =
   | TracePart
   | Progress
-  | Done
+  | RunDoneReport
   | { type: 'problem'; run: number; problem: Problem }
   | { type: 'standing'; run: number; standing: string }
 

@@ -1,13 +1,13 @@
 /** What panes see of a run. */
 
 import type { Params } from '../../app/contract/api.ts'
-import type { Done, Problem, Progress, RunResult } from '../../app/protocol/run.ts'
+import type { Problem, Progress, RunDoneReport, RunResult } from '../../app/protocol/run.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import type { MetricSeries, RowChange, TableShape, TracePart } from '../../app/trace/format.ts'
-import { Readings } from '../../app/trace/indexes/indexed-trace.ts'
+import { IndexedTrace } from '../../app/trace/indexes/indexed-trace.ts'
 import { Messages } from '../../app/trace/indexes/link-messages.ts'
 import { type StepFilter, usualShow } from '../../app/trace/indexes/sequence-steps.ts'
-import type { RowsAt } from '../../app/trace/indexes/table-history.ts'
+import type { TableHistory } from '../../app/trace/indexes/table-history.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
 import { usualSpeed } from './playback.ts'
 import type { Arrival } from './run-ports.ts'
@@ -33,7 +33,7 @@ export interface RunState {
   readonly isWaiting: boolean
   /** What the shown rows were made with. */
   readonly ran: Params<'startRun'> | null
-  readonly readings: Readings
+  readonly readings: IndexedTrace
   readonly reader: TraceReader
   /** Rows that may be shown. Changes with every slice taken in: panes draw again on it. */
   readonly rows: number
@@ -47,7 +47,7 @@ export interface RunState {
   /** See `Done.batches`. */
   readonly batches: readonly string[]
   /** Tables at any row; null until the run is done and its changes are taken in. */
-  readonly tables: RowsAt | null
+  readonly tables: TableHistory | null
   /** All faults it was made with, the scenario's first; known when it has ended. */
   readonly faults: readonly Fault[]
   /** Which message of its link each was; known when it has ended. */
@@ -99,7 +99,10 @@ export type FinishedRun = Pick<
 export type RunChange = { -readonly [Key in keyof RunState]?: RunState[Key] }
 
 /** What changes as a run tells how far it is, now and then what it has measured, or a problem. */
-export function heard(state: RunState, message: Exclude<Arrival, TracePart | Done>): RunChange {
+export function heard(
+  state: RunState,
+  message: Exclude<Arrival, TracePart | RunDoneReport>,
+): RunChange {
   if (message.type === 'problem') return { problem: message.problem }
   if (message.type === 'standing') return { standing: message.standing }
   const { series } = message
@@ -109,7 +112,7 @@ export function heard(state: RunState, message: Exclude<Arrival, TracePart | Don
 
 /** The state before anything was run. */
 export function blankRun(): RunState {
-  const readings = new Readings()
+  const readings = new IndexedTrace()
   return {
     phase: 'idle',
     run: null,
@@ -170,7 +173,7 @@ export function endedOf<Run extends FinishedRun>(state: Run): Pick<Run, keyof Fi
 }
 
 /** What changes as a run ends; `change` is what else was heard in that moment. */
-export function endOf(state: RunState, change: RunChange, done: Done): RunChange {
+export function endOf(state: RunState, change: RunChange, done: RunDoneReport): RunChange {
   const { result, series, shapes, changes, faults = [], batches = [] } = done
   const phase = result.error === null ? 'done' : 'failed'
   const problem = result.error ?? change.problem ?? state.problem

@@ -1,7 +1,7 @@
 import { beforeEach, expect, test } from 'vitest'
 import type { Params } from '../../app/contract/api.ts'
 import type { Client } from '../../app/contract/client.ts'
-import type { CheckResult, Done, RunResult } from '../../app/protocol/run.ts'
+import type { CheckResult, RunDoneReport, RunResult } from '../../app/protocol/run.ts'
 import { drawnBy, type TraceWriter } from '../../tests/fixtures/trace.ts'
 import { failuresOf, nextFailure } from './failures.ts'
 import { nextSpeed, playedTo, speedText } from './playback.ts'
@@ -70,7 +70,7 @@ function done(
   run: number,
   checks: Partial<CheckResult>[] = [],
   error: RunResult['error'] = null,
-): Done {
+): RunDoneReport {
   const result = { checks, error } as unknown as RunResult
   return { type: 'done', run, result, series: [], shapes: [], changes: [] }
 }

@@ -5,10 +5,10 @@
 import type { Params } from '../../app/contract/api.ts'
 import type { Client } from '../../app/contract/client.ts'
 import { failureOf } from '../../app/contract/errors.ts'
-import type { Done, Problem } from '../../app/protocol/run.ts'
-import type { Readings } from '../../app/trace/indexes/indexed-trace.ts'
+import type { Problem, RunDoneReport } from '../../app/protocol/run.ts'
+import type { IndexedTrace } from '../../app/trace/indexes/indexed-trace.ts'
 import type { StepFilter } from '../../app/trace/indexes/sequence-steps.ts'
-import { RowsAt } from '../../app/trace/indexes/table-history.ts'
+import { TableHistory } from '../../app/trace/indexes/table-history.ts'
 import { createStore, type Store } from '../create-store.ts'
 import { client } from '../store/client.ts'
 import { failuresOf } from './failures.ts'
@@ -48,7 +48,7 @@ export class RunStore extends Winding {
   /** Where the cursor goes once its row has been taken in: null stays, 'end' follows the run. */
   #goal: number | 'end' | null = null
   #playedAtMs = 0
-  #tables: RowsAt | null = null
+  #tables: TableHistory | null = null
   /** The last run that had ended: it stays, or is shown again, if this one can't begin. */
   #before: RunState | null = null
 
@@ -91,7 +91,7 @@ export class RunStore extends Winding {
   #refuse(problem: Problem): void {
     const before = this.#before
     this.#goal = null
-    this.#tables = before && (before.tables ?? new RowsAt(before.shapes, before.changes))
+    this.#tables = before && (before.tables ?? new TableHistory(before.shapes, before.changes))
     const change = before && refusedAfter(this.state, before, problem)
     this.store.set(change ?? { phase: 'failed', problem })
     this.#ask()
@@ -129,7 +129,7 @@ export class RunStore extends Winding {
   /** Shows a run that has ended, as it was left, with its cursor at a row. */
   show(shown: FinishedRun, row: number): void {
     this.clear()
-    this.#tables = new RowsAt(shown.shapes, shown.changes)
+    this.#tables = new TableHistory(shown.shapes, shown.changes)
     this.store.set(shownAgain(shown, this.state.speed))
     this.seek(Math.min(row, shown.readings.trace.count))
     this.#ask()
@@ -192,7 +192,7 @@ export class RunStore extends Winding {
   }
 
   /** There is something of the run: what was shown before it goes. Answers what is read of it. */
-  #begin(): Readings {
+  #begin(): IndexedTrace {
     if (this.state.isWaiting) {
       this.#tables = null
       this.store.set(begun(this.state))
@@ -200,10 +200,10 @@ export class RunStore extends Winding {
     return this.state.readings
   }
 
-  #finish(change: RunChange, done: Done): void {
+  #finish(change: RunChange, done: RunDoneReport): void {
     const { checks } = done.result
     Object.assign(change, endOf(this.state, change, done))
-    this.#tables = new RowsAt(done.shapes, done.changes)
+    this.#tables = new TableHistory(done.shapes, done.changes)
     if (this.#goal !== 'end') return
     // What failed is what the reader came to see.
     const { count } = this.state.reader

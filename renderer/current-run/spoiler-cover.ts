@@ -1,5 +1,5 @@
 /** A run of which only the beginning is shown: a question is asked before it goes on. */
-import { Readings } from '../../app/trace/indexes/indexed-trace.ts'
+import { IndexedTrace } from '../../app/trace/indexes/indexed-trace.ts'
 import { nextSeenUs, playedTo } from './playback.ts'
 import { endedOf, type FinishedRun, type RunChange, type RunState, timeAt } from './run-state.ts'
 
@@ -12,7 +12,7 @@ const longestMs = 2_500
  */
 export function covered(state: RunState, row: number, late: () => boolean): RunChange {
   const run: FinishedRun = state.cover?.run ?? endedOf(state)
-  const readings = new Readings(run.readings.trace, row)
+  const readings = new IndexedTrace(run.readings.trace, row)
   readings.choose(state.filter)
   readings.fold(late)
   const untilMs = timeAt(state, row) / 1_000

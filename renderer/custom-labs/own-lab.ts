@@ -1,7 +1,7 @@
 /** What a reader does with a lab of their own, besides writing its files. */
 
 import { t } from '../i18n/translate.ts'
-import { client, tell, tellFailure } from '../store/client.ts'
+import { client, showError, showNotice } from '../store/client.ts'
 import { hashOf } from '../store/drafts.ts'
 import { reloadFiles } from '../store/file-sync.ts'
 import { catalogueStore, flushEdits, labStore, openLab, showFile } from '../store/lab.ts'
@@ -15,9 +15,9 @@ export async function copyOpenLab(): Promise<void> {
     const { lab, folder } = await client().copyLab({ lab: id })
     await listAgain()
     await openLab({ lab })
-    tell(t('own.thisCopyIsYours', { folder }))
+    showNotice(t('own.thisCopyIsYours', { folder }))
   } catch (error) {
-    tellFailure(error)
+    showError(error)
   }
 }
 
@@ -30,7 +30,7 @@ export async function renameOwn(lab: string, title: string): Promise<void> {
   try {
     await client().renameLab({ lab, title })
   } catch (error) {
-    tellFailure(error)
+    showError(error)
   }
 }
 
@@ -41,11 +41,11 @@ export async function removeOwn(lab: string, title: string): Promise<void> {
     const { folder } = await client().removeLab({ lab })
     location.hash = '#/'
     await listAgain()
-    tell(t('own.isRemovedItIs', { title, folder }), {
+    showNotice(t('own.isRemovedItIs', { title, folder }), {
       action: { label: t('own.undo'), run: () => void restoreOwn(lab) },
     })
   } catch (error) {
-    tellFailure(error)
+    showError(error)
   }
 }
 
@@ -55,7 +55,7 @@ async function restoreOwn(lab: string): Promise<void> {
     await listAgain()
     await openLab({ lab })
   } catch (error) {
-    tellFailure(error)
+    showError(error)
   }
 }
 
@@ -69,14 +69,14 @@ export async function addService(service: string): Promise<void> {
   const file = `${service}.ts`
   if (!(await keepService(file, begun(service)))) return
   showFile(file)
-  tell(t('own.isThere', { file, entry: `services: { ${service}: {}, … }` }))
+  showNotice(t('own.isThere', { file, entry: `services: { ${service}: {}, … }` }))
 }
 
 /** Takes a service's file out of the open lab. */
 export async function removeService(file: string): Promise<void> {
   const text = labStore.get().contents?.variants.pattern?.[file]
   if (text === undefined || !(await keepService(file, null))) return
-  tell(t('own.isTakenOutOf', { file }), {
+  showNotice(t('own.isTakenOutOf', { file }), {
     action: { label: t('own.undo'), run: () => void keepService(file, text) },
   })
 }
@@ -92,7 +92,7 @@ async function keepService(file: string, text: string | null): Promise<boolean> 
     await reloadFiles()
     return labStore.get().id === id
   } catch (error) {
-    tellFailure(error)
+    showError(error)
     return false
   }
 }

@@ -7,7 +7,7 @@ import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
 import { footnoteAt } from '../note/footnotes.ts'
 import { showFootnote } from '../note/note-navigation.ts'
-import { tell, tellFailure } from '../store/client.ts'
+import { showError, showNotice } from '../store/client.ts'
 import {
   editFile,
   flushEdits,
@@ -19,7 +19,7 @@ import {
   undoReset,
 } from '../store/lab.ts'
 import { isLocked } from '../store/locked-code.ts'
-import { filesOf, mine, textOf } from '../store/variant-files.ts'
+import { filesOf, textOf, userVariant } from '../store/variant-files.ts'
 import { isCompared, toggleComparison, useRunsOf } from './compared-code.ts'
 import { marksOf } from './decorations.ts'
 import { useExecuting } from './executing.ts'
@@ -85,7 +85,7 @@ function Code({ state, contents }: { state: LabState; contents: LabContents }) {
       text,
       revision,
       readOnly: editable ? null : whyReadOnly(definition, variant),
-      isShipped: !definition && variant !== mine,
+      isShipped: !definition && variant !== userVariant,
       marks: marksOf(file, text, footnotes, executing),
       problems,
     }),
@@ -119,7 +119,7 @@ function Code({ state, contents }: { state: LabState; contents: LabContents }) {
         lab={id}
         before={before}
         after={shown}
-        editable={variant === mine}
+        editable={variant === userVariant}
         onEdit={edited}
         meanwhile={meanwhile}
       />
@@ -139,7 +139,7 @@ function Code({ state, contents }: { state: LabState; contents: LabContents }) {
 
 function leadToNote(source: string, line: number): void {
   const number = footnoteAt(source, line)
-  if (number === undefined) tell(t('editor.noFootnoteStandsAbove'))
+  if (number === undefined) showNotice(t('editor.noFootnoteStandsAbove'))
   else showFootnote(number)
 }
 
@@ -160,9 +160,9 @@ function useCodeActions(state: LabState): void {
     compare: toggleComparison,
     'reset-file': () =>
       file in edits
-        ? void reset(file).catch(tellFailure)
-        : tell(t('editor.isNotEditedThere', { file })),
-    'reset-lab': () => void reset().catch(tellFailure),
+        ? void reset(file).catch(showError)
+        : showNotice(t('editor.isNotEditedThere', { file })),
+    'reset-lab': () => void reset().catch(showError),
     'undo-reset': undoReset,
     save: () => void flushEdits(),
   })

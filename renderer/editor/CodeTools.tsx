@@ -1,15 +1,15 @@
 import type { LabContents } from '../../app/contract/api.ts'
-import { act, keysOf } from '../commands/command-registry.ts'
+import { formatShortcut, runCommand } from '../commands/command-registry.ts'
 import { Button, IconButton } from '../controls/Button.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { Menu, MenuChoice, MenuItem, MenuLine, MenuSwitch } from '../controls/Menu.tsx'
 import { Select } from '../controls/Select.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { tellFailure } from '../store/client.ts'
+import { showError } from '../store/client.ts'
 import { placeStore } from '../store/editor-position.ts'
 import { compareWith, type LabState, labStore, reset, showFile, undoReset } from '../store/lab.ts'
-import { prefer, usePreference } from '../store/preferences.ts'
+import { updatePreferences, usePreference } from '../store/preferences.ts'
 import {
   definitionOf,
   differingFiles,
@@ -93,7 +93,9 @@ function FileChoice({ state, contents }: { state: LabState; contents: LabContent
           {own ? t('editor.edit') : t('editor.read')} {name}
         </MenuItem>
       ))}
-      {own && <MenuItem onSelect={() => act('own-lab')}>{t('editor.addOrTakeOut')}</MenuItem>}
+      {own && (
+        <MenuItem onSelect={() => runCommand('own-lab')}>{t('editor.addOrTakeOut')}</MenuItem>
+      )}
     </Menu>
   )
 }
@@ -127,7 +129,7 @@ function Changes({ state }: { state: LabState }) {
         weight="quiet"
         icon="compare"
         tip={t(against === null ? 'editor.compareTip' : 'editor.endComparison')}
-        keys={keysOf('compare')}
+        keys={formatShortcut('compare')}
         {...(against === null ? { 'aria-label': t('editor.compare') } : {})}
         onClick={toggleComparison}
       >
@@ -139,12 +141,12 @@ function Changes({ state }: { state: LabState }) {
           changed ? t('editor.resetToThePattern', { file }) : t('editor.isNotEdited', { file })
         }
         disabled={!changed}
-        onClick={() => void reset(file).catch(tellFailure)}
+        onClick={() => void reset(file).catch(showError)}
       />
       <Menu align="end" trigger={<IconButton icon="more" label={t('editor.moreAboutTheCode')} />}>
         <MenuItem
           disabled={Object.keys(edits).length === 0}
-          onSelect={() => void reset().catch(tellFailure)}
+          onSelect={() => void reset().catch(showError)}
         >
           {t('editor.resetAllFiles')}
         </MenuItem>
@@ -152,7 +154,7 @@ function Changes({ state }: { state: LabState }) {
           {t('editor.undoTheReset')}
         </MenuItem>
         <MenuLine />
-        <MenuSwitch checked={follow} onChange={(on) => prefer({ follow: on })}>
+        <MenuSwitch checked={follow} onChange={(on) => updatePreferences({ follow: on })}>
           {t('editor.followTheRun')}
         </MenuSwitch>
       </Menu>

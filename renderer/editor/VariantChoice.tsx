@@ -4,14 +4,14 @@ import { Icon } from '../controls/Icon.tsx'
 import { Menu, MenuChoice } from '../controls/Menu.tsx'
 import { t } from '../i18n/translate.ts'
 import { showVariant } from '../store/lab.ts'
-import { mine, variantsOf } from '../store/variant-files.ts'
+import { userVariant, variantsOf } from '../store/variant-files.ts'
 
 /** Which code is shown: the shipped variants, and the reader's own. */
 export function VariantChoice({ contents, variant }: { contents: LabContents; variant: string }) {
   const options = variantsOf(contents).map((name) => ({
     value: name,
     label: name,
-    ...(name === mine ? { about: t('editor.yourOwnCodeOver') } : {}),
+    ...(name === userVariant ? { about: t('editor.yourOwnCodeOver') } : {}),
   }))
   return (
     <Menu

@@ -1,5 +1,5 @@
 /** What is drawn into the code besides the code: footnotes, the line that executes, problems. */
-import type { Problem, Remark } from '../../app/protocol/run.ts'
+import type { Problem, RunWarning } from '../../app/protocol/run.ts'
 import { t } from '../i18n/translate.ts'
 import { footnotesIn } from '../note/footnotes.ts'
 
@@ -77,7 +77,7 @@ export interface PlacedProblem {
 
 /** Problems that have a place in one of the files, equal ones once. */
 export function placedProblems(
-  problems: readonly (Problem | Remark)[],
+  problems: readonly (Problem | RunWarning)[],
   files: readonly string[],
 ): PlacedProblem[] {
   const placed = new Map<string, PlacedProblem>()

@@ -2,28 +2,28 @@
 import { useMemo } from 'react'
 import type { LabContents } from '../../app/contract/api.ts'
 import { causesOf } from '../../app/trace/causes.ts'
-import { Kind } from '../../app/trace/format.ts'
-import type { Readings } from '../../app/trace/indexes/indexed-trace.ts'
-import { whatHappened } from '../../app/trace/text/describe-event.ts'
+import { EventKind } from '../../app/trace/format.ts'
+import type { IndexedTrace } from '../../app/trace/indexes/indexed-trace.ts'
+import { describeEventDetail } from '../../app/trace/text/describe-event.ts'
 import { useStore } from '../create-store.ts'
 import type { RunState } from '../current-run/run-state.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { labStore } from '../store/lab.ts'
-import { type Files, filesOf, mine, pattern, textOf } from '../store/variant-files.ts'
+import { type Files, filesOf, pattern, textOf, userVariant } from '../store/variant-files.ts'
 import type { Executing } from './decorations.ts'
 
 const failures: ReadonlySet<number> = new Set([
-  Kind.crash,
-  Kind.fail,
-  Kind.reject,
-  Kind.refuse,
-  Kind.uncaught,
+  EventKind.crash,
+  EventKind.fail,
+  EventKind.reject,
+  EventKind.refuse,
+  EventKind.uncaught,
 ])
 const textRoom = 80
 
 /** Where a service is at a row. Null before it did anything, or where it has no line. */
 export function executingAt(
-  readings: Readings,
+  readings: IndexedTrace,
   services: readonly string[],
   file: string,
   row: number,
@@ -36,13 +36,15 @@ export function executingAt(
   const ran = causes
     .filter((cause) => trace.instance(cause) === at.lane)
     .map((one) => trace.line(one))
-  const died = trace.kind(at.row) === Kind.crash
+  const died = trace.kind(at.row) === EventKind.crash
   return {
     file,
     line: at.line,
     ran: [...new Set(ran)].filter((line) => line > 0),
     // Only the service whose event it is has something to tell; the others merely wait there.
-    text: at.now ? `${trace.kindName(row)}  ${whatHappened(trace, row, textRoom)}`.trim() : '',
+    text: at.now
+      ? `${trace.kindName(row)}  ${describeEventDetail(trace, row, textRoom)}`.trim()
+      : '',
     service: services.indexOf(at.service),
     failed: died || (at.now && failures.has(trace.kind(row))),
   }
@@ -60,9 +62,9 @@ export function ranAs(
   file: string,
 ): boolean {
   if (spec?.lab !== contents.summary.id || spec.variant !== variant) return false
-  if (variant !== mine) return true
+  if (variant !== userVariant) return true
   const ran = spec.code?.[file] ?? contents.variants[pattern]?.[file]
-  return ran === textOf(contents, edits, mine, file)
+  return ran === textOf(contents, edits, userVariant, file)
 }
 
 /** Where the shown file is at the shown instant. */

@@ -6,7 +6,7 @@ import { Button } from '../controls/Button.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { Prose, type ProseWorld } from '../note/Prose.tsx'
+import { type LessonContext, Prose } from '../note/Prose.tsx'
 import { setUpExercise } from '../run-settings/actions.ts'
 import { answersStore, answerTo, isTried, stopTrying, tryAnswer } from './grading-store.ts'
 import { MoreSeeds, Results, Stars, useResults } from './Results.tsx'
@@ -17,7 +17,7 @@ import './exercise.css'
 type Exercise = LabDescription['exercises'][number]
 
 /** The lab's exercises: a task, the reader's own code, and what many runs say of it. */
-export function Exercises({ contents, world }: { contents: LabContents; world: ProseWorld }) {
+export function Exercises({ contents, world }: { contents: LabContents; world: LessonContext }) {
   const { id, description, solved } = contents.summary
   const exercises = description?.exercises ?? []
   if (exercises.length === 0) return null
@@ -41,7 +41,7 @@ function ExerciseCard(props: {
   exercise: Exercise
   /** Once, with whatever code. */
   isSolved: boolean
-  world: ProseWorld
+  world: LessonContext
 }) {
   const { lab, exercise, isSolved, world } = props
   const [hinted, setHinted] = useState(false)

@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'react'
 import type { ExerciseResult } from '../../app/contract/exercises.ts'
 import { bestOf, isReached } from '../../app/exercise/targets.ts'
-import type { Measured } from '../../app/protocol/exercise.ts'
+import type { TargetMeasurement } from '../../app/protocol/exercise.ts'
 import { Button } from '../controls/Button.tsx'
 import { t } from '../i18n/translate.ts'
-import { client, tellFailure } from '../store/client.ts'
+import { client, showError } from '../store/client.ts'
 import type { Verdict } from './grading-store.ts'
 
 /** Seeds on which an answer has to hold for each star. */
@@ -23,7 +23,7 @@ export function useResults(lab: string, exercise: string, verdict: Verdict | nul
       .exerciseResults({ lab })
       .then((read) => {
         if (isWanted) setResults(read.results.filter((one) => one.exercise === exercise))
-      }, tellFailure)
+      }, showError)
     return () => {
       isWanted = false
     }
@@ -103,9 +103,9 @@ export function Results({ results }: { results: Results }) {
 }
 
 const withUnit = (value: number, unit: string) => (unit === '' ? `${value}` : `${value} ${unit}`)
-const written = ({ value, unit }: Measured) => withUnit(value, unit)
+const written = ({ value, unit }: TargetMeasurement) => withUnit(value, unit)
 
-function limitOf({ atMost, atLeast, unit }: Measured): string {
+function limitOf({ atMost, atLeast, unit }: TargetMeasurement): string {
   const limits = [
     ...(atMost === undefined ? [] : [t('exercise.atMost', { value: withUnit(atMost, unit) })]),
     ...(atLeast === undefined ? [] : [t('exercise.atLeast', { value: withUnit(atLeast, unit) })]),

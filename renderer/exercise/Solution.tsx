@@ -3,8 +3,8 @@ import type { Result } from '../../app/contract/api.ts'
 import { parseBlocks } from '../../app/note/parse-blocks.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { t } from '../i18n/translate.ts'
-import { Prose, type ProseWorld } from '../note/Prose.tsx'
-import { client, tellFailure } from '../store/client.ts'
+import { type LessonContext, Prose } from '../note/Prose.tsx'
+import { client, showError } from '../store/client.ts'
 import { showPlace } from '../store/editor-position.ts'
 
 type Shown = Result<'exerciseSolution'>
@@ -14,13 +14,13 @@ type Change = Shown['changes'][number]
 export function Solution(props: {
   lab: string
   exercise: LabDescription['exercises'][number]
-  world: ProseWorld
+  world: LessonContext
 }) {
   const { lab, exercise, world } = props
   const [solution, setSolution] = useState<Shown | null>(null)
   const answer = useMemo(() => parseBlocks(solution?.answer ?? ''), [solution])
   useEffect(() => {
-    client().exerciseSolution({ lab, exercise: exercise.id }).then(setSolution, tellFailure)
+    client().exerciseSolution({ lab, exercise: exercise.id }).then(setSolution, showError)
   }, [lab, exercise.id])
   return (
     <div className="solution" aria-live="polite">

@@ -4,7 +4,7 @@ import { t } from '../i18n/translate.ts'
 import { faultText } from '../run-settings/fault-text.ts'
 import { showPlace } from '../store/editor-position.ts'
 import { labStore } from '../store/lab.ts'
-import { mine } from '../store/variant-files.ts'
+import { userVariant } from '../store/variant-files.ts'
 import { type Answer, isTried, type Verdict as Said, showFailure } from './grading-store.ts'
 
 type Failed = NonNullable<Said['failed']>
@@ -62,7 +62,7 @@ function Judged({ answer }: { answer: Answer }) {
           <button
             type="button"
             className="link"
-            onClick={() => showPlace({ variant: mine, file, line }, true)}
+            onClick={() => showPlace({ variant: userVariant, file, line }, true)}
           >
             {file}:{line}
             <Icon name="jump" size={12} />

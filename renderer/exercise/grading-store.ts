@@ -6,7 +6,7 @@ import { createStore } from '../create-store.ts'
 import { showRun } from '../run-settings/actions.ts'
 import { client } from '../store/client.ts'
 import { flushEdits, labStore } from '../store/lab.ts'
-import { type Files, mine } from '../store/variant-files.ts'
+import { type Files, userVariant } from '../store/variant-files.ts'
 
 /** What is said of an answer. */
 export type Verdict = Payload<'judged'>['verdict']
@@ -117,7 +117,7 @@ export function failedRun({ lab, exercise, code, verdict }: Answer): Params<'sta
   if (!verdict?.failed) return null
   const { scenario, seed, knobs, faults, withoutScenarioFaults } = verdict.failed
   return {
-    ...{ lab, exercise, variant: mine, base: verdict.variant, code: { ...code } },
+    ...{ lab, exercise, variant: userVariant, base: verdict.variant, code: { ...code } },
     ...{ scenario, seed, knobs: { ...knobs }, faults: [...faults], history: true },
     ...(withoutScenarioFaults ? { withoutScenarioFaults } : {}),
   }

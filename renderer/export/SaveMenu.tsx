@@ -1,6 +1,6 @@
 import { useRef } from 'react'
 import type { TraceFormat } from '../../app/formats/trace-files.ts'
-import { keysOf } from '../commands/command-registry.ts'
+import { formatShortcut } from '../commands/command-registry.ts'
 import { comparison } from '../compare/comparison-store.ts'
 import { IconButton } from '../controls/Button.tsx'
 import { Menu, MenuItem, MenuLine, MenuSwitch } from '../controls/Menu.tsx'
@@ -8,8 +8,8 @@ import { createStore, useStore } from '../create-store.ts'
 import type { RunStore } from '../current-run/run-store.ts'
 import { useRun, useRunStore } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
-import { tellFailure } from '../store/client.ts'
-import { askingStore } from '../viewer/tables/query-store.ts'
+import { showError } from '../store/client.ts'
+import { sqlQueryStore } from '../viewer/tables/query-store.ts'
 import {
   saveAnswer,
   saveMetrics,
@@ -53,7 +53,7 @@ export function SaveMenu({ view, inBar }: { view: PicturedView; inBar?: boolean 
         <IconButton
           icon="save"
           label={t('save.save', { name })}
-          keys={isFront(view) ? keysOf('save-view') : undefined}
+          keys={isFront(view) ? formatShortcut('save-view') : undefined}
           disabled={empty}
           {...(inBar ? { inBar } : {})}
         />
@@ -94,7 +94,7 @@ function PictureItems({ view, part }: { view: PicturedView; part?: () => HTMLEle
       {pictureItems().map(({ as, label, ofTimeBar }) => (
         <MenuItem
           key={as}
-          onSelect={() => quietly(savePicture(view, store, as, part?.() ?? undefined))}
+          onSelect={() => showErrorOnFailure(savePicture(view, store, as, part?.() ?? undefined))}
         >
           {view === 'time-bar' ? ofTimeBar : label}
         </MenuItem>
@@ -117,7 +117,7 @@ function DataItems({ view }: { view: PicturedView }) {
       return (
         <>
           <MenuLine />
-          <MenuItem onSelect={() => quietly(saveSeries(store.state))}>
+          <MenuItem onSelect={() => showErrorOnFailure(saveSeries(store.state))}>
             {t('save.numbersAsCsv')}
           </MenuItem>
         </>
@@ -129,16 +129,16 @@ function DataItems({ view }: { view: PicturedView }) {
         <>
           <TraceItems store={store} />
           <MenuLine />
-          <MenuItem onSelect={() => quietly(saveTrace(store.state, 'otlp-metrics'))}>
+          <MenuItem onSelect={() => showErrorOnFailure(saveTrace(store.state, 'otlp-metrics'))}>
             {t('save.metricsAsOtlpJson')}
           </MenuItem>
-          <MenuItem onSelect={() => quietly(saveTrace(store.state, 'otlp-logs'))}>
+          <MenuItem onSelect={() => showErrorOnFailure(saveTrace(store.state, 'otlp-logs'))}>
             {t('save.logAsOtlpJson')}
           </MenuItem>
-          <MenuItem onSelect={() => quietly(saveMetrics(store.state))}>
+          <MenuItem onSelect={() => showErrorOnFailure(saveMetrics(store.state))}>
             {t('save.metricsAsCsvZip')}
           </MenuItem>
-          <MenuItem onSelect={() => quietly(saveTables(store.state, null))}>
+          <MenuItem onSelect={() => showErrorOnFailure(saveTables(store.state, null))}>
             {t('save.allTablesAsCsv')}
           </MenuItem>
         </>
@@ -153,7 +153,7 @@ function TraceItems({ store }: { store: RunStore }) {
     <>
       <MenuLine />
       {traceItems().map(({ format, label }) => (
-        <MenuItem key={format} onSelect={() => quietly(saveTrace(store.state, format))}>
+        <MenuItem key={format} onSelect={() => showErrorOnFailure(saveTrace(store.state, format))}>
           {label}
         </MenuItem>
       ))}
@@ -164,24 +164,24 @@ function TraceItems({ store }: { store: RunStore }) {
 /** Tables as they are at the shown instant, and the answer to a query where there is one. */
 function TableItems({ store }: { store: RunStore }) {
   const names = tableNames(store.state)
-  const answer = useStore(askingStore, (state) => (state.open ? state.answer : null))
+  const answer = useStore(sqlQueryStore, (state) => (state.open ? state.answer : null))
   const hasAnswer = answer !== null && answer.columns.length > 0
   if (names.length === 0 && !hasAnswer) return null
   return (
     <>
       <MenuLine />
       {hasAnswer && (
-        <MenuItem onSelect={() => quietly(saveAnswer(store.state, answer))}>
+        <MenuItem onSelect={() => showErrorOnFailure(saveAnswer(store.state, answer))}>
           {t('save.theQuerysAnswerAs')}
         </MenuItem>
       )}
       {names.slice(0, mostTables).map((name) => (
-        <MenuItem key={name} onSelect={() => quietly(saveTables(store.state, name))}>
+        <MenuItem key={name} onSelect={() => showErrorOnFailure(saveTables(store.state, name))}>
           {t('save.asCsv', { name })}
         </MenuItem>
       ))}
       {names.length > 1 && (
-        <MenuItem onSelect={() => quietly(saveTables(store.state, null))}>
+        <MenuItem onSelect={() => showErrorOnFailure(saveTables(store.state, null))}>
           {t('save.allTablesAsCsv')}
         </MenuItem>
       )}
@@ -190,6 +190,6 @@ function TableItems({ store }: { store: RunStore }) {
 }
 
 /** Whatever goes wrong is told at the foot of the window. */
-export function quietly(work: Promise<void>): void {
-  work.catch(tellFailure)
+export function showErrorOnFailure(work: Promise<void>): void {
+  work.catch(showError)
 }

@@ -7,14 +7,14 @@ import type { SqlAnswer } from '../../app/protocol/sql-query.ts'
 import { download, gathered } from '../controls/download.ts'
 import type { RunState } from '../current-run/run-state.ts'
 import { t } from '../i18n/translate.ts'
-import { tell } from '../store/client.ts'
+import { showNotice } from '../store/client.ts'
 import { fileNameOf } from './file-name.ts'
 
 /** Saves the trace. A run that has not ended is told to wait for. */
 export async function saveTrace(state: RunState, format: TraceFormat): Promise<void> {
   const { result, reader: trace, series } = state
   if (result === null) {
-    tell(t('save.theRunIsStill'))
+    showNotice(t('save.theRunIsStill'))
     return
   }
   const ending = format === 'csv' ? 'csv' : 'json'
@@ -27,7 +27,7 @@ export async function saveTrace(state: RunState, format: TraceFormat): Promise<v
 export async function saveMetrics(state: RunState): Promise<void> {
   const { result, series } = state
   if (result === null) {
-    tell(t('save.theRunIsStillGoing'))
+    showNotice(t('save.theRunIsStillGoing'))
     return
   }
   const files = [
@@ -52,7 +52,7 @@ export function tableNames({ shapes }: RunState): string[] {
 export async function saveTables(state: RunState, name: string | null): Promise<void> {
   const { tables, cursorRow } = state
   if (tables === null) {
-    tell(t('save.tablesCanBeSaved'))
+    showNotice(t('save.tablesCanBeSaved'))
     return
   }
   const files = tableFiles(tables.seek(cursorRow))

@@ -4,7 +4,7 @@ import { download } from '../controls/download.ts'
 import { createStore } from '../create-store.ts'
 import type { RunStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
-import { tell } from '../store/client.ts'
+import { showNotice } from '../store/client.ts'
 import { fileNameOf } from './file-name.ts'
 import { withWhole } from './render-offscreen.tsx'
 import { captionOf } from './svg/caption.ts'
@@ -27,7 +27,7 @@ export async function savePicture(
 ): Promise<void> {
   const pictured = part ?? picturedElement(view)
   if (pictured === null || store.state.rows === 0) {
-    tell(t('save.thereIsNothingTo'))
+    showNotice(t('save.thereIsNothingTo'))
     return
   }
   const made = withWhole(view, pictured, store, async (whole) => {
@@ -51,10 +51,10 @@ async function copy(made: Promise<Picture>): Promise<void> {
   try {
     // Given as a promise: it must be asked for within the press that wanted it.
     await navigator.clipboard.write([new ClipboardItem({ 'image/png': png })])
-    tell(t('save.thePictureIsOn'))
+    showNotice(t('save.thePictureIsOn'))
   } catch (error) {
     await png
-    tell(t('save.theBrowserDidNot'), {
+    showNotice(t('save.theBrowserDidNot'), {
       detail: String(error),
     })
   }

@@ -5,7 +5,7 @@ import type { ImportSummary, SkippedFile } from '../../app/contract/import-expor
 import { chooseFile } from '../controls/choose-file.ts'
 import { download } from '../controls/download.ts'
 import { createStore } from '../create-store.ts'
-import { client, tellFailure } from '../store/client.ts'
+import { client, showError } from '../store/client.ts'
 import { saveAll } from '../store/flush-on-leave.ts'
 import { flushEdits } from '../store/lab.ts'
 import { viewStore } from '../store/view.ts'
@@ -65,7 +65,7 @@ export async function saveBelongings(): Promise<void> {
     download(fileName, chunks)
     if (omitted.length > 0) openDialog(fileName, { step: 'exported', omitted })
   } catch (error) {
-    tellFailure(error)
+    showError(error)
   }
 }
 

@@ -1,5 +1,5 @@
 /** Which part of the page each view's picture is of, and what its caption says of it. */
-import { grouped, timeText } from '../../app/trace/text/format-value.ts'
+import { formatCount, formatTime } from '../../app/trace/text/format-value.ts'
 import type { RunState } from '../current-run/run-state.ts'
 import { t } from '../i18n/translate.ts'
 import type { RunView } from '../store/panes.ts'
@@ -50,9 +50,9 @@ export function titleOf(view: PicturedView, pictured: HTMLElement, state: RunSta
 
 function instantOf({ nowUs, cursorRow, rows }: RunState): string {
   return t('save.sEventOf', {
-    now: timeText(nowUs),
-    event: grouped(cursorRow),
-    all: grouped(rows),
+    now: formatTime(nowUs),
+    event: formatCount(cursorRow),
+    all: formatCount(rows),
   })
 }
 
@@ -68,5 +68,10 @@ function listedOf(pictured: HTMLElement, what: 'step' | 'span' | 'line'): string
   const [first, last] = [Math.min(...places), Math.max(...places)]
   if (places.length === 0) return t('save.none', { what })
   if (first === 1 && last === whole) return t('save.all', { what, whole })
-  return t('save.someOf', { what, first: grouped(first), last: grouped(last), all: grouped(whole) })
+  return t('save.someOf', {
+    what,
+    first: formatCount(first),
+    last: formatCount(last),
+    all: formatCount(whole),
+  })
 }

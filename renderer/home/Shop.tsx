@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { Kind } from '../../app/trace/format.ts'
+import { EventKind } from '../../app/trace/format.ts'
 import { IconButton } from '../controls/Button.tsx'
 import { windowFrames } from '../current-run/frames.ts'
 import { RunStore } from '../current-run/run-store.ts'
@@ -79,7 +79,8 @@ function playInACircle(store: RunStore): () => void {
 }
 
 function firstRequest({ state: { reader } }: RunStore): number {
-  for (let row = 1; row <= reader.count; row++) if (reader.kind(row) === Kind.arrive) return row
+  for (let row = 1; row <= reader.count; row++)
+    if (reader.kind(row) === EventKind.arrive) return row
   return 1
 }
 

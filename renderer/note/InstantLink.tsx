@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { LabContents } from '../../app/contract/api.ts'
-import type { Instant } from '../../app/note/resolve-instant.ts'
+import type { EventLink } from '../../app/note/resolve-instant.ts'
 import { Tip } from '../controls/Tooltip.tsx'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
@@ -9,7 +9,7 @@ import { differenceOf, placeIn, useMeantRun, useStageRun } from './current-run.t
 import { leadTo } from './reading-position.ts'
 
 /** `[killed](@crash:order)`: leads to that instant of the run on the stage, or makes its run. */
-export function InstantLink(props: { at: Instant; contents: LabContents; children: ReactNode }) {
+export function InstantLink(props: { at: EventLink; contents: LabContents; children: ReactNode }) {
   const { at, contents, children } = props
   const { description, id } = contents.summary
   const meant = useMeantRun(at.run, description)

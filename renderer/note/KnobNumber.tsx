@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { MeantRun } from '../../app/note/resolve-run.ts'
+import type { ResolvedRun } from '../../app/note/resolve-run.ts'
 import { Button } from '../controls/Button.tsx'
 import { Popover } from '../controls/Popover.tsx'
 import { t } from '../i18n/translate.ts'
@@ -10,7 +10,7 @@ import type { KnobOf } from '../store/settings.ts'
 /** `[1 s](=openMs)`: a knob's value in the text, and the knob itself behind it. */
 export function KnobNumber(props: {
   knob: KnobOf
-  meant: MeantRun
+  meant: ResolvedRun
   /** As it is in the run on the stage, or in the one that is meant. */
   value: number | string
   /** Where the scenario has it. */

@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import type { Block } from '../../app/note/parse-blocks.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { useStore } from '../create-store.ts'
-import { Prose, type ProseWorld } from './Prose.tsx'
+import { type LessonContext, Prose } from './Prose.tsx'
 import { useIsDeciding } from './QuestionBox.tsx'
 import { questionKey, saidStore } from './quiz-answers.ts'
 import { type TextPart, textParts } from './spoilers.ts'
@@ -11,7 +11,7 @@ import { type TextPart, textParts } from './spoilers.ts'
 export function LessonText(props: {
   blocks: readonly Block[]
   lab: LabDescription | null
-  world: ProseWorld
+  world: LessonContext
 }) {
   const { blocks, lab, world } = props
   const parts = useMemo(() => textParts(blocks, lab), [blocks, lab])
@@ -24,7 +24,7 @@ export function LessonText(props: {
   )
 }
 
-function Withheld({ part, lab, world }: { part: TextPart; lab: string; world: ProseWorld }) {
+function Withheld({ part, lab, world }: { part: TextPart; lab: string; world: LessonContext }) {
   const keys = part.after.map((question) => questionKey(lab, question))
   const isOpen = useStore(saidStore, ({ said }) => keys.some((key) => !said.has(key)))
   const isDeciding = useIsDeciding(keys)

@@ -1,14 +1,14 @@
 import { Fragment, type ReactNode } from 'react'
 import type { Inline } from '../../app/note/inline-types.ts'
 import type { Block, Question } from '../../app/note/parse-blocks.ts'
-import type { Instant } from '../../app/note/resolve-instant.ts'
+import type { EventLink } from '../../app/note/resolve-instant.ts'
 import type { Live } from '../../app/note/run-context.ts'
 import { Tip } from '../controls/Tooltip.tsx'
 import { t } from '../i18n/translate.ts'
 import { Drawing } from './Diagram.tsx'
 
 /** What a note's text needs to know of its lab. */
-export interface ProseWorld {
+export interface LessonContext {
   /** Glossary: term → meaning, as plain text. */
   readonly meanings: ReadonlyMap<string, string>
   /** A footnote was pressed. */
@@ -16,9 +16,9 @@ export interface ProseWorld {
   /** Draws `[21](=stillOut)`. */
   number(part: Inline & { kind: 'number' }): ReactNode
   /** Draws `[killed](@crash:order)` around its text. */
-  instant(at: Instant, children: ReactNode): ReactNode
+  instant(at: EventLink, children: ReactNode): ReactNode
   /** Draws a quotation that asks. */
-  question(question: Question, world: ProseWorld): ReactNode
+  question(question: Question, world: LessonContext): ReactNode
   /** Draws `{run …}` and its like. */
   live(block: Live, moment: number | undefined): ReactNode
   /** Footnotes that exist in the code; others are only text. */
@@ -28,7 +28,7 @@ export interface ProseWorld {
 }
 
 /** Text of no lab: there is no code to point at, and nothing to run. */
-export const plainWorld: ProseWorld = {
+export const plainWorld: LessonContext = {
   meanings: new Map(),
   footnotes: new Set(),
   moments: new Map(),
@@ -40,7 +40,7 @@ export const plainWorld: ProseWorld = {
 }
 
 /** A question that no run decides: a quotation like any other. */
-export function Quotation({ question, world }: { question: Question; world: ProseWorld }) {
+export function Quotation({ question, world }: { question: Question; world: LessonContext }) {
   return (
     <blockquote>
       <Prose blocks={question.asked} world={world} />
@@ -56,11 +56,11 @@ export function Quotation({ question, world }: { question: Question; world: Pros
 }
 
 /** A note's blocks as elements. Nothing in them is HTML of the note's own. */
-export function Prose({ blocks, world }: { blocks: readonly Block[]; world: ProseWorld }) {
+export function Prose({ blocks, world }: { blocks: readonly Block[]; world: LessonContext }) {
   return blocks.map((block, index) => <Fragment key={index}>{renderBlock(block, world)}</Fragment>)
 }
 
-function renderBlock(block: Block, world: ProseWorld): ReactNode {
+function renderBlock(block: Block, world: LessonContext): ReactNode {
   switch (block.kind) {
     case 'heading': {
       // The title is the pane's own h1.
@@ -111,7 +111,7 @@ function renderBlock(block: Block, world: ProseWorld): ReactNode {
   }
 }
 
-function Table({ block, world }: { block: Block & { kind: 'table' }; world: ProseWorld }) {
+function Table({ block, world }: { block: Block & { kind: 'table' }; world: LessonContext }) {
   const cells = (row: readonly (readonly Inline[])[], Cell: 'th' | 'td') =>
     row.map((inside, index) => (
       <Cell key={index}>
@@ -136,11 +136,11 @@ function Table({ block, world }: { block: Block & { kind: 'table' }; world: Pros
 }
 
 /** Running text as elements. */
-export function Text({ inside, world }: { inside: readonly Inline[]; world: ProseWorld }) {
+export function Text({ inside, world }: { inside: readonly Inline[]; world: LessonContext }) {
   return inside.map((part, index) => <Fragment key={index}>{renderInline(part, world)}</Fragment>)
 }
 
-function renderInline(part: Inline, world: ProseWorld): ReactNode {
+function renderInline(part: Inline, world: LessonContext): ReactNode {
   switch (part.kind) {
     case 'text':
       return part.text
@@ -191,7 +191,7 @@ function renderInline(part: Inline, world: ProseWorld): ReactNode {
   }
 }
 
-function Footnote({ number, world }: { number: number; world: ProseWorld }) {
+function Footnote({ number, world }: { number: number; world: LessonContext }) {
   if (!world.footnotes.has(number)) return `[${number}]`
   return (
     <button

@@ -3,9 +3,9 @@ import type { LabContents } from '../../app/contract/api.ts'
 import type { Question } from '../../app/note/parse-blocks.ts'
 import { plainText } from '../../app/note/parse-inline.ts'
 import { trueAnswers } from '../../app/note/questions.ts'
-import { type MeantRun, runInWords } from '../../app/note/resolve-run.ts'
+import { type ResolvedRun, runInWords } from '../../app/note/resolve-run.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
-import { keysOf } from '../commands/command-registry.ts'
+import { formatShortcut } from '../commands/command-registry.ts'
 import { Button } from '../controls/Button.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { useStore } from '../create-store.ts'
@@ -15,16 +15,16 @@ import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
 import { besideRuns } from '../run-history/background-runs.ts'
 import { differenceOf, isAsMeant } from './current-run.ts'
-import { Prose, type ProseWorld, Quotation, Text } from './Prose.tsx'
+import { type LessonContext, Prose, Quotation, Text } from './Prose.tsx'
 import { questionKey, type Said, saidStore, say } from './quiz-answers.ts'
-import { askAgain, goOn, readingStore } from './reading-position.ts'
+import { askAgain, goOn, readingPositionStore } from './reading-position.ts'
 import { checkMeant, decide, withRunOfAnswer } from './seek-to-moment.ts'
 import { decidingRun } from './spoilers.ts'
 
 interface Props {
   readonly question: Question
   readonly contents: LabContents
-  readonly world: ProseWorld
+  readonly world: LessonContext
 }
 
 /** A prediction: the reader chooses an answer, and the run decides which one is right. */
@@ -35,7 +35,7 @@ export function QuestionBox({ question, contents, world }: Props) {
   return <Asked {...{ question, world, meant }} lab={description} />
 }
 
-type AskedProps = Omit<Props, 'contents'> & { meant: MeantRun; lab: LabDescription }
+type AskedProps = Omit<Props, 'contents'> & { meant: ResolvedRun; lab: LabDescription }
 
 function Asked({ question, world, meant, lab }: AskedProps) {
   const key = questionKey(lab.id, question)
@@ -105,7 +105,7 @@ function OtherWay({ question, isOpen }: { question: Question; isOpen: boolean })
   return (
     <Button weight="quiet" onClick={go}>
       {isOpen ? t('note.readOnWithoutAn') : t('note.askMeAgain')}
-      {isOpen && <kbd>{keysOf('uncover')}</kbd>}
+      {isOpen && <kbd>{formatShortcut('uncover')}</kbd>}
     </Button>
   )
 }
@@ -130,7 +130,7 @@ export function useIsDeciding(keys: readonly string[]): boolean {
 async function answerBy(
   question: Question,
   chosen: string,
-  meant: MeantRun,
+  meant: ResolvedRun,
   lab: LabDescription,
 ): Promise<void> {
   await withRunOfAnswer(meant, lab, (run) => {
@@ -140,7 +140,7 @@ async function answerBy(
     const because = (answer && checkMeant(answer, run, lab)?.witness?.because) ?? ''
     const words = right.map(({ inside }) => plainText(inside))
     say(lab.id, question, { chosen, verdict: { right: words, difference, because } })
-    const moment = readingStore.get().moments.find((one) => one.question === question)
+    const moment = readingPositionStore.get().moments.find((one) => one.question === question)
     if (answer === null || moment === undefined) runStore.uncover()
     else decide(moment, answer, run, lab)
   })
@@ -169,7 +169,7 @@ function Judged({ question, said, world }: Omit<Props, 'contents'> & { said: Sai
 }
 
 /** What an answer does, or what has become of it. */
-function becomesOf(answer: Said | 'passed' | undefined, meant: MeantRun): string {
+function becomesOf(answer: Said | 'passed' | undefined, meant: ResolvedRun): string {
   if (answer === undefined) return t('note.chooseTheRunDecides')
   if (answer === 'passed') return t('note.youHaveReadOn')
   if (answer.verdict === null) return t('note.noRunHasDecided')

@@ -5,13 +5,13 @@ import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
 import { questionKey, saidStore } from './quiz-answers.ts'
 import { type Stop, stopFor, stopsIn } from './rail-stops.ts'
-import { goToMoment, readingStore } from './reading-position.ts'
+import { goToMoment, readingPositionStore } from './reading-position.ts'
 import './rail.css'
 
 /** Beside a lesson: a dot for each of its moments, the one that is read, and the way to each. */
 export function Rail({ blocks, lab }: { blocks: readonly Block[]; lab: LabDescription }) {
   const stops = useMemo(() => stopsIn(blocks, lab), [blocks, lab])
-  const at = useStore(readingStore, (state) => (state.lab?.id === lab.id ? state.at : -1))
+  const at = useStore(readingPositionStore, (state) => (state.lab?.id === lab.id ? state.at : -1))
   const said = useStore(saidStore, (state) => state.said)
   if (stops.length < 2) return null
   const isWithheld = ({ after }: Stop) => after.some((one) => !said.has(questionKey(lab.id, one)))

@@ -3,11 +3,11 @@ import type { LabContents } from '../../app/contract/api.ts'
 import type { Inline } from '../../app/note/inline-types.ts'
 import { writtenAs } from '../../app/note/number-format.ts'
 import { numberOf } from '../../app/note/resolve-number.ts'
-import { type MeantRun, runInWords } from '../../app/note/resolve-run.ts'
+import { type ResolvedRun, runInWords } from '../../app/note/resolve-run.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { Tip } from '../controls/Tooltip.tsx'
 import { t } from '../i18n/translate.ts'
-import { tellFailure } from '../store/client.ts'
+import { showError } from '../store/client.ts'
 import { type KnobOf, knobValue } from '../store/settings.ts'
 import { differenceOf, isAsMeant, type StageRun, useMeantRun, useStageRun } from './current-run.ts'
 import { KnobNumber } from './KnobNumber.tsx'
@@ -80,7 +80,7 @@ function useReading(
     numberOf(source, note.figures, description, run).then((reading) => {
       const shown = 'problem' in reading ? null : writtenAs(text, reading)
       if (isWanted) setRead({ run, shown })
-    }, tellFailure)
+    }, showError)
     return () => {
       isWanted = false
     }
@@ -88,7 +88,7 @@ function useReading(
   return read && read.run === run ? read.shown : undefined
 }
 
-function ownInWords(text: string, shown: string | null, run: StageRun, meant: MeantRun): string {
+function ownInWords(text: string, shown: string | null, run: StageRun, meant: ResolvedRun): string {
   const whose = differenceOf(run, meant)
   const own = shown === null ? t('note.notInThisRun', { whose }) : t('note.with', { whose })
   return t('note.theTextsRunHas', { own, meant: runInWords(meant), text })

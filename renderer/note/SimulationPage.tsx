@@ -2,7 +2,7 @@ import { useEffect, useMemo, useState } from 'react'
 import { parseBlocks } from '../../app/note/parse-blocks.ts'
 import { Dialog } from '../controls/Dialog.tsx'
 import { t } from '../i18n/translate.ts'
-import { client, tellFailure } from '../store/client.ts'
+import { client, showError } from '../store/client.ts'
 import { Prose, plainWorld } from './Prose.tsx'
 
 const title = /^# (.*)\n/
@@ -14,7 +14,7 @@ export function SimulationPage({ open, onClose }: { open: boolean; onClose: () =
     if (open)
       client()
         .simulationPage()
-        .then((page) => setMarkdown(page.markdown), tellFailure)
+        .then((page) => setMarkdown(page.markdown), showError)
   }, [open])
   const blocks = useMemo(() => parseBlocks(markdown.replace(title, ''), []), [markdown])
   const heading = title.exec(markdown)?.[1] ?? t('note.whatARunModels')

@@ -1,6 +1,6 @@
 import type { LabContents } from '../../app/contract/api.ts'
 import { courseName } from '../catalogue/outline.ts'
-import { act } from '../commands/command-registry.ts'
+import { runCommand } from '../commands/command-registry.ts'
 import { t } from '../i18n/translate.ts'
 
 /** What the lab models, what it doesn't, and the sections of the courses it covers. */
@@ -11,18 +11,18 @@ export function Sources({ contents }: { contents: LabContents }) {
       <Listed title={t('note.thisLabModels')} items={models} />
       <Listed title={t('note.itDoesNotModel')} items={doesNotModel} />
       <p>
-        <button type="button" className="link" onClick={() => act('simulation-page')}>
+        <button type="button" className="link" onClick={() => runCommand('simulation-page')}>
           {t('note.whatEveryRunModels')}
         </button>
       </p>
       <p>
-        <button type="button" className="link" onClick={() => act('copy-lab')}>
+        <button type="button" className="link" onClick={() => runCommand('copy-lab')}>
           {t('note.copyThisLabAnd')}
         </button>
       </p>
       {contents.summary.own && (
         <p>
-          <button type="button" className="link" onClick={() => act('own-lab')}>
+          <button type="button" className="link" onClick={() => runCommand('own-lab')}>
             {t('note.renameThisLabAdd')}
           </button>
         </p>

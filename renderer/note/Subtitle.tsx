@@ -1,6 +1,6 @@
 import { useEffect, useMemo } from 'react'
 import type { LabContents } from '../../app/contract/api.ts'
-import { act, keysOf } from '../commands/command-registry.ts'
+import { formatShortcut, runCommand } from '../commands/command-registry.ts'
 import { IconButton } from '../controls/Button.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
@@ -8,7 +8,7 @@ import { labStore } from '../store/lab.ts'
 import { captionsIn } from './captions.ts'
 import { useLesson, useWorld } from './lesson-context.tsx'
 import { Prose, Text } from './Prose.tsx'
-import { captionRead, openLesson, readingStore } from './reading-position.ts'
+import { captionRead, openLesson, readingPositionStore } from './reading-position.ts'
 import './note.css'
 import './moments.css'
 
@@ -25,7 +25,7 @@ function Line({ contents }: { contents: LabContents }) {
   useEffect(() => {
     if (description !== null) openLesson(description, blocks)
   }, [description, blocks])
-  const reading = useStore(readingStore, (state) => state)
+  const reading = useStore(readingPositionStore, (state) => state)
   const captions = useMemo(() => captionsIn(reading.moments), [reading.moments])
   const at = captionRead(captions, reading)
   const caption = captions[at]
@@ -35,17 +35,17 @@ function Line({ contents }: { contents: LabContents }) {
       <IconButton
         icon="back"
         label={t('note.theSentenceBefore')}
-        keys={keysOf('read-back')}
+        keys={formatShortcut('read-back')}
         disabled={at <= 0}
-        onClick={() => act('read-back')}
+        onClick={() => runCommand('read-back')}
       />
       <span className="num">{t('note.of', { at: at + 1, count: captions.length })}</span>
       <IconButton
         icon="forward"
         label={t('note.readOn')}
-        keys={keysOf('read-on')}
+        keys={formatShortcut('read-on')}
         disabled={at >= captions.length - 1}
-        onClick={() => act('read-on')}
+        onClick={() => runCommand('read-on')}
       />
       <div className="prose" aria-live="polite">
         {caption?.inside ? (

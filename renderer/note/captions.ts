@@ -1,7 +1,7 @@
 /** A lesson as subtitles: a sentence at a time, each with the instant that it names. */
 import type { Inline } from '../../app/note/inline-types.ts'
 import { linksIn } from '../../app/note/links.ts'
-import type { Instant } from '../../app/note/resolve-instant.ts'
+import type { EventLink } from '../../app/note/resolve-instant.ts'
 import type { Moment } from './moments.ts'
 
 /** What is read at once, with all panes open. */
@@ -9,7 +9,7 @@ export interface Caption {
   /** Number of its moment. */
   readonly at: number
   /** Where it leads to. */
-  readonly instant: Instant
+  readonly instant: EventLink
   /** The sentence; a question, or a line that brings a run, is shown as it is. */
   readonly inside: readonly Inline[] | null
 }

@@ -1,7 +1,7 @@
 /** A card that stands at an instant: its stage waits there, and its answer is the run going on. */
 import type { BrokenRun } from '../../app/contract/study.ts'
 import type { CardText } from '../../app/note/parse-blocks.ts'
-import type { Instant } from '../../app/note/resolve-instant.ts'
+import type { EventLink } from '../../app/note/resolve-instant.ts'
 import { meantRun } from '../../app/note/resolve-run.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { whenCardApproved, withdrawRequest } from '../consent/consent.ts'
@@ -9,7 +9,7 @@ import { followingStore } from '../current-run/follow-mode.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { showOnly } from '../store/panes.ts'
 import { showBorrowed } from '../store/replayed-code.ts'
-import { signatureOf } from '../store/settings.ts'
+import { runCacheKey } from '../store/settings.ts'
 import { finishedRun, type StageRun } from './current-run.ts'
 import { instantsIn, isOfSameRun } from './moments.ts'
 import { decide, lead, playTo, stand, withRunOfAnswer, withSpec } from './seek-to-moment.ts'
@@ -17,7 +17,7 @@ import { decide, lead, playTo, stand, withRunOfAnswer, withSpec } from './seek-t
 /** What a card does with the stage. */
 interface CardStage {
   /** Stands where the card asks, or at an instant that was chosen in it; covers what follows. */
-  ask(isCovered: boolean, chosen?: Instant): void
+  ask(isCovered: boolean, chosen?: EventLink): void
   /** Lets the run answer. */
   answer(): void
 }
@@ -56,7 +56,7 @@ export function turnCard(): void {
 }
 
 /** Stands where the card asks, or at an instant that was chosen in it; false if no card does. */
-export function leadByCard(chosen?: Instant): boolean {
+export function leadByCard(chosen?: EventLink): boolean {
   if (open === null) return false
   open.stage.ask(!open.isTurned, chosen)
   return true
@@ -85,10 +85,10 @@ function momentStage({ question, answer }: CardText, lab: LabDescription): CardS
 /** A card that a reader made of a run in which something broke. */
 function brokenStage({ event, check, ...schedule }: BrokenRun, { id: lab }: LabDescription) {
   const spec = { lab, history: true, ...schedule }
-  const signature = signatureOf(spec)
+  const signature = runCacheKey(spec)
   const there = () => {
     const run = finishedRun(runStore.state)
-    return run && signatureOf(run.spec) === signature ? run : null
+    return run && runCacheKey(run.spec) === signature ? run : null
   }
   const withIt = (act: (run: StageRun, broken: number) => void) =>
     whenCardApproved(spec, () => withRun(act))

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { Readings } from '../../app/trace/indexes/indexed-trace.ts'
+import { IndexedTrace } from '../../app/trace/indexes/indexed-trace.ts'
 import { drawnBy } from '../../tests/fixtures/trace.ts'
 import { isSketch } from '../store/timeline-thumbnail.ts'
 import { sketchOf } from './create-thumbnail.ts'
 
-const whole = new Readings()
+const whole = new IndexedTrace()
 const run = drawnBy(`
   load shop · service order · service stock
   100   shop   arrive  →order place
@@ -33,7 +33,7 @@ test('sketch: says who did something, who was down, and where the stage stood', 
 })
 
 test('sketch: of a run that a question covers it tells no more than is shown', () => {
-  const covered = new Readings(whole.trace, 2)
+  const covered = new IndexedTrace(whole.trace, 2)
   covered.fold(() => false)
   const { lanes } = sketchOf(covered, span, 300)
   expect(lanes.flatMap(({ marks }) => marked(marks))).toEqual(['| 10+1', '| 10+1', 'x 30+1'])

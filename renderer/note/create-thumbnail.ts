@@ -1,6 +1,6 @@
 /** Makes the sketch of where the stage stands. */
 
-import type { Readings } from '../../app/trace/indexes/indexed-trace.ts'
+import type { IndexedTrace } from '../../app/trace/indexes/indexed-trace.ts'
 import { servicesOf } from '../../app/trace/indexes/lane-order.ts'
 import { type Sketch, sketchSize } from '../store/timeline-thumbnail.ts'
 import type { Span } from '../viewer/timeline/time-window.ts'
@@ -10,7 +10,7 @@ const { columns } = sketchSize
 const mostRows = 20_000
 
 /** Who did something in a span, and who was down. It tells no more than the readings have read. */
-export function sketchOf(readings: Readings, { fromUs, toUs }: Span, nowUs: number): Sketch {
+export function sketchOf(readings: IndexedTrace, { fromUs, toUs }: Span, nowUs: number): Sketch {
   const { trace, rows, outages } = readings
   const shareOf = (us: number) => Math.max(0, Math.min(1, (us - fromUs) / (toUs - fromUs)))
   const columnOf = (us: number) => Math.min(columns - 1, Math.floor(shareOf(us) * columns))

@@ -2,9 +2,9 @@
 import { useMemo } from 'react'
 import type { Params } from '../../app/contract/api.ts'
 import type { RunName } from '../../app/note/link-syntax.ts'
-import { type Instant, type Place, placeOf, type Traced } from '../../app/note/resolve-instant.ts'
+import { type EventLink, type Place, placeOf, type Traced } from '../../app/note/resolve-instant.ts'
 import type { Askable } from '../../app/note/resolve-number.ts'
-import { type MeantRun, meantRun } from '../../app/note/resolve-run.ts'
+import { meantRun, type ResolvedRun } from '../../app/note/resolve-run.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import type { RunResult } from '../../app/protocol/run.ts'
 import type { RunState } from '../current-run/run-state.ts'
@@ -12,8 +12,8 @@ import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
 import { client } from '../store/client.ts'
 import { labStore } from '../store/lab.ts'
-import { runParams, signatureOf } from '../store/settings.ts'
-import { mine, originOf } from '../store/variant-files.ts'
+import { runCacheKey, runParams } from '../store/settings.ts'
+import { originOf, userVariant } from '../store/variant-files.ts'
 
 /** A finished run that can be asked, and what it was made with. */
 export interface StageRun extends Askable, Traced {
@@ -24,7 +24,7 @@ export interface StageRun extends Askable, Traced {
 }
 
 /** The run that a note names there; null where none is named, or none that the lab has. */
-export function useMeantRun(name: RunName | null, lab: LabDescription | null): MeantRun | null {
+export function useMeantRun(name: RunName | null, lab: LabDescription | null): ResolvedRun | null {
   return useMemo(() => {
     const run = name && lab && meantRun(name, lab)
     return typeof run === 'object' ? run : null
@@ -32,40 +32,40 @@ export function useMeantRun(name: RunName | null, lab: LabDescription | null): M
 }
 
 /** The run on the stage, if it is finished and the one meant, or a variation of it. */
-export function useStageRun(meant: MeantRun | null, lab: string): StageRun | null {
+export function useStageRun(meant: ResolvedRun | null, lab: string): StageRun | null {
   return useRun((state) => meant && stageRun(state, meant, lab))
 }
 
 /** See {@link useStageRun}. */
-export function stageRun(state: RunState, meant: MeantRun, lab: string): StageRun | null {
+export function stageRun(state: RunState, meant: ResolvedRun, lab: string): StageRun | null {
   const run = finishedRun(state)
   return run && run.spec.lab === lab && isVariationOf(run, meant) ? run : null
 }
 
 /** Where an instant is in that run; found once. */
-export function placeIn(run: StageRun, instant: Instant, lab: LabDescription): Place {
-  const places = found.get(run) ?? new Map<Instant, Place>()
+export function placeIn(run: StageRun, instant: EventLink, lab: LabDescription): Place {
+  const places = found.get(run) ?? new Map<EventLink, Place>()
   found.set(run, places)
   const place = places.get(instant) ?? placeOf(instant, lab, run)
   places.set(instant, place)
   return place
 }
-const found = new WeakMap<StageRun, Map<Instant, Place>>()
+const found = new WeakMap<StageRun, Map<EventLink, Place>>()
 
 /** In what a run differs from the one meant: `your code`, `your settings`, `seed 7`. */
-export function differenceOf({ spec }: StageRun, meant: MeantRun): string {
-  if (spec.variant === mine || spec.code !== undefined) return t('note.yourCode')
+export function differenceOf({ spec }: StageRun, meant: ResolvedRun): string {
+  if (spec.variant === userVariant || spec.code !== undefined) return t('note.yourCode')
   return spec.seed === meant.seed ? t('note.yourSettings') : t('note.seed', { seed: spec.seed })
 }
 
 /** Whether a run was made with everything the note speaks of: shipped code, knobs, faults, seed. */
-export function isAsMeant({ spec }: StageRun, meant: MeantRun): boolean {
+export function isAsMeant({ spec }: StageRun, meant: ResolvedRun): boolean {
   const settings = { ...meant, faults: [], withoutScenarioFaults: false }
-  return signatureOf(spec) === signatureOf(runParams(spec.lab, meant.variant, {}, settings))
+  return runCacheKey(spec) === runCacheKey(runParams(spec.lab, meant.variant, {}, settings))
 }
 
 /** Seed, code, faults and knobs may differ, but for the knobs that the note names. */
-function isVariationOf({ spec, result, origin }: StageRun, meant: MeantRun): boolean {
+function isVariationOf({ spec, result, origin }: StageRun, meant: ResolvedRun): boolean {
   const named = Object.entries(meant.knobs)
   return (
     spec.scenario === meant.scenario &&
@@ -87,7 +87,7 @@ export function finishedRun(state: RunState): StageRun | null {
   const seen = known.get(result)
   if (seen !== undefined) return seen
   const { contents } = labStore.get()
-  const isOwn = spec.variant === mine && contents !== null
+  const isOwn = spec.variant === userVariant && contents !== null
   const origin = isOwn ? originOf(contents, spec.code ?? {}) : spec.variant
   const made = { spec, result, origin, trace: reader, ask: asking(run) }
   known.set(result, made)

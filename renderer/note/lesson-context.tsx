@@ -9,7 +9,7 @@ import { footnotesIn, placeOf } from './footnotes.ts'
 import { InstantLink } from './InstantLink.tsx'
 import { LiveBlock } from './LiveBlock.tsx'
 import { withoutRepeats } from './moments.ts'
-import type { ProseWorld } from './Prose.tsx'
+import type { LessonContext } from './Prose.tsx'
 import { QuestionBox } from './QuestionBox.tsx'
 import { RunNumber } from './RunNumber.tsx'
 
@@ -23,7 +23,7 @@ export function useLesson({ summary, note, glossary }: LabContents) {
 }
 
 /** What a lab's text needs to know of it. */
-export function useWorld(contents: LabContents): ProseWorld {
+export function useWorld(contents: LabContents): LessonContext {
   return useMemo(() => {
     const numbers = Object.keys(contents.variants).flatMap((variant) =>
       filesOf(contents).flatMap((file) =>

@@ -2,15 +2,15 @@
 
 import { linksIn } from '../../app/note/links.ts'
 import type { Block, Question } from '../../app/note/parse-blocks.ts'
-import type { Instant } from '../../app/note/resolve-instant.ts'
+import type { EventLink } from '../../app/note/resolve-instant.ts'
 
 /** A piece of text that names instants of one run, or asks about it. */
 export interface Moment {
   readonly block: Block
   /** In the order in which they are told; the first that happens is where the stage stands. */
-  readonly instants: readonly Instant[]
+  readonly instants: readonly EventLink[]
   /** All instants that it names, those of other runs too. */
-  readonly links: readonly Instant[]
+  readonly links: readonly EventLink[]
   readonly question: Question | null
 }
 
@@ -41,7 +41,7 @@ export function momentsIn(blocks: readonly Block[]): readonly Moment[] {
 
 /** A text without the lines that would bring to the stage what the paragraph above has there. */
 export function withoutRepeats(blocks: readonly Block[]): readonly Block[] {
-  let last: Instant | undefined
+  let last: EventLink | undefined
   return blocks.filter((block) => {
     const isRepeat =
       block.kind === 'live' && isOfSameRun(last, block.at) && last?.pane === block.at.pane
@@ -65,7 +65,7 @@ export function questionAhead(
 
 function momentOf(
   block: Block,
-  instants: readonly Instant[],
+  instants: readonly EventLink[],
   question: Question | null,
 ): readonly Moment[] {
   const [first] = instants
@@ -75,11 +75,11 @@ function momentOf(
 }
 
 /** All instants that a text names, in order. */
-export function instantsIn(parts: Parameters<typeof linksIn>[0]): readonly Instant[] {
+export function instantsIn(parts: Parameters<typeof linksIn>[0]): readonly EventLink[] {
   return [...linksIn(parts)].flatMap((link) => (link.kind === 'instant' ? [link.at] : []))
 }
 
 /** Whether two instants are of the same run. */
-export function isOfSameRun(a: Instant | undefined, b: Instant | null | undefined): boolean {
+export function isOfSameRun(a: EventLink | undefined, b: EventLink | null | undefined): boolean {
   return a !== undefined && JSON.stringify(a.run) === JSON.stringify(b?.run)
 }

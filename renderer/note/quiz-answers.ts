@@ -3,7 +3,7 @@ import type { LessonAnswer } from '../../app/contract/study.ts'
 import type { Question } from '../../app/note/parse-blocks.ts'
 import { wordsOf } from '../../app/note/questions.ts'
 import { createStore } from '../create-store.ts'
-import { client, tellFailure } from '../store/client.ts'
+import { client, showError } from '../store/client.ts'
 import { labStore } from '../store/lab.ts'
 
 /** What was said, and what the run said to it. Answers are called by their words. */
@@ -40,7 +40,7 @@ export function say(lab: string, question: Question, answer: Said | 'passed' | n
     return { said: new Map(answer === null ? others : [...others, [key, answer]]), last: key }
   })
   const kept = { lab, question: wordsOf(question), answer: answer && keptFrom(answer) }
-  client().saveAnswer(kept).catch(tellFailure)
+  client().saveAnswer(kept).catch(showError)
 }
 
 /** Whether nothing has been said to it yet. */

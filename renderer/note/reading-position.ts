@@ -3,7 +3,7 @@ import { type RefObject, useEffect, useRef } from 'react'
 import { flushSync } from 'react-dom'
 import type { LabContents } from '../../app/contract/api.ts'
 import type { Block, Question } from '../../app/note/parse-blocks.ts'
-import type { Instant } from '../../app/note/resolve-instant.ts'
+import type { EventLink } from '../../app/note/resolve-instant.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { createStore, useStore } from '../create-store.ts'
 import { followingStore } from '../current-run/follow-mode.ts'
@@ -29,11 +29,16 @@ export interface Reading {
   /** The one that is being read; −1 before the first. */
   readonly at: number
   /** The instant that was chosen in it, if one was. */
-  readonly chosen: Instant | null
+  readonly chosen: EventLink | null
 }
 
 /** The open lesson, and where it is being read. */
-export const readingStore = createStore<Reading>({ lab: null, moments: [], at: -1, chosen: null })
+export const readingPositionStore = createStore<Reading>({
+  lab: null,
+  moments: [],
+  at: -1,
+  chosen: null,
+})
 
 /** Where scrolling came to rest, and the moment that was read there. */
 let rested = { at: -1, scrollTop: 0 }
@@ -55,28 +60,28 @@ let asked: Moment | null = null
 
 /** Reads on at a moment: the stage goes there, if the text has it. */
 export function readAt(at: number): void {
-  const { at: before } = readingStore.get()
-  readingStore.set({ at, chosen: null })
+  const { at: before } = readingPositionStore.get()
+  readingPositionStore.set({ at, chosen: null })
   if (at !== before && followingStore.get().isLeading) show(at)
 }
 
 /** Gives the stage back to the text. */
 export function followAgain(): void {
   followingStore.set({ isLeading: true })
-  if (!leadByCard()) show(readingStore.get().at)
+  if (!leadByCard()) show(readingPositionStore.get().at)
 }
 
 /** The lesson leads again after a card did, if the stage was not taken meanwhile. */
 export function leadAgain(): void {
-  if (followingStore.get().isLeading) show(readingStore.get().at)
+  if (followingStore.get().isLeading) show(readingPositionStore.get().at)
 }
 
 /** Leads to an instant that was chosen in the text. */
-export function leadTo(instant: Instant): void {
+export function leadTo(instant: EventLink): void {
   chosenPx = shown?.scrollTop ?? -1
-  const { moments, at } = readingStore.get()
+  const { moments, at } = readingPositionStore.get()
   const own = moments.findIndex(({ links }) => links.includes(instant))
-  readingStore.set({ at: own < 0 ? at : own, chosen: instant })
+  readingPositionStore.set({ at: own < 0 ? at : own, chosen: instant })
   followingStore.set({ isLeading: true })
   if (own >= 0 || !leadByCard(instant)) show(own < 0 ? at : own, instant)
   showView('run')
@@ -87,7 +92,7 @@ export function leadTo(instant: Instant): void {
  * goes on without an answer.
  */
 export function readOn(by: 1 | -1): void {
-  const reading = readingStore.get()
+  const reading = readingPositionStore.get()
   const captions = captionsIn(reading.moments)
   const next = captions[captionRead(captions, reading) + by]
   if (next === undefined) return
@@ -100,7 +105,7 @@ export function readOn(by: 1 | -1): void {
 export function goToMoment(at: number): void {
   if (shown !== null) scrollToMoment(shown, at)
   chosenPx = shown?.scrollTop ?? -1
-  readingStore.set({ at, chosen: null })
+  readingPositionStore.set({ at, chosen: null })
   followAgain()
 }
 
@@ -112,9 +117,13 @@ export function captionRead(captions: readonly Caption[], { at, chosen }: Readin
 
 /** Takes a lesson to read; where it is being read stays, if it is the same. */
 export function openLesson(lab: LabDescription, blocks: readonly Block[]): void {
-  const { lab: before, at } = readingStore.get()
+  const { lab: before, at } = readingPositionStore.get()
   const isSame = before?.id === lab.id
-  readingStore.set({ lab, moments: momentsIn(blocks), ...(isSame ? {} : { at: -1, chosen: null }) })
+  readingPositionStore.set({
+    lab,
+    moments: momentsIn(blocks),
+    ...(isSame ? {} : { at: -1, chosen: null }),
+  })
   // Nothing is scrolled where all panes are open.
   if (shown === null && (!isSame || at < 0)) readAt(0)
 }
@@ -123,12 +132,12 @@ export function openLesson(lab: LabDescription, blocks: readonly Block[]): void 
  * Goes on without an answer: to that question, else to the one whose answer is covered, or the next
  * one. Its text is there when this returns.
  */
-export function goOn(question = asked?.question ?? openIn(readingStore.get().at)[0]): void {
+export function goOn(question = asked?.question ?? openIn(readingPositionStore.get().at)[0]): void {
   if (isCardOpen()) {
     runStore.uncover()
     return
   }
-  const { lab } = readingStore.get()
+  const { lab } = readingPositionStore.get()
   if (lab === null || question === undefined || !isOpen(lab.id, question)) return
   flushSync(() => say(lab.id, question, 'passed'))
   if (question !== asked?.question) return
@@ -138,11 +147,11 @@ export function goOn(question = asked?.question ?? openIn(readingStore.get().at)
 
 /** Asks a question again: its answer is covered as it was. */
 export function askAgain(question: Question): void {
-  const { lab, moments } = readingStore.get()
+  const { lab, moments } = readingPositionStore.get()
   if (lab === null) return
   say(lab.id, question, null)
   const at = moments.findIndex((moment) => moment.question === question)
-  readingStore.set({ at, chosen: null })
+  readingPositionStore.set({ at, chosen: null })
   followAgain()
 }
 
@@ -156,15 +165,15 @@ export function readPast(place: HTMLElement): void {
 
 /** Questions that wait for an answer, of the moments from one to before another. */
 function openIn(from: number, to?: number): readonly Question[] {
-  const { lab, moments } = readingStore.get()
+  const { lab, moments } = readingPositionStore.get()
   return moments.slice(Math.max(0, from), to).flatMap(({ question }) => {
     const waits = question !== null && lab !== null && isOpen(lab.id, question)
     return waits && decidingRun(question, lab) !== null ? [question] : []
   })
 }
 
-function show(at: number, chosen?: Instant): void {
-  const { lab, moments } = readingStore.get()
+function show(at: number, chosen?: EventLink): void {
+  const { lab, moments } = readingPositionStore.get()
   const moment = moments[at]
   // Another lab may be open by now.
   if (lab === null || lab.id !== labStore.get().id) return
@@ -189,7 +198,7 @@ export function useReading(
     if (element === null || description === null) return
     shown = element
     openLesson(description, blocks)
-    const { at } = readingStore.get()
+    const { at } = readingPositionStore.get()
     if (isNew.current) {
       // The text was away, and may have been read on meanwhile.
       if (resumed?.lab === description.id) scrollToMoment(element, resumed.moment)
@@ -220,7 +229,7 @@ export function useReading(
       element.removeEventListener('scroll', rest)
     }
   }, [area, blocks, description])
-  const at = useStore(readingStore, (state) => state.at)
+  const at = useStore(readingPositionStore, (state) => state.at)
   // What was said brings text, and perhaps the paragraph that is read.
   useStore(saidStore, ({ said }) => said)
   useEffect(() => {

@@ -1,16 +1,16 @@
 /** Where the reader was in a lab: kept for the next start, and found again from the first page. */
 
 import { plainText } from '../../app/note/parse-inline.ts'
-import { timeText } from '../../app/trace/text/format-value.ts'
+import { formatTime } from '../../app/trace/text/format-value.ts'
 import { followingStore } from '../current-run/follow-mode.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { labStore } from '../store/lab.ts'
-import { type LastPlace, prefer } from '../store/preferences.ts'
+import { type LastPlace, updatePreferences } from '../store/preferences.ts'
 import type { Sketch } from '../store/timeline-thumbnail.ts'
 import { timeWindowStore } from '../viewer/timeline/time-window.ts'
 import { sketchOf } from './create-thumbnail.ts'
 import type { Moment } from './moments.ts'
-import { readingStore } from './reading-position.ts'
+import { readingPositionStore } from './reading-position.ts'
 
 /** Reading rests so long before its place is kept. */
 const restMs = 1_000
@@ -23,17 +23,17 @@ export function watchPlace(): void {
     clearTimeout(timer)
     timer = setTimeout(() => {
       const place = placeNow()
-      if (place !== null) prefer({ lastPlace: place })
+      if (place !== null) updatePreferences({ lastPlace: place })
     }, restMs)
   }
-  readingStore.subscribe(look)
+  readingPositionStore.subscribe(look)
   followingStore.subscribe(look)
   runStore.subscribe(look)
 }
 
 function placeNow(): LastPlace | null {
   const { id, contents } = labStore.get()
-  const { lab, at, moments } = readingStore.get()
+  const { lab, at, moments } = readingPositionStore.get()
   if (id === null || contents === null || lab?.id !== id || at < 0) return null
   const { phase, nowUs } = runStore.state
   const current = document.querySelector('.lesson .current')
@@ -46,7 +46,7 @@ function placeNow(): LastPlace | null {
     moments: moments.length,
     ...(phase === 'done' && { sketch: sketchNow() }),
     words: words.length > mostWords ? `${words.slice(0, mostWords).trimEnd()} …` : words,
-    instant: phase === 'done' ? `${timeText(nowUs)} s` : '',
+    instant: phase === 'done' ? `${formatTime(nowUs)} s` : '',
     // Who had the stage finds it as it was; else the text leads there.
     address: followingStore.get().isLeading ? `#${id}` : location.hash,
   }

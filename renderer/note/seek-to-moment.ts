@@ -1,14 +1,14 @@
 /** Winds the stage to the instants that a lesson speaks of. */
 import type { Params } from '../../app/contract/api.ts'
-import type { Instant } from '../../app/note/resolve-instant.ts'
+import type { EventLink } from '../../app/note/resolve-instant.ts'
 import { checkOf } from '../../app/note/resolve-number.ts'
-import { type MeantRun, meantRun } from '../../app/note/resolve-run.ts'
+import { meantRun, type ResolvedRun } from '../../app/note/resolve-run.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import type { CheckResult } from '../../app/protocol/run.ts'
 import { asText, followingStore } from '../current-run/follow-mode.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { keptOrMade } from '../run-history/background-runs.ts'
-import { keptRuns } from '../run-history/finished-runs.ts'
+import { finishedRuns } from '../run-history/finished-runs.ts'
 import { adopt } from '../run-history/select-run.ts'
 import { showOnly } from '../store/panes.ts'
 import { runParams } from '../store/settings.ts'
@@ -24,7 +24,7 @@ let wishes = 0
 
 /** Does something with the run that is meant, once it is on the stage: see {@link withSpec}. */
 export function withRun(
-  meant: MeantRun,
+  meant: ResolvedRun,
   lab: LabDescription,
   act: (run: StageRun) => void,
 ): Promise<void> {
@@ -49,11 +49,11 @@ export async function withSpec(
   if (shown !== null) return act(shown)
   const kept = await keptOrMade(spec)
   const isWanted = wish === wishes && followingStore.get().isLeading
-  if (kept === null || !isWanted || keptRuns.get(kept.id) === undefined) return
+  if (kept === null || !isWanted || finishedRuns.get(kept.id) === undefined) return
   const rows = kept.readings.trace.count
   asText(rows, () => {
     adopt(kept.spec)
-    keptRuns.show(kept.id, rows)
+    finishedRuns.show(kept.id, rows)
   })
   const run = there()
   if (run !== null) act(run)
@@ -80,7 +80,7 @@ export function lead(
   moment: Told,
   ahead: Told | null,
   lab: LabDescription,
-  chosen?: Instant,
+  chosen?: EventLink,
 ): void {
   if (answers > 0 && chosen === undefined) return
   const [first] = moment.instants
@@ -98,7 +98,7 @@ export function lead(
 }
 
 /** The last row that is told of: what is told is no secret. */
-export function lastOf(told: readonly Instant[], run: StageRun, lab: LabDescription): number {
+export function lastOf(told: readonly EventLink[], run: StageRun, lab: LabDescription): number {
   const rows = told.map((one) => placeIn(run, one, lab))
   return Math.max(1, ...rows.filter((row) => typeof row === 'number'))
 }
@@ -118,7 +118,7 @@ export function stand(run: StageRun, row: number, covered: number | null): void 
  * Lets the run decide a question: it plays on from where that was asked to where the answer that is
  * right comes true, and shows all of itself.
  */
-export function decide(asked: Told, answer: Instant, run: StageRun, lab: LabDescription): void {
+export function decide(asked: Told, answer: EventLink, run: StageRun, lab: LabDescription): void {
   const from = lastOf(asked.instants, run, lab)
   const place = placeIn(run, answer, lab)
   const check = checkMeant(answer, run, lab)
@@ -142,7 +142,7 @@ export function playTo(run: StageRun, from: number, row: number, showPane: () =>
 
 /** The check that an instant is about, if it is about one. */
 export function checkMeant(
-  { what }: Instant,
+  { what }: EventLink,
   { result }: StageRun,
   lab: LabDescription,
 ): CheckResult | null {
@@ -152,7 +152,7 @@ export function checkMeant(
 }
 
 /** Brings the pane to the front in which an instant is best seen. */
-function showPaneOf({ pane, what }: Instant): void {
+function showPaneOf({ pane, what }: EventLink): void {
   if (pane === null) showOnly(what.startsWith('check:') ? 'checks' : 'code')
   else if (pane === 'sequence' || pane === 'tables' || pane === 'checks') showOnly(pane)
   else showOnly('charts', pane)

@@ -1,7 +1,7 @@
 /** Which text of a lesson would give an answer away: what follows a question, up to a heading. */
 
 import type { Block, Question } from '../../app/note/parse-blocks.ts'
-import { type MeantRun, meantRun } from '../../app/note/resolve-run.ts'
+import { meantRun, type ResolvedRun } from '../../app/note/resolve-run.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 
 /** Blocks that are seen together, once something was said to each of the questions. */
@@ -12,7 +12,7 @@ export interface TextPart {
 type Asking = Block & { readonly kind: 'question' }
 
 /** The run that decides a question; null where none can: then it is a quotation like any other. */
-export function decidingRun({ answers }: Question, lab: LabDescription | null): MeantRun | null {
+export function decidingRun({ answers }: Question, lab: LabDescription | null): ResolvedRun | null {
   const name = answers.find(({ at }) => at !== null)?.at?.run ?? null
   const run = name && lab && meantRun(name, lab)
   return typeof run === 'object' ? run : null

@@ -2,11 +2,11 @@ import { Autocomplete } from '@base-ui/react/autocomplete'
 import { useEffect, useMemo, useRef, useState } from 'react'
 import { Finder, type Hit, inGroups, type Kind } from '../../app/search/search-index.ts'
 import { titleOf } from '../catalogue/chapters.ts'
-import { doersStore, keysOf } from '../commands/command-registry.ts'
+import { doersStore, formatShortcut } from '../commands/command-registry.ts'
 import { Dialog } from '../controls/Dialog.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { client, tellFailure } from '../store/client.ts'
+import { client, showError } from '../store/client.ts'
 import { catalogueStore, labStore } from '../store/lab.ts'
 import { actionEntries, type Goal, labEntries, languageEntries } from './entries.ts'
 import { go } from './navigate.ts'
@@ -29,7 +29,7 @@ function Search({ onDone }: { onDone: () => void }) {
   const choose = ({ place, sentence }: Found) => {
     onDone()
     // The dialog gives the focus back first; what is chosen may then take it.
-    requestAnimationFrame(() => void go(place, sentence).catch(tellFailure))
+    requestAnimationFrame(() => void go(place, sentence).catch(showError))
   }
   // Who is quicker than the answer means its first hit, not what is still there from before.
   const isChosen = useRef(false)
@@ -111,7 +111,7 @@ function Shown({ hit }: { hit: Found }) {
       {isNamed && <b className="cut">{title}</b>}
       <span className={`sentence cut ${kind.endsWith('code') ? 'mono' : ''}`}>{sentence}</span>
       <span className="grow" />
-      {place.kind === 'action' && <kbd>{keysOf(place.action)}</kbd>}
+      {place.kind === 'action' && <kbd>{formatShortcut(place.action)}</kbd>}
       <span className="where cut">{where}</span>
       <span className="group">{kindWords()[kind]}</span>
     </>
@@ -149,7 +149,7 @@ function useFound(query: string): { items: readonly Found[]; isCurrent: boolean 
           // That nothing has these words is known when all was read.
           if (isWhole || items.length > 0) setFound({ query, items })
           if (!isWhole) timer = setTimeout(ask, againMs)
-        }, tellFailure)
+        }, showError)
     void ask()
     return () => {
       isWanted = false

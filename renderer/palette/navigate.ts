@@ -1,12 +1,12 @@
 /** Leads to what was found. */
 import type { Place } from '../../app/search/lab-documents.ts'
-import { act } from '../commands/command-registry.ts'
+import { runCommand } from '../commands/command-registry.ts'
 import { takeStage } from '../current-run/follow-mode.ts'
 import { showNotePart } from '../note/note-navigation.ts'
 import { chooseScenario } from '../run-settings/scenario.ts'
 import { showPlace } from '../store/editor-position.ts'
 import { labStore, openLab, showVariant } from '../store/lab.ts'
-import { prefer } from '../store/preferences.ts'
+import { updatePreferences } from '../store/preferences.ts'
 import { textOf } from '../store/variant-files.ts'
 import { showView } from '../store/view.ts'
 import { showCard } from '../study/study.ts'
@@ -16,10 +16,10 @@ import type { Goal } from './entries.ts'
 export async function go(goal: Goal, sentence: string): Promise<void> {
   switch (goal.kind) {
     case 'action':
-      act(goal.action)
+      runCommand(goal.action)
       return
     case 'language':
-      prefer({ language: goal.language })
+      updatePreferences({ language: goal.language })
       return
     case 'variant':
       // Whoever asks for code keeps it, also if the text’s own run is just being made.

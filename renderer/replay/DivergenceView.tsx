@@ -1,7 +1,7 @@
 import type { Verdict } from '../../app/replay/verdict.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
-import { partnersOf, whatHappened } from '../../app/trace/text/describe-event.ts'
-import { grouped, timeText } from '../../app/trace/text/format-value.ts'
+import { describeEventDetail, partnersOf } from '../../app/trace/text/describe-event.ts'
+import { formatCount, formatTime } from '../../app/trace/text/format-value.ts'
 import { Button } from '../controls/Button.tsx'
 import { Dialog } from '../controls/Dialog.tsx'
 import { runStore } from '../current-run/run-store.ts'
@@ -30,10 +30,13 @@ export function Sides(props: {
     <Dialog open onClose={onClose} title={t('replay.whereTheTwoRuns')} className="sides">
       <p>
         {known
-          ? t('replay.upToEventThey', { event: grouped(event - 1) })
-          : t('replay.theFirstEventThat', { event: grouped(event), until: grouped(until) })}{' '}
+          ? t('replay.upToEventThey', { event: formatCount(event - 1) })
+          : t('replay.theFirstEventThat', {
+              event: formatCount(event),
+              until: formatCount(until),
+            })}{' '}
         {fields.length > 0 &&
-          t('replay.eventDiffersIn', { event: grouped(event), fields: fields.join(', ') })}
+          t('replay.eventDiffersIn', { event: formatCount(event), fields: fields.join(', ') })}
       </p>
       {reason && <p>{reason}</p>}
       <div className="sides-columns">
@@ -52,7 +55,7 @@ export function Sides(props: {
       <div className="sides-foot">
         <span className="grow" />
         <Button weight="primary" icon="jump" data-first-focus onClick={jump}>
-          {t('replay.toEvent', { event: grouped(event) })}
+          {t('replay.toEvent', { event: formatCount(event) })}
         </Button>
       </div>
     </Dialog>
@@ -70,12 +73,12 @@ function Side(props: { title: string; trace: TraceReader; event: number; marked:
       <ol>
         {rows.map((row) => (
           <li key={row} className={row < event ? 'dim' : marked && row === event ? 'parts' : ''}>
-            <span className="num">{grouped(row)}</span>
-            <span className="num">{timeText(trace.time(row))} s</span>
+            <span className="num">{formatCount(row)}</span>
+            <span className="num">{formatTime(trace.time(row))} s</span>
             <b>{trace.lane(trace.instance(row)).name}</b>
             <span>{trace.kindName(row)}</span>
-            <span className="cut" title={whatHappened(trace, row)}>
-              {partnersOf(trace, row)} {whatHappened(trace, row, 120)}
+            <span className="cut" title={describeEventDetail(trace, row)}>
+              {partnersOf(trace, row)} {describeEventDetail(trace, row, 120)}
             </span>
           </li>
         ))}

@@ -1,5 +1,5 @@
 import { verdictText } from '../../app/replay/verdict.ts'
-import { grouped } from '../../app/trace/text/format-value.ts'
+import { formatCount } from '../../app/trace/text/format-value.ts'
 import { Button, IconButton } from '../controls/Button.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { useStore } from '../create-store.ts'
@@ -25,7 +25,7 @@ export function ReplayLine() {
           ? t('replay.notReplayed', { verdict })
           : verdict === null
             ? waitingText(replaying)
-            : verdictText(verdict, grouped)}
+            : verdictText(verdict, formatCount)}
       </span>
       <span
         className="dim cut"
@@ -50,7 +50,7 @@ export function ReplayLine() {
             {t('replay.bothSides')}
           </Button>
           <Button weight="quiet" icon="jump" onClick={() => runStore.seek(parted.event)}>
-            {t('replay.toEvent', { event: grouped(parted.event) })}
+            {t('replay.toEvent', { event: formatCount(parted.event) })}
           </Button>
         </>
       )}

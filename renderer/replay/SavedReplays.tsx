@@ -1,12 +1,12 @@
 import { useEffect, useState } from 'react'
 import type { Result } from '../../app/contract/api.ts'
-import { keysOf } from '../commands/command-registry.ts'
+import { formatShortcut } from '../commands/command-registry.ts'
 import { Button, IconButton } from '../controls/Button.tsx'
 import { Dialog } from '../controls/Dialog.tsx'
 import { useStore } from '../create-store.ts'
 import { shortFingerprint } from '../current-run/format-fingerprint.ts'
 import { t } from '../i18n/translate.ts'
-import { client, tell, tellFailure } from '../store/client.ts'
+import { client, showError, showNotice } from '../store/client.ts'
 import { catalogueStore } from '../store/lab.ts'
 import { openFile, openReplay } from './replay-store.ts'
 import { chooseReplay, keepRun, saveRun } from './save-replay.ts'
@@ -16,7 +16,7 @@ type Kept = Result<'keptReplays'>
 /** The kept runs, to be replayed; the shown run to be kept; and files from elsewhere. */
 export function KeptReplays({ open, onClose }: { open: boolean; onClose: () => void }) {
   const [kept, setKept] = useState<Kept | null>(null)
-  const read = () => client().keptReplays().then(setKept, tellFailure)
+  const read = () => client().keptReplays().then(setKept, showError)
   useEffect(() => {
     if (open) void read()
   }, [open])
@@ -34,13 +34,17 @@ export function KeptReplays({ open, onClose }: { open: boolean; onClose: () => v
         </Button>
         <Button
           icon="save"
-          keys={keysOf('save-run')}
+          keys={formatShortcut('save-run')}
           tip={t('replay.saveAsAFile')}
           onClick={saveRun}
         >
           {t('replay.saveItAsA')}
         </Button>
-        <Button keys={keysOf('open-replay')} tip={t('replay.openAReplayFile')} onClick={choose}>
+        <Button
+          keys={formatShortcut('open-replay')}
+          tip={t('replay.openAReplayFile')}
+          onClick={choose}
+        >
           {t('replay.openAFile')}
         </Button>
       </div>
@@ -57,11 +61,11 @@ function List(props: { kept: Kept | null; read: () => Promise<void>; onClose: ()
   const remove = async (file: string) => {
     try {
       const { text } = await client().removeReplay({ file })
-      const back = () => void client().keepReplay({ text }).then(read, tellFailure)
-      tell(t('replay.theKeptRunIs'), { action: { label: t('replay.undo'), run: back } })
+      const back = () => void client().keepReplay({ text }).then(read, showError)
+      showNotice(t('replay.theKeptRunIs'), { action: { label: t('replay.undo'), run: back } })
       await read()
     } catch (error) {
-      tellFailure(error)
+      showError(error)
     }
   }
   return (

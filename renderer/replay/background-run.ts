@@ -1,7 +1,7 @@
 /** A run made beside the one that is looked at, which stays where it is. */
 
 import type { Params } from '../../app/contract/api.ts'
-import type { Done } from '../../app/protocol/run.ts'
+import type { RunDoneReport } from '../../app/protocol/run.ts'
 import type { TracePart } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
 import { client } from '../store/client.ts'
@@ -9,16 +9,16 @@ import { client } from '../store/client.ts'
 /** Makes a run; resolves when it has ended, with its trace. Rejects when it can't be started. */
 export async function runAside(
   spec: Params<'startRun'>,
-): Promise<{ done: Done; trace: TraceReader }> {
+): Promise<{ done: RunDoneReport; trace: TraceReader }> {
   const trace = new TraceReader()
   let run: number | null = null
   // What comes before main has named the run may be of any.
-  const early: (TracePart | Done)[] = []
-  let finish: (done: Done) => void = () => {}
-  const ended = new Promise<Done>((resolve) => {
+  const early: (TracePart | RunDoneReport)[] = []
+  let finish: (done: RunDoneReport) => void = () => {}
+  const ended = new Promise<RunDoneReport>((resolve) => {
     finish = resolve
   })
-  const take = (message: TracePart | Done) => {
+  const take = (message: TracePart | RunDoneReport) => {
     if (run === null) early.push(message)
     else if (message.run !== run) return
     else if (message.type === 'trace') trace.append(message)

@@ -1,7 +1,7 @@
 /** A replay file dropped on the window. */
 
 import { t } from '../i18n/translate.ts'
-import { tell } from '../store/client.ts'
+import { showNotice } from '../store/client.ts'
 import { openFile } from './replay-store.ts'
 
 const holdsFiles = ({ dataTransfer }: DragEvent) => dataTransfer?.types.includes('Files') === true
@@ -24,7 +24,7 @@ export function listenToDrops(): () => void {
     event.stopPropagation()
     document.body.classList.remove('dropping')
     const files = event.dataTransfer!.files
-    if (files.length > 1) tell(t('replay.oneReplayAtA'))
+    if (files.length > 1) showNotice(t('replay.oneReplayAtA'))
     const [file] = files
     if (file) void openFile(file)
   }

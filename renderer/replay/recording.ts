@@ -1,6 +1,6 @@
 /** Shows the events that a replay file recorded, without running anything. */
 import type { Params } from '../../app/contract/api.ts'
-import { Readings } from '../../app/trace/indexes/indexed-trace.ts'
+import { IndexedTrace } from '../../app/trace/indexes/indexed-trace.ts'
 import { Messages } from '../../app/trace/indexes/link-messages.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
 import { takeStage } from '../current-run/follow-mode.ts'
@@ -15,7 +15,7 @@ export function showRecording(spec: Params<'startRun'>, trace: TraceReader | nul
     runStore.clear()
     return
   }
-  const readings = new Readings(trace)
+  const readings = new IndexedTrace(trace)
   readings.fold(() => false)
   const messages = new Messages(trace, new Uint8Array(0))
   runStore.show({ ...blankRun(), phase: 'done', spec, readings, messages }, trace.count)

@@ -15,7 +15,7 @@ import { createStore } from '../create-store.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
 import { measuredReason } from '../run-settings/threads-notice.ts'
-import { client, hush, tell, tellFailure } from '../store/client.ts'
+import { client, hush, showError, showNotice } from '../store/client.ts'
 import { labStore, openLab } from '../store/lab.ts'
 import { lockedStore } from '../store/locked-code.ts'
 import { borrowedStore, showBorrowed } from '../store/replayed-code.ts'
@@ -57,7 +57,7 @@ const mostBytes = 3_500_000
 /** Opens a replay file that the reader chose or dropped. */
 export async function openFile(file: File): Promise<void> {
   if (file.size > mostBytes) {
-    tell(t('replay.isTooLong', { file: file.name }), { topic })
+    showNotice(t('replay.isTooLong', { file: file.name }), { topic })
     return
   }
   const text = textOfFile(new Uint8Array(await file.arrayBuffer())) ?? ''
@@ -77,14 +77,16 @@ export async function openReplay(from: Params<'readReplay'>, source: string): Pr
     const { files } = await client().reviewCode({ lab, variant, code })
     const expected = await unpackedRows(replay.rows)
     if (typeof expected === 'string') {
-      tell(files.length > 0 ? expected : t('replay.theRunIsMade', { source, expected }), { topic })
+      showNotice(files.length > 0 ? expected : t('replay.theRunIsMade', { source, expected }), {
+        topic,
+      })
     }
     if (labStore.get().id !== replay.lab) await openLab({ lab: replay.lab })
     const { contents } = labStore.get()
     if (contents?.summary.id !== replay.lab) return
     const gone = goneFrom(contents.summary.description, replay)
     if (gone !== null) {
-      tell(t('replay.cantBeReplayedThis', { source, gone }), { stays: true, topic })
+      showNotice(t('replay.cantBeReplayedThis', { source, gone }), { stays: true, topic })
       return
     }
     withdrawRequest('replay')
@@ -99,7 +101,7 @@ export async function openReplay(from: Params<'readReplay'>, source: string): Pr
     const onApproved = () => void openReplay(from, source)
     showRequest({ kind: 'replay', lab, files, onApproved, onDeclined: () => closeView(replay) })
   } catch (error) {
-    tellFailure(error, topic)
+    showError(error, topic)
   }
 }
 
@@ -172,11 +174,11 @@ function follow(spec: Params<'startRun'>, replay: Replay, replaying: Replaying):
 export async function replayTwice(): Promise<void> {
   const { spec, result, reader, batches } = runStore.state
   if (result?.host === 'threads') {
-    tell(measuredReason())
+    showNotice(measuredReason())
     return
   }
   if (spec === null || result === null || result.fingerprint === '') {
-    tell(t('replay.makeARunFirst'))
+    showNotice(t('replay.makeARunFirst'))
     return
   }
   const { fingerprint } = result
@@ -199,7 +201,7 @@ export async function replayTwice(): Promise<void> {
     judged({ verdict: verdictOf(expected, reader, seen), actual: trace })
   } catch (error) {
     replayStore.set({ replaying: null })
-    tellFailure(error)
+    showError(error)
   }
 }
 

@@ -4,13 +4,13 @@ import { chooseFile } from '../controls/choose-file.ts'
 import { download } from '../controls/download.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
-import { client, tell, tellFailure } from '../store/client.ts'
+import { client, showError, showNotice } from '../store/client.ts'
 
 /** The shown run as the text of a replay file, with its rows where they are few. */
 async function textOfShown(): Promise<{ name: string; text: string } | null> {
   const { run, result, reader } = runStore.state
   if (run === null || result === null) {
-    tell(t('replay.thereIsNoFinished'))
+    showNotice(t('replay.thereIsNoFinished'))
     return null
   }
   const rows = reader.count === result.events ? await packedRows(reader) : []
@@ -24,7 +24,7 @@ export async function saveRun(): Promise<void> {
     if (file === null) return
     download(file.name, new Blob([file.text], { type: 'application/json' }))
   } catch (error) {
-    tellFailure(error)
+    showError(error)
   }
 }
 
@@ -34,9 +34,9 @@ export async function keepRun(): Promise<void> {
     const file = await textOfShown()
     if (file === null) return
     await client().keepReplay({ text: file.text })
-    tell(t('replay.theRunIsKept'))
+    showNotice(t('replay.theRunIsKept'))
   } catch (error) {
-    tellFailure(error)
+    showError(error)
   }
 }
 

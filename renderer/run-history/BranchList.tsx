@@ -1,12 +1,12 @@
 import { type KeyboardEvent, useRef, useState } from 'react'
-import { grouped } from '../../app/trace/text/format-value.ts'
+import { formatCount } from '../../app/trace/text/format-value.ts'
 import { useActions } from '../commands/command-registry.ts'
 import { IconButton } from '../controls/Button.tsx'
 import { Empty } from '../controls/Empty.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { mine } from '../store/variant-files.ts'
-import { type KeptRun, type KeptState, keptRuns } from './finished-runs.ts'
+import { userVariant } from '../store/variant-files.ts'
+import { finishedRuns, type KeptState, type RunRecord } from './finished-runs.ts'
 import { RunColumns, whenText } from './RunColumns.tsx'
 import { verdictOfRun } from './saved-runs.ts'
 import { removeKept, showKept, showNeighbour, showOriginal } from './select-run.ts'
@@ -16,7 +16,7 @@ import './runs.css'
 
 /** The lab's finished runs, branches under the runs they were made from. */
 export function BranchList() {
-  const kept = useStore(keptRuns.store, (state) => state)
+  const kept = useStore(finishedRuns.store, (state) => state)
   if (kept.runs.length === 0) {
     return (
       <Empty>
@@ -82,8 +82,8 @@ function RunList({ kept }: { kept: KeptState }) {
       </ul>
       <p className="dim small">
         {t('runs.walkEnterShows', {
-          runs: keptRuns.limits.runs,
-          megabytes: keptRuns.limits.bytes >> 20,
+          runs: finishedRuns.limits.runs,
+          megabytes: finishedRuns.limits.bytes >> 20,
         })}{' '}
         {letGo.length > 0 &&
           t('runs.noLongerKept', {
@@ -96,7 +96,7 @@ function RunList({ kept }: { kept: KeptState }) {
 }
 
 /** Lines that lead from a run to its branches. */
-function Rails({ leaf }: { leaf: Leaf<KeptRun> }) {
+function Rails({ leaf }: { leaf: Leaf<RunRecord> }) {
   const { rails, last, run } = leaf
   if (run.branch === null) return null
   const own = 14 * rails.length + 6.5
@@ -108,12 +108,12 @@ function Rails({ leaf }: { leaf: Leaf<KeptRun> }) {
   )
 }
 
-function KeptLine(props: { run: KeptRun; shown: boolean; onRename: () => void }) {
+function KeptLine(props: { run: RunRecord; shown: boolean; onRename: () => void }) {
   const { run, shown, onRename } = props
   const { variant, code } = run.spec
-  const edited = variant !== mine && code !== undefined
+  const edited = variant !== userVariant && code !== undefined
   const when = run.branch
-    ? t('runs.fromTheEvent', { event: grouped(run.branch.event) })
+    ? t('runs.fromTheEvent', { event: formatCount(run.branch.event) })
     : whenText(run.at)
   return (
     <>
@@ -145,10 +145,10 @@ function KeptLine(props: { run: KeptRun; shown: boolean; onRename: () => void })
   )
 }
 
-function NameField({ run, onEnd }: { run: KeptRun; onEnd: () => void }) {
+function NameField({ run, onEnd }: { run: RunRecord; onEnd: () => void }) {
   const [name, setName] = useState(run.title)
   const end = (take: boolean) => {
-    if (take) keptRuns.rename(run.id, name)
+    if (take) finishedRuns.rename(run.id, name)
     onEnd()
   }
   return (

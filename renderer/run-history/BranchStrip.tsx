@@ -1,20 +1,20 @@
 import { useEffect, useRef } from 'react'
 import { isViolated } from '../../app/protocol/run.ts'
-import { grouped } from '../../app/trace/text/format-value.ts'
-import { keysOf } from '../commands/command-registry.ts'
+import { formatCount } from '../../app/trace/text/format-value.ts'
+import { formatShortcut } from '../commands/command-registry.ts'
 import { Button } from '../controls/Button.tsx'
 import { useStore } from '../create-store.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
 import { partedText } from './branch.ts'
-import { type KeptRun, keptRuns } from './finished-runs.ts'
+import { finishedRuns, type RunRecord } from './finished-runs.ts'
 import { showKept, showOriginal } from './select-run.ts'
 import { changedChecks, rootOf, treeOf, verdictText } from './tree.ts'
 import './runs.css'
 
 /** The shown run among its branches: which event, which change, what became of the checks. */
 export function BranchStrip() {
-  const { runs, shown } = useStore(keptRuns.store, (state) => state)
+  const { runs, shown } = useStore(finishedRuns.store, (state) => state)
   const list = useRef<HTMLOListElement>(null)
   useEffect(() => {
     const twig = shown === null ? null : list.current?.querySelector('[aria-current]')
@@ -36,7 +36,12 @@ export function BranchStrip() {
       </ol>
       <span className="grow" />
       {shown !== root.id && (
-        <Button weight="quiet" icon="back" keys={keysOf('original-run')} onClick={showOriginal}>
+        <Button
+          weight="quiet"
+          icon="back"
+          keys={formatShortcut('original-run')}
+          onClick={showOriginal}
+        >
           {t('runs.backToTheOriginal')}
         </Button>
       )}
@@ -44,8 +49,8 @@ export function BranchStrip() {
   )
 }
 
-function Twig({ run, shown, original }: { run: KeptRun; shown: boolean; original: boolean }) {
-  const parent = keptRuns.get(run.branch?.parent ?? null)
+function Twig({ run, shown, original }: { run: RunRecord; shown: boolean; original: boolean }) {
+  const parent = finishedRuns.get(run.branch?.parent ?? null)
   const { nowHeld, nowFailed } = changedChecks(
     run.result.checks,
     parent?.result.checks ?? run.result.checks,
@@ -55,7 +60,7 @@ function Twig({ run, shown, original }: { run: KeptRun; shown: boolean; original
   const failed = run.result.error !== null || run.result.checks.some(isViolated)
   const about = [
     run.title,
-    ...(run.branch ? [t('runs.fromTheEvent', { event: grouped(run.branch.event) })] : []),
+    ...(run.branch ? [t('runs.fromTheEvent', { event: formatCount(run.branch.event) })] : []),
     ...nowHeld.map((name) => t('runs.nowHeld', { name })),
     ...nowFailed.map((name) => t('runs.nowFailed', { name })),
     ...(wrong === '' ? [] : [wrong]),
@@ -70,7 +75,7 @@ function Twig({ run, shown, original }: { run: KeptRun; shown: boolean; original
     >
       <span className="cut">{original ? t('runs.original') : run.title}</span>
       {run.branch && (
-        <small className="num">{t('runs.event', { event: grouped(run.branch.event) })}</small>
+        <small className="num">{t('runs.event', { event: formatCount(run.branch.event) })}</small>
       )}
       <small className={failed ? 'failed' : ''}>{verdict}</small>
       {nowHeld.length > 0 && <small>{t('runs.countNowHeld', { count: nowHeld.length })}</small>}

@@ -4,10 +4,10 @@ import { titleOf } from '../catalogue/chapters.ts'
 import { Button } from '../controls/Button.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { client, tellFailure } from '../store/client.ts'
+import { client, showError } from '../store/client.ts'
 import { catalogueStore } from '../store/lab.ts'
-import { mine } from '../store/variant-files.ts'
-import { keptRuns } from './finished-runs.ts'
+import { userVariant } from '../store/variant-files.ts'
+import { finishedRuns } from './finished-runs.ts'
 import { RunColumns, whenText } from './RunColumns.tsx'
 import { openPast } from './saved-runs.ts'
 import { withoutVariant } from './title.ts'
@@ -17,8 +17,8 @@ const shownAtOnce = 20
 
 /** Runs of the open lab that the window has no more: of other days, or of another window. */
 export function EarlierRuns() {
-  const { runs } = useStore(keptRuns.store, (state) => state)
-  const past = usePastRuns(keptRuns.lab, runs.length)
+  const { runs } = useStore(finishedRuns.store, (state) => state)
+  const past = usePastRuns(finishedRuns.lab, runs.length)
   const [shown, setShown] = useState(shownAtOnce)
   const here = new Set(runs.map(({ result }) => result.fingerprint))
   const earlier = past.filter(({ fingerprint }) => !here.has(fingerprint))
@@ -56,7 +56,7 @@ function usePastRuns(lab: string | null, changes: number, most?: number): readon
     const asked = { ...(lab === null ? {} : { lab }), ...(most === undefined ? {} : { most }) }
     client()
       .pastRuns(asked)
-      .then((answer) => isWanted && setRuns(answer.runs), tellFailure)
+      .then((answer) => isWanted && setRuns(answer.runs), showError)
     return () => {
       isWanted = false
     }
@@ -87,4 +87,4 @@ function PastList({ runs, withLab }: { runs: readonly PastRun[]; withLab?: boole
 
 /** A reader's code is kept as changes to the variant it was begun from. */
 const variantOf = ({ title, variant }: PastRun): string =>
-  withoutVariant(title, mine) === title ? variant : mine
+  withoutVariant(title, userVariant) === title ? variant : userVariant

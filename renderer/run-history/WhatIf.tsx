@@ -1,12 +1,12 @@
 import { Fragment } from 'react'
 import { isDown } from '../../app/trace/indexes/outages.ts'
-import { grouped } from '../../app/trace/text/format-value.ts'
+import { formatCount } from '../../app/trace/text/format-value.ts'
 import { useActions } from '../commands/command-registry.ts'
 import { MenuAt, MenuHead, MenuItem, MenuLine } from '../controls/Menu.tsx'
 import { useStore } from '../create-store.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
-import { tell } from '../store/client.ts'
+import { showNotice } from '../store/client.ts'
 import { branchOff, openWhatIf, whatIfStore, whatIfsHere } from './branch.ts'
 
 /** The menu of what could have gone otherwise at the event at the cursor. */
@@ -26,7 +26,7 @@ function Choices() {
   const all = whatIfsHere()
   return (
     <>
-      <MenuHead>{t('runs.whatIfAtEvent', { event: grouped(cursorRow) })}</MenuHead>
+      <MenuHead>{t('runs.whatIfAtEvent', { event: formatCount(cursorRow) })}</MenuHead>
       {all.length === 0 && (
         <MenuItem disabled onSelect={() => {}}>
           {whyNothing()}
@@ -56,7 +56,7 @@ function whyNothing(): string {
 /** Where the eye is: at the step in question, else at the time bar. */
 function openBesidePlayhead(): void {
   if (runStore.state.rows === 0) {
-    tell(t('runs.thereIsNoEvent'))
+    showNotice(t('runs.thereIsNoEvent'))
     return
   }
   runStore.pause()

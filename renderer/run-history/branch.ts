@@ -1,13 +1,13 @@
 /** Making a branch of the shown run: its faults changed at an event, all else as it was. */
 import type { MouseEvent } from 'react'
 import type { Params } from '../../app/contract/api.ts'
-import { grouped } from '../../app/trace/text/format-value.ts'
+import { formatCount } from '../../app/trace/text/format-value.ts'
 import { createStore } from '../create-store.ts'
 import { type RunStore, runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
 import { faultText } from '../run-settings/fault-text.ts'
-import { tell } from '../store/client.ts'
-import { type KeptRun, keptRuns } from './finished-runs.ts'
+import { showNotice } from '../store/client.ts'
+import { finishedRuns, type RunRecord } from './finished-runs.ts'
 import { adopt } from './select-run.ts'
 import { type WhatIf, whatIfs } from './what-if.ts'
 
@@ -42,7 +42,7 @@ export function whatIfsHere(): WhatIf[] {
 
 /** The same run with other faults. What the scenario has stays the scenario's where it can. */
 export function specWith(
-  parent: Pick<KeptRun, 'spec' | 'faults'>,
+  parent: Pick<RunRecord, 'spec' | 'faults'>,
   faults: WhatIf['faults'],
 ): Params<'startRun'> {
   const { exercise: _, withoutScenarioFaults, ...spec } = parent.spec
@@ -54,19 +54,19 @@ export function specWith(
 
 /** Makes the branch; it is kept beside the run it was made from, and shown at that event. */
 export async function branchOff({ change, event, faults }: WhatIf): Promise<void> {
-  const parent = keptRuns.shown
+  const parent = finishedRuns.shown
   if (parent === undefined) {
-    tell(t('runs.onlyARunThat'))
+    showNotice(t('runs.onlyARunThat'))
     return
   }
   const spec = specWith(parent, faults)
   adopt(spec)
-  await keptRuns.start(spec, { parent: parent.id, event, change })
+  await finishedRuns.start(spec, { parent: parent.id, event, change })
 }
 
 /** What is wrong with a branch that does not begin as its parent did; '' if it does. */
-export function partedText({ branch }: KeptRun): string {
+export function partedText({ branch }: RunRecord): string {
   if (branch === null || branch.parted === null || branch.parted > branch.event) return ''
-  const row = grouped(branch.parted)
+  const row = formatCount(branch.parted)
   return t('runs.differsAlreadyAtEvent', { row })
 }

@@ -1,7 +1,7 @@
 import { beforeEach, expect, test } from 'vitest'
 import type { Params } from '../../app/contract/api.ts'
 import type { Client } from '../../app/contract/client.ts'
-import type { Done, RunResult } from '../../app/protocol/run.ts'
+import type { RunDoneReport, RunResult } from '../../app/protocol/run.ts'
 import { drawnBy } from '../../tests/fixtures/trace.ts'
 import { RunStore } from '../current-run/run-store.ts'
 import { specWith } from './branch.ts'
@@ -61,7 +61,7 @@ class World {
       this.listeners.get('trace')!({ ...part, run } as never)
     }
     const result = { fingerprint, checks: [{ name: 'safe', kind: 'always', held }] }
-    const done: Done = {
+    const done: RunDoneReport = {
       type: 'done',
       run,
       result: { ...result, error: null } as unknown as RunResult,

@@ -7,13 +7,13 @@ import { firstDivergence } from '../../app/compare/divergence.ts'
 import type { Params } from '../../app/contract/api.ts'
 import type { RunResult } from '../../app/protocol/run.ts'
 import type { MetricSeries, RowChange, TableShape } from '../../app/trace/format.ts'
-import type { Readings } from '../../app/trace/indexes/indexed-trace.ts'
+import type { IndexedTrace } from '../../app/trace/indexes/indexed-trace.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
 import { createStore, type Store } from '../create-store.ts'
 import { endedOf, type FinishedRun } from '../current-run/run-state.ts'
 import { type RunStore, runStore } from '../current-run/run-store.ts'
 import { labStore } from '../store/lab.ts'
-import { signatureOf } from '../store/settings.ts'
+import { runCacheKey } from '../store/settings.ts'
 import { keepable, keptLimits, traceBytes } from './eviction.ts'
 import { titleOf } from './title.ts'
 
@@ -33,7 +33,7 @@ export interface Branch {
 }
 
 /** A run that has ended, with all that its panes show. */
-export interface KeptRun extends FinishedRun {
+export interface RunRecord extends FinishedRun {
   /** The window's own number of it, from 1. */
   readonly id: number
   /** In words; the reader may rename it. */
@@ -46,7 +46,7 @@ export interface KeptRun extends FinishedRun {
   readonly shapes: readonly TableShape[]
   readonly changes: readonly RowChange[]
   /** Its trace (`readings.trace`) and the indexes over it. */
-  readonly readings: Readings
+  readonly readings: IndexedTrace
   /** Null for a run that is no branch, and for a branch whose parent was let go. */
   readonly branch: Branch | null
   /** Memory its trace takes. */
@@ -56,7 +56,7 @@ export interface KeptRun extends FinishedRun {
 /** State of the kept runs: those of the open lab. */
 export interface KeptState {
   /** In the order they were made. */
-  readonly runs: readonly KeptRun[]
+  readonly runs: readonly RunRecord[]
   /** Id of the one the panes show; null while they show none of these. */
   readonly shown: number | null
   /** Titles of those that were let go to stay within the limits, the last first. */
@@ -78,7 +78,7 @@ export class KeptRuns {
   readonly #origins = new WeakMap<object, Branch>()
   #lab: string | null = null
   /** Runs of all labs, in the order they were made. */
-  #all: readonly KeptRun[] = []
+  #all: readonly RunRecord[] = []
   #letGo: readonly { readonly lab: string; readonly title: string }[] = []
   /** By lab. */
   readonly #left = new Map<string | null, Left>()
@@ -100,17 +100,17 @@ export class KeptRuns {
   }
 
   /** A kept run of the open lab; undefined once it was let go. */
-  get(id: number | null): KeptRun | undefined {
+  get(id: number | null): RunRecord | undefined {
     return this.state.runs.find((run) => run.id === id)
   }
 
   /** The run the panes show, if it has ended. */
-  get shown(): KeptRun | undefined {
+  get shown(): RunRecord | undefined {
     return this.get(this.state.shown)
   }
 
   /** Keeps every run that ends, and tells of it, until the returned function is called. */
-  follow(told: (run: KeptRun) => void = () => {}): () => void {
+  follow(told: (run: RunRecord) => void = () => {}): () => void {
     return this.#runs.subscribe(() => {
       const kept = this.#look()
       if (kept !== null) told(kept)
@@ -125,7 +125,7 @@ export class KeptRuns {
   }
 
   /** Answers a run that has just ended. */
-  #look(): KeptRun | null {
+  #look(): RunRecord | null {
     const { phase, spec, result } = this.#runs.state
     if (phase === 'idle' || phase === 'starting' || phase === 'running') {
       if (this.state.shown !== null) this.store.set({ shown: null })
@@ -145,7 +145,7 @@ export class KeptRuns {
   }
 
   /** Keeps a run that was made beside the shown one, and answers it; null if it has no result. */
-  add(ended: FinishedRun): KeptRun | null {
+  add(ended: FinishedRun): RunRecord | null {
     const { spec, result } = ended
     if (spec === null || result === null) return null
     const { runs, kept } = this.#with(ended, spec, result)
@@ -160,7 +160,7 @@ export class KeptRuns {
     const bytes = traceBytes(trace)
     const same = this.#again(spec, result)
     // A run made again is the same run: its place, its name and its branches stay.
-    const kept: KeptRun = same
+    const kept: RunRecord = same
       ? { ...same, ...ended, branch: same.branch ?? branch, bytes }
       : { id: ++this.#lastId, title: branch?.change ?? titleOf(spec), ...ended, branch, bytes }
     const runs = same ? this.#all.map((one) => (one === same ? kept : one)) : [...this.#all, kept]
@@ -175,19 +175,19 @@ export class KeptRuns {
     return { ...branch, parted: parted?.row ?? null }
   }
 
-  #again(spec: Params<'startRun'>, result: RunResult): KeptRun | undefined {
+  #again(spec: Params<'startRun'>, result: RunResult): RunRecord | undefined {
     // What is measured is never the same twice.
     if (result.host === 'threads') return undefined
-    const signature = signatureOf(spec)
+    const signature = runCacheKey(spec)
     return this.state.runs.find(
       (one) =>
         one.result.fingerprint === result.fingerprint &&
         one.spec.exercise === spec.exercise &&
-        signatureOf(one.spec) === signature,
+        runCacheKey(one.spec) === signature,
     )
   }
 
-  #bound(runs: readonly KeptRun[], shown: number | null): void {
+  #bound(runs: readonly RunRecord[], shown: number | null): void {
     // Ids begin at 1.
     const { keep, letGo } = keepable(runs, shown ?? 0, this.limits)
     const gone = letGo.map(({ title, spec: { lab } }) => ({ lab, title })).reverse()
@@ -196,7 +196,7 @@ export class KeptRuns {
   }
 
   /** Takes the runs of all labs, of which the open one's are seen. */
-  #put(all: readonly KeptRun[], shown: number | null): void {
+  #put(all: readonly RunRecord[], shown: number | null): void {
     this.#all = all
     this.store.set({
       runs: all.filter(({ spec }) => spec.lab === this.#lab),
@@ -230,7 +230,7 @@ export class KeptRuns {
     const gone = this.get(id)
     if (gone === undefined) return () => {}
     const branches = new Map(this.#all.map((run) => [run.id, run.branch]))
-    const isBranch = (run: KeptRun) => branches.get(run.id)?.parent === id
+    const isBranch = (run: RunRecord) => branches.get(run.id)?.parent === id
     const left = this.#all.filter((run) => run !== gone)
     const { shown } = this.state
     this.#put(
@@ -264,15 +264,15 @@ export class KeptRuns {
 }
 
 /** The window's kept runs. */
-export const keptRuns = new KeptRuns(runStore)
+export const finishedRuns = new KeptRuns(runStore)
 
 /** Keeps the runs of each lab from now on, and tells of each that the reader made; call once. */
-export function keepRuns(told: (run: KeptRun) => void): void {
+export function keepRuns(told: (run: RunRecord) => void): void {
   const follow = () => {
     const { id } = labStore.get()
-    if (id !== keptRuns.lab) keptRuns.open(id)
+    if (id !== finishedRuns.lab) finishedRuns.open(id)
   }
   follow()
   labStore.subscribe(follow)
-  keptRuns.follow(told)
+  finishedRuns.follow(told)
 }

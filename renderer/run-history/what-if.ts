@@ -1,6 +1,6 @@
 /** What could have gone otherwise at an event: each a change to the faults of its run. */
 import type { Fault } from '../../app/sdk/orrery.d.ts'
-import { Kind } from '../../app/trace/format.ts'
+import { EventKind } from '../../app/trace/format.ts'
 import type { Messages, SentMessage } from '../../app/trace/indexes/link-messages.ts'
 import { isDown, type Outages } from '../../app/trace/indexes/outages.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
@@ -108,8 +108,8 @@ function aboutMessage(run: AskedRun, row: number): WhatIf[] {
   const way = { from, to, nth }
   const deliver: Fault = { kind: 'deliver', ...way }
   const kind = run.trace.kind(row)
-  if (kind === Kind.drop) return [made(t('runs.deliverThisMessage'), deliver)]
-  const isHurt = kind === Kind.duplicate || kind === Kind.delay
+  if (kind === EventKind.drop) return [made(t('runs.deliverThisMessage'), deliver)]
+  const isHurt = kind === EventKind.duplicate || kind === EventKind.delay
   return [
     ...(isHurt ? [made(t('runs.deliverItOnceIn'), deliver)] : []),
     made(t('runs.loseThisMessage'), { kind: 'drop', ...way }),
@@ -126,17 +126,17 @@ function isAbout(fault: Fault, { from, to, nth }: SentMessage): boolean {
 
 /** Kinds of rows that are SDK calls, with the word a crash point knows them by. */
 const calls = new Map<number, string>([
-  [Kind.send, 'call'],
-  [Kind.publish, 'publish'],
-  [Kind.query, 'query'],
-  [Kind.sleep, 'sleep'],
-  [Kind.work, 'work'],
+  [EventKind.send, 'call'],
+  [EventKind.publish, 'publish'],
+  [EventKind.query, 'query'],
+  [EventKind.sleep, 'sleep'],
+  [EventKind.work, 'work'],
 ])
 
 function aboutCall(run: AskedRun, at: number): WhatIf[] {
   const { trace } = run
   // A statement is pointed at where its database executes it; its call is what woke that.
-  const row = trace.kind(at) === Kind.execute ? trace.parent(at) : at
+  const row = trace.kind(at) === EventKind.execute ? trace.parent(at) : at
   const lane = trace.lane(trace.instance(row))
   if (lane.kind !== 'service' || !calls.has(trace.kind(row))) return []
   const target = ownName(lane, trace.lanes)
@@ -157,7 +157,7 @@ function aboutCall(run: AskedRun, at: number): WhatIf[] {
 
 function callName(trace: TraceReader, row: number): string {
   const kind = trace.kind(row)
-  if (kind !== Kind.query) return calls.get(kind)!
+  if (kind !== EventKind.query) return calls.get(kind)!
   const name = trace.name(row)
   return /^(begin|commit|rollback)$/.test(name) ? name : 'statement'
 }
@@ -172,19 +172,19 @@ function pointOf(trace: TraceReader, row: number, side: 'before' | 'after'): Poi
   const kind = trace.kind(row)
   const lane = trace.instance(row)
   const name = trace.name(row)
-  const isCommit = kind === Kind.query && name === 'commit'
+  const isCommit = kind === EventKind.query && name === 'commit'
   const point = isCommit
     ? 'commit'
-    : kind === Kind.send
+    : kind === EventKind.send
       ? `call:${name}`
-      : kind === Kind.sleep || kind === Kind.work
+      : kind === EventKind.sleep || kind === EventKind.work
         ? calls.get(kind)!
         : null
   let nth = 0
   for (let at = 1; at <= row; at++) {
     if (trace.instance(at) !== lane) continue
     const one = trace.kind(at)
-    if (one === Kind.crash) {
+    if (one === EventKind.crash) {
       // A call it died before was counted, but left no row.
       const because = String(trace.payload(at))
       const hidden = point === null ? /^before / : new RegExp(`^before ${escaped(point)}( |$)`)
@@ -196,7 +196,7 @@ function pointOf(trace: TraceReader, row: number, side: 'before' | 'after'): Poi
 }
 
 function matches(trace: TraceReader, row: number, kind: number, name: string): boolean {
-  return kind === Kind.sleep || kind === Kind.work || trace.name(row) === name
+  return kind === EventKind.sleep || kind === EventKind.work || trace.name(row) === name
 }
 
 function escaped(text: string): string {

@@ -1,13 +1,13 @@
 import { useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
-import { keysOf } from '../commands/command-registry.ts'
+import { formatShortcut } from '../commands/command-registry.ts'
 import { Button, IconButton } from '../controls/Button.tsx'
 import { Select } from '../controls/Select.tsx'
 import { useStore } from '../create-store.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
-import { tell } from '../store/client.ts'
+import { showNotice } from '../store/client.ts'
 import { settingsStore } from '../store/settings.ts'
 import { FaultFields, useParts } from './FaultFields.tsx'
 import { faultsCode } from './fault-code.ts'
@@ -55,14 +55,14 @@ export function FaultTools() {
       <IconButton
         icon="undo"
         label={t('run.undoTheLastChange')}
-        keys={keysOf('undo-faults')}
+        keys={formatShortcut('undo-faults')}
         disabled={past.length === 0}
         onClick={undoFaults}
       />
       <IconButton
         icon="redo"
         label={t('run.redoIt')}
-        keys={keysOf('redo-faults')}
+        keys={formatShortcut('redo-faults')}
         disabled={future.length === 0}
         onClick={redoFaults}
       />
@@ -223,8 +223,8 @@ function ForLab({ planned }: { planned: readonly PlannedFault[] }) {
   const code = faultsCode(planned.map(({ fault }) => fault))
   const copy = () =>
     navigator.clipboard.writeText(code).then(
-      () => tell(t('run.copiedPutItInto')),
-      () => tell(t('run.theClipboardCouldNot')),
+      () => showNotice(t('run.copiedPutItInto')),
+      () => showNotice(t('run.theClipboardCouldNot')),
     )
   return (
     <details className="fault-code">

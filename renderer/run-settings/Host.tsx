@@ -1,4 +1,4 @@
-import { keysOf } from '../commands/command-registry.ts'
+import { formatShortcut } from '../commands/command-registry.ts'
 import { Button } from '../controls/Button.tsx'
 import { Menu, MenuChoice } from '../controls/Menu.tsx'
 import { useStore } from '../create-store.ts'
@@ -27,7 +27,7 @@ export function HostMenu({ scenario }: { scenario: Scenario }) {
           weight="quiet"
           icon="cores"
           tip={t('run.whatExecutesTheRun')}
-          keys={keysOf('host')}
+          keys={formatShortcut('host')}
           aria-label={t('run.runsOn', { name })}
         >
           {name}

@@ -1,4 +1,4 @@
-import { keysOf } from '../commands/command-registry.ts'
+import { formatShortcut } from '../commands/command-registry.ts'
 import { IconButton } from '../controls/Button.tsx'
 import { NumberField } from '../controls/NumberField.tsx'
 import { t } from '../i18n/translate.ts'
@@ -20,7 +20,7 @@ export function SeedField({ seed, scenario }: { seed: number; scenario: Scenario
       <IconButton
         icon="dice"
         label={t('run.drawANewSeed')}
-        keys={keysOf('new-seed')}
+        keys={formatShortcut('new-seed')}
         onClick={drawSeed}
       />
       {seed !== scenario.seed && (

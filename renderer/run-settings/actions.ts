@@ -2,11 +2,11 @@
 import type { Params } from '../../app/contract/api.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
-import { tell } from '../store/client.ts'
+import { showNotice } from '../store/client.ts'
 import { flushEdits, labStore, scenarioNamed, showVariant } from '../store/lab.ts'
 import { borrowedStore, replayed } from '../store/replayed-code.ts'
 import { type KnobValues, runParams, settingsStore } from '../store/settings.ts'
-import { mine, pattern, variantsOf } from '../store/variant-files.ts'
+import { pattern, userVariant, variantsOf } from '../store/variant-files.ts'
 import { showView } from '../store/view.ts'
 import { changePlan, forgetPlans } from './fault-plan.ts'
 
@@ -28,7 +28,7 @@ export function runNow(): void {
   const params = nextRun()
   if (!params) {
     const { summary } = labStore.get().contents ?? {}
-    tell(summary?.problem?.message ?? t('run.thereIsNoLab'))
+    showNotice(summary?.problem?.message ?? t('run.thereIsNoLab'))
     return
   }
   // The run takes what is on the screen; saving goes on beside it.
@@ -79,7 +79,7 @@ export function setUpExercise(id: string): void {
   if (!exercise) return
   // The first key in a shipped variant begins the reader's own code from there.
   const isBegun = exercise.variant === pattern || Object.keys(edits).length > 0
-  choose({ ...exercise, variant: isBegun ? mine : exercise.variant })
+  choose({ ...exercise, variant: isBegun ? userVariant : exercise.variant })
   showView('code')
 }
 

@@ -3,7 +3,7 @@ import type { Fault } from '../../app/sdk/orrery.d.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
-import { tell } from '../store/client.ts'
+import { showNotice } from '../store/client.ts'
 import { faultText } from './fault-text.ts'
 
 const none: readonly Fault[] = []
@@ -27,6 +27,6 @@ export function watchIdleFaults(): void {
     judged.add(run)
     const [first, ...others] = result.idleFaults.filter((fault) => isAmong(spec.faults, fault))
     if (first === undefined) return
-    tell(t('run.thereWasNoOccasion', { fault: faultText(first), others: others.length }))
+    showNotice(t('run.thereWasNoOccasion', { fault: faultText(first), others: others.length }))
   })
 }

@@ -5,7 +5,7 @@ import { Dialog } from '../controls/Dialog.tsx'
 import { DataDialog } from '../export/ImportDialog.tsx'
 import { restoreBelongings, saveBelongings } from '../export/import-export.ts'
 import { t } from '../i18n/translate.ts'
-import { client, tellFailure } from '../store/client.ts'
+import { client, showError } from '../store/client.ts'
 
 /** The About dialog, and the dialog that takes its place during an import or after an export. */
 export function About(props: { open: boolean; onClose: () => void }) {
@@ -21,7 +21,7 @@ export function About(props: { open: boolean; onClose: () => void }) {
 function AboutDialog({ open, onClose }: { open: boolean; onClose: () => void }) {
   const [about, setAbout] = useState<Result<'about'> | null>(null)
   useEffect(() => {
-    if (open) client().about().then(setAbout, tellFailure)
+    if (open) client().about().then(setAbout, showError)
   }, [open])
   return (
     <Dialog open={open} onClose={onClose} title={t('app.aboutOrrery')}>
@@ -54,7 +54,7 @@ function Licences() {
   const [text, setText] = useState<string | null>(null)
   const read = async () => setText(await (await fetch('licences.md')).text())
   return (
-    <details onToggle={() => text === null && void read().catch(tellFailure)}>
+    <details onToggle={() => text === null && void read().catch(showError)}>
       <summary>{t('app.licencesOfWhatIt')}</summary>
       <pre className="licences">{text ?? '…'}</pre>
     </details>

@@ -14,7 +14,7 @@ import { useLesson, useWorld } from '../note/lesson-context.tsx'
 import { momentsIn } from '../note/moments.ts'
 import { findWanted, type NotePart, noteParts, notePlaceStore } from '../note/note-navigation.ts'
 import { OwnNote } from '../note/OwnNote.tsx'
-import { Prose, type ProseWorld } from '../note/Prose.tsx'
+import { type LessonContext, Prose } from '../note/Prose.tsx'
 import { Rail } from '../note/Rail.tsx'
 import { followAgain, readPast, useReading } from '../note/reading-position.ts'
 import { Sources } from '../note/Sources.tsx'
@@ -145,7 +145,7 @@ function Page({ children }: { children: ReactNode }) {
   )
 }
 
-function Lesson(props: { blocks: readonly Block[]; contents: LabContents; world: ProseWorld }) {
+function Lesson(props: { blocks: readonly Block[]; contents: LabContents; world: LessonContext }) {
   const { blocks, contents, world } = props
   const { summary, faults } = contents
   const area = useRef<HTMLElement>(null)

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import { chapterOf, titleOf } from '../catalogue/chapters.ts'
-import { act, keysOf } from '../commands/command-registry.ts'
+import { formatShortcut, runCommand } from '../commands/command-registry.ts'
 import { Button, IconButton } from '../controls/Button.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { Menu, MenuChoice, MenuHead, MenuItem, MenuLine, MenuSwitch } from '../controls/Menu.tsx'
@@ -8,7 +8,7 @@ import { useStore } from '../create-store.ts'
 import { languages, nameOf } from '../i18n/languages.ts'
 import { t } from '../i18n/translate.ts'
 import { catalogueStore, labStore } from '../store/lab.ts'
-import { prefer, type Theme, usePreference } from '../store/preferences.ts'
+import { type Theme, updatePreferences, usePreference } from '../store/preferences.ts'
 import { connectionStore } from './connection.ts'
 
 /** The window's head: the way home, the open lab, search, appearance and help. */
@@ -24,16 +24,16 @@ export function TopBar() {
       <Breadcrumb />
       <span className="grow" />
       <Connection />
-      <button type="button" className="find" onClick={() => act('palette')} data-tour="find">
+      <button type="button" className="find" onClick={() => runCommand('palette')} data-tour="find">
         <Icon name="search" size={14} />
         <span className="cut">{t('app.findALabA')}</span>
-        <kbd>{keysOf('palette')}</kbd>
+        <kbd>{formatShortcut('palette')}</kbd>
       </button>
       <IconButton
         icon="keys"
         label={t('app.keys')}
-        keys={keysOf('keys')}
-        onClick={() => act('keys')}
+        keys={formatShortcut('keys')}
+        onClick={() => runCommand('keys')}
       />
       <Appearance />
     </header>
@@ -83,8 +83,8 @@ function Breadcrumb() {
       <Button
         weight="quiet"
         tip={t('app.allLabs')}
-        keys={keysOf('catalogue')}
-        onClick={() => act('catalogue')}
+        keys={formatShortcut('catalogue')}
+        onClick={() => runCommand('catalogue')}
       >
         <b className="cut">{title}</b>
         <Icon name="down" size={12} />
@@ -113,31 +113,35 @@ function Appearance() {
   const singleKeys = usePreference('singleKeys')
   return (
     <Menu align="end" trigger={<IconButton icon="sun" label={t('app.appearanceAndHelp')} />}>
-      <MenuChoice value={theme} onChange={(value) => prefer({ theme: value })} options={themes()} />
+      <MenuChoice
+        value={theme}
+        onChange={(value) => updatePreferences({ theme: value })}
+        options={themes()}
+      />
       <MenuLine />
       <MenuHead>{t('app.language')}</MenuHead>
       <MenuChoice
         value={language ?? system}
-        onChange={(value) => prefer({ language: value === system ? null : value })}
+        onChange={(value) => updatePreferences({ language: value === system ? null : value })}
         options={spoken()}
       />
       <MenuLine />
       <MenuSwitch
         checked={density === 'compact'}
-        onChange={(on) => prefer({ density: on ? 'compact' : 'normal' })}
+        onChange={(on) => updatePreferences({ density: on ? 'compact' : 'normal' })}
       >
         {t('app.compact')}
       </MenuSwitch>
-      <MenuSwitch checked={singleKeys} onChange={(on) => prefer({ singleKeys: on })}>
+      <MenuSwitch checked={singleKeys} onChange={(on) => updatePreferences({ singleKeys: on })}>
         {t('app.singleKeyShortcuts')}
       </MenuSwitch>
-      <MenuItem onSelect={() => act('reset-layout')}>{t('app.resetTheLayout')}</MenuItem>
+      <MenuItem onSelect={() => runCommand('reset-layout')}>{t('app.resetTheLayout')}</MenuItem>
       <MenuLine />
-      <MenuItem keys={keysOf('keys')} onSelect={() => act('keys')}>
+      <MenuItem keys={formatShortcut('keys')} onSelect={() => runCommand('keys')}>
         {t('app.keys')}
       </MenuItem>
-      <MenuItem onSelect={() => act('tour')}>{t('app.tour')}</MenuItem>
-      <MenuItem onSelect={() => act('about')}>{t('app.aboutOrrery')}</MenuItem>
+      <MenuItem onSelect={() => runCommand('tour')}>{t('app.tour')}</MenuItem>
+      <MenuItem onSelect={() => runCommand('about')}>{t('app.aboutOrrery')}</MenuItem>
     </Menu>
   )
 }

@@ -2,7 +2,7 @@ import { Popover } from '@base-ui/react/popover'
 import { useCallback, useEffect, useRef, useState, useSyncExternalStore } from 'react'
 import { Button } from '../controls/Button.tsx'
 import { t } from '../i18n/translate.ts'
-import { prefer } from '../store/preferences.ts'
+import { updatePreferences } from '../store/preferences.ts'
 
 interface Stop {
   /** The part of the window it points at; where that is not drawn, the head of the window. */
@@ -65,7 +65,7 @@ export function Tour({ open, onClose }: { open: boolean; onClose: () => void }) 
   const anchor = useDrawn(open ? stop?.at : undefined)
   if (!open || !stop) return null
   const end = () => {
-    prefer({ tourDone: true })
+    updatePreferences({ tourDone: true })
     onClose()
   }
   const last = step === stops().length - 1

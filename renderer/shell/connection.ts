@@ -1,7 +1,7 @@
 /** What main says beside answering: that it is there, and notices. */
 
 import { createStore } from '../create-store.ts'
-import { client, tell } from '../store/client.ts'
+import { client, showNotice } from '../store/client.ts'
 import { findOrrery, rememberOrrery } from './reconnect.ts'
 
 /** Whether main can be reached. */
@@ -14,5 +14,5 @@ export function followConnection(): void {
     // A window of its own goes with its Orrery.
     if (window.orrery === undefined) void (state === 'lost' ? findOrrery() : rememberOrrery())
   })
-  client().on('notice', ({ message, detail }) => tell(message, { detail, stays: true }))
+  client().on('notice', ({ message, detail }) => showNotice(message, { detail, stays: true }))
 }

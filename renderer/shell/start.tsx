@@ -17,14 +17,14 @@ import { rememberRun } from '../run-history/saved-runs.ts'
 import { showLeft } from '../run-history/select-run.ts'
 import { nextRun } from '../run-settings/actions.ts'
 import { watchIdleFaults } from '../run-settings/unmatched-faults.ts'
-import { client, giveClient, tellFailure } from '../store/client.ts'
+import { client, giveClient, showError } from '../store/client.ts'
 import { watchFiles } from '../store/file-sync.ts'
 import { saveAll, savedOnLeaving } from '../store/flush-on-leave.ts'
 import { flushEdits, labStore, loadCatalogue, openLab } from '../store/lab.ts'
 import { loadPreferences, preferencesStore } from '../store/preferences.ts'
 import { settingsStore } from '../store/settings.ts'
 import { type Address, parseAddress } from '../store/url-state.ts'
-import { mine } from '../store/variant-files.ts'
+import { userVariant } from '../store/variant-files.ts'
 import { viewStore } from '../store/view.ts'
 import { applyScheme } from '../theme/scheme.ts'
 import { followConnection } from './connection.ts'
@@ -44,7 +44,7 @@ export async function startWindow(client: Client): Promise<void> {
   giveClient(client)
   followConnection()
   preferencesStore.subscribe(() => void dress())
-  const preferences = loadPreferences().catch(tellFailure)
+  const preferences = loadPreferences().catch(showError)
   void loadCatalogue()
   const { lab } = parseAddress(location.hash)
   if (lab !== null) {
@@ -89,15 +89,15 @@ function takeReplays(): void {
     const { replay } = await client().takeReplay()
     if (replay) await openReplay({ text: replay.text }, replay.name)
   }
-  client().on('replayGiven', () => void take().catch(tellFailure))
-  void take().catch(tellFailure)
+  client().on('replayGiven', () => void take().catch(showError))
+  void take().catch(showError)
 }
 
 /** Resolves when the words are there too. */
 function dress(): Promise<void> {
   const { theme, density, language } = preferencesStore.get()
   applyScheme(theme, density)
-  return speak(language).catch(tellFailure)
+  return speak(language).catch(showError)
 }
 
 /** A first start shows the tour, once there is a lab it can point into. */
@@ -130,7 +130,7 @@ function followAddress(): Promise<void> {
     await openLab(address)
     if (address.lab !== labStore.get().id) return
     // Who asks for a run, or has code of their own, wants to see that.
-    if (address.scenario || address.variant || labStore.get().variant === mine) takeStage()
+    if (address.scenario || address.variant || labStore.get().variant === userVariant) takeStage()
     if (address.event) seekAgain(address.event)
     else if (!wasLed(address.lab)) showLeft(address)
   }

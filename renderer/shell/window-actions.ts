@@ -6,8 +6,8 @@ import { runStore } from '../current-run/run-store.ts'
 import { restoreBelongings, saveBelongings } from '../export/import-export.ts'
 import { t } from '../i18n/translate.ts'
 import { runNow, stopRun } from '../run-settings/actions.ts'
-import { tell } from '../store/client.ts'
-import { prefer, preferencesStore } from '../store/preferences.ts'
+import { showNotice } from '../store/client.ts'
+import { preferencesStore, updatePreferences } from '../store/preferences.ts'
 import { drawSeed } from '../store/settings.ts'
 import { type DialogId, showView, type View, viewStore, views } from '../store/view.ts'
 import { saveForAnki } from '../study/save-cards.ts'
@@ -31,11 +31,13 @@ export function useWindowActions(layout: Layout): void {
     'restore-data': restoreBelongings,
     'next-pane': () => movePane(1, layout),
     'previous-pane': () => movePane(-1, layout),
-    'theme-dark': () => prefer({ theme: 'dark' }),
-    'theme-light': () => prefer({ theme: 'light' }),
-    'theme-system': () => prefer({ theme: 'system' }),
+    'theme-dark': () => updatePreferences({ theme: 'dark' }),
+    'theme-light': () => updatePreferences({ theme: 'light' }),
+    'theme-system': () => updatePreferences({ theme: 'system' }),
     density: () =>
-      prefer({ density: preferencesStore.get().density === 'compact' ? 'normal' : 'compact' }),
+      updatePreferences({
+        density: preferencesStore.get().density === 'compact' ? 'normal' : 'compact',
+      }),
     'reset-layout': resetLayout,
   })
   useActions({
@@ -58,9 +60,9 @@ export function useWindowActions(layout: Layout): void {
 /** Puts panes back where they began; what was can be had again. */
 function resetLayout(): void {
   const { sizes } = preferencesStore.get()
-  prefer({ sizes: {} })
-  tell(t('app.theLayoutIsAs'), {
-    action: { label: t('app.undo'), run: () => prefer({ sizes }) },
+  updatePreferences({ sizes: {} })
+  showNotice(t('app.theLayoutIsAs'), {
+    action: { label: t('app.undo'), run: () => updatePreferences({ sizes }) },
   })
 }
 

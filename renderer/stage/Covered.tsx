@@ -1,4 +1,4 @@
-import { act } from '../commands/command-registry.ts'
+import { runCommand } from '../commands/command-registry.ts'
 import { Button } from '../controls/Button.tsx'
 import { Empty } from '../controls/Empty.tsx'
 import { useRun } from '../current-run/use-run.ts'
@@ -17,7 +17,7 @@ export function Covered() {
   return (
     <Empty>
       <p>{t('stage.thisWouldAnswerThe')}</p>
-      <Button onClick={() => act('uncover')}>{t('stage.readOnWithoutAn')}</Button>
+      <Button onClick={() => runCommand('uncover')}>{t('stage.readOnWithoutAn')}</Button>
     </Empty>
   )
 }

@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useRef } from 'react'
-import { act, keysOf } from '../commands/command-registry.ts'
+import { formatShortcut, runCommand } from '../commands/command-registry.ts'
 import { Button, IconButton } from '../controls/Button.tsx'
 import { createStore, useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
@@ -56,8 +56,8 @@ export function Experiment() {
           <Button
             weight="quiet"
             icon="branch"
-            keys={keysOf('what-if')}
-            onClick={() => act('what-if')}
+            keys={formatShortcut('what-if')}
+            onClick={() => runCommand('what-if')}
           >
             {t('stage.whatIfFromThe')}
           </Button>
@@ -76,7 +76,7 @@ export function Experiment() {
           weight="primary"
           icon="play"
           aria-label={t('stage.runWithThis')}
-          data-keys={keysOf('run')}
+          data-keys={formatShortcut('run')}
           onClick={runNow}
         >
           {t('stage.runWithThis')}

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react'
-import { act, keysOf } from '../commands/command-registry.ts'
+import { formatShortcut, runCommand } from '../commands/command-registry.ts'
 import { Button } from '../controls/Button.tsx'
 import { shortFingerprint } from '../current-run/format-fingerprint.ts'
 import { useRun } from '../current-run/use-run.ts'
@@ -37,27 +37,32 @@ export function History() {
         <Button
           icon="compare"
           disabled={!isDone}
-          keys={keysOf('compare-runs')}
+          keys={formatShortcut('compare-runs')}
           tip={t('stage.besideAnotherRun')}
-          onClick={() => act('compare-runs')}
+          onClick={() => runCommand('compare-runs')}
         >
           {t('stage.compare')}
         </Button>
-        <Button weight="quiet" disabled={!isDone} onClick={() => act('replay-twice')}>
+        <Button weight="quiet" disabled={!isDone} onClick={() => runCommand('replay-twice')}>
           {t('stage.makeItAgain')}
         </Button>
-        <Button weight="quiet" disabled={!isDone} onClick={() => act('keep-run')}>
+        <Button weight="quiet" disabled={!isDone} onClick={() => runCommand('keep-run')}>
           {t('stage.keep')}
         </Button>
-        <Button weight="quiet" icon="save" disabled={!isDone} onClick={() => act('save-run')}>
+        <Button
+          weight="quiet"
+          icon="save"
+          disabled={!isDone}
+          onClick={() => runCommand('save-run')}
+        >
           {t('stage.saveAsAFile')}
         </Button>
         <Cost />
         <span className="grow" />
-        <Button weight="quiet" onClick={() => act('open-replay')}>
+        <Button weight="quiet" onClick={() => runCommand('open-replay')}>
           {t('stage.openAFile')}
         </Button>
-        <Button weight="quiet" onClick={() => act('kept-replays')}>
+        <Button weight="quiet" onClick={() => runCommand('kept-replays')}>
           {t('stage.allKeptRuns')}
         </Button>
       </footer>

@@ -1,4 +1,4 @@
-import { keysOf, useActions } from '../commands/command-registry.ts'
+import { formatShortcut, useActions } from '../commands/command-registry.ts'
 import { Bar } from '../controls/Bar.tsx'
 import { Button } from '../controls/Button.tsx'
 import { Icon } from '../controls/Icon.tsx'
@@ -7,13 +7,13 @@ import { useStore } from '../create-store.ts'
 import { followingStore } from '../current-run/follow-mode.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
-import { keptRuns } from '../run-history/finished-runs.ts'
+import { finishedRuns } from '../run-history/finished-runs.ts'
 import { nextRun, runNow, stopRun } from '../run-settings/actions.ts'
 import { usePlannedFaults } from '../run-settings/Faults.tsx'
 import { chooseScenario } from '../run-settings/scenario.ts'
 import { labStore } from '../store/lab.ts'
 import { panesStore, toggleTool } from '../store/panes.ts'
-import { type Scenario, settingsStore, signatureOf } from '../store/settings.ts'
+import { runCacheKey, type Scenario, settingsStore } from '../store/settings.ts'
 
 /** What is run: the button, what happens in it, and where more can be changed. */
 export function StageHead() {
@@ -22,7 +22,7 @@ export function StageHead() {
   const chosen = useStore(settingsStore, (state) => state.scenario)
   const scenario = scenarios.find(({ id }) => id === chosen)
   const { tool, isWhole } = useStore(panesStore, (state) => state)
-  const kept = useStore(keptRuns.store, ({ runs }) => runs.length)
+  const kept = useStore(finishedRuns.store, ({ runs }) => runs.length)
   const toggleWhole = () => panesStore.set((state) => ({ isWhole: !state.isWhole }))
   useActions({ whole: toggleWhole })
   return (
@@ -36,7 +36,7 @@ export function StageHead() {
           weight="quiet"
           icon="clock"
           tip={t('stage.theRunsThereWere')}
-          keys={keysOf('runs')}
+          keys={formatShortcut('runs')}
           aria-pressed={tool === 'history'}
           onClick={() => toggleTool('history')}
         >
@@ -49,7 +49,7 @@ export function StageHead() {
         weight="quiet"
         icon={isWhole ? 'panel' : 'whole'}
         tip={isWhole ? t('stage.theTextBesideThe') : t('stage.everyPaneInPlace')}
-        keys={keysOf('whole')}
+        keys={formatShortcut('whole')}
         aria-pressed={isWhole}
         onClick={toggleWhole}
       >
@@ -69,7 +69,13 @@ function RunButton({ ready }: { ready: boolean }) {
   useStore(labStore, (state) => state)
   if (phase === 'starting' || phase === 'running') {
     return (
-      <Button inBar icon="stop" tip={t('stage.stop')} keys={keysOf('stop')} onClick={stopRun}>
+      <Button
+        inBar
+        icon="stop"
+        tip={t('stage.stop')}
+        keys={formatShortcut('stop')}
+        onClick={stopRun}
+      >
         {t('stage.stop')}
       </Button>
     )
@@ -77,7 +83,7 @@ function RunButton({ ready }: { ready: boolean }) {
   const next = nextRun()
   // While the text leads it makes its own runs, and asks before it does.
   const isNew =
-    next !== null && (spec === null ? !isLeading : signatureOf(next) !== signatureOf(spec))
+    next !== null && (spec === null ? !isLeading : runCacheKey(next) !== runCacheKey(spec))
   return (
     <Button
       inBar
@@ -85,7 +91,7 @@ function RunButton({ ready }: { ready: boolean }) {
       icon="play"
       tip={isNew && spec !== null ? t('stage.runItWithYour') : t('stage.runTheShownCode')}
       aria-label={t('stage.run')}
-      data-keys={keysOf('run')}
+      data-keys={formatShortcut('run')}
       disabled={!ready}
       onClick={runNow}
       data-tour="run"
@@ -139,7 +145,7 @@ function ExperimentButton({ isOpen }: { isOpen: boolean }) {
       weight="quiet"
       icon="knobs"
       tip={t('stage.changeWhatHappensIn')}
-      keys={keysOf('knobs')}
+      keys={formatShortcut('knobs')}
       aria-pressed={isOpen}
       onClick={() => toggleTool('experiment')}
     >

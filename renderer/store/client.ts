@@ -38,7 +38,7 @@ export const noticeStore = createStore<{ notices: readonly Notice[] }>({ notices
 const mostNotices = 3
 
 /** Says something to the reader. */
-export function tell(message: string, more: Partial<Omit<Notice, 'message'>> = {}): void {
+export function showNotice(message: string, more: Partial<Omit<Notice, 'message'>> = {}): void {
   noticeStore.set(({ notices }) => {
     const left = notices.filter((one) => one.stays === true && one.message !== message)
     return { notices: [...left, { message, detail: '', ...more }].slice(-mostNotices) }
@@ -46,10 +46,10 @@ export function tell(message: string, more: Partial<Omit<Notice, 'message'>> = {
 }
 
 /** Tells the reader of a call that failed. */
-export function tellFailure(error: unknown, topic = ''): void {
+export function showError(error: unknown, topic = ''): void {
   const told = { stays: true, topic }
-  if (error instanceof OrreryError) tell(error.message, { detail: error.detail, ...told })
-  else tell(t('store.somethingInOrreryItself'), { detail: String(error), ...told })
+  if (error instanceof OrreryError) showNotice(error.message, { detail: error.detail, ...told })
+  else showNotice(t('store.somethingInOrreryItself'), { detail: String(error), ...told })
 }
 
 /** Takes a notice away. */

@@ -1,7 +1,7 @@
 import { beforeEach, expect, test, vi } from 'vitest'
 import type { Params } from '../../app/contract/api.ts'
 import type { Client } from '../../app/contract/client.ts'
-import { fail } from '../../app/contract/errors.ts'
+import { createError } from '../../app/contract/errors.ts'
 import { hashText } from '../../app/formats/text-hash.ts'
 import { giveClient } from './client.ts'
 import { reloadFiles } from './file-sync.ts'
@@ -75,7 +75,7 @@ test('a save builds on the one before it, even if that has not been answered', a
 
 test('a retry builds on the failed text only if the main process has kept it', async () => {
   editFile('a.ts', 'a1')
-  for (const next of [new Error('connection lost'), fail('storage', 'disk full'), null]) {
+  for (const next of [new Error('connection lost'), createError('storage', 'disk full'), null]) {
     failure = next
     await flushEdits()
   }

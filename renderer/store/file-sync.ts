@@ -1,7 +1,7 @@
 /** Keeps the open lab up to date with changes made in other windows and in external editors. */
 import type { FileSaved, LabContents } from '../../app/contract/api.ts'
 import { t } from '../i18n/translate.ts'
-import { client, tell } from './client.ts'
+import { client, showNotice } from './client.ts'
 import { codeDrafts, draftKey, labStore, nextRevision } from './lab.ts'
 import { noteDrafts } from './own-note.ts'
 import { definitionStore } from './settings.ts'
@@ -14,7 +14,7 @@ export function watchFiles(): void {
   })
   client().on('fileConflict', ({ lab, file, copy, kind }) => {
     const name = kind === 'note' ? t('note.yourNote') : file
-    tell(t('store.editConflict', { name, lab, copy }), { stays: true })
+    showNotice(t('store.editConflict', { name, lab, copy }), { stays: true })
     if (lab !== labStore.get().id) return
     // The version that this window is saving may be the one that was replaced.
     void Promise.all([codeDrafts.settled(), noteDrafts.settled()]).then(reloadFiles)

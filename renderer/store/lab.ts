@@ -3,14 +3,22 @@ import type { Catalogue, LabContents, LabSummary } from '../../app/contract/api.
 import { hashText } from '../../app/formats/text-hash.ts'
 import { createStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { client, hush, tell, tellFailure } from './client.ts'
+import { client, hush, showError, showNotice } from './client.ts'
 import { Drafts } from './drafts.ts'
 import { isLocked } from './locked-code.ts'
 import { flushNotes, noteDrafts } from './own-note.ts'
-import { prefer } from './preferences.ts'
+import { updatePreferences } from './preferences.ts'
 import { chooseFor, definitionStore, fitsSettings, type Scenario } from './settings.ts'
 import type { Address } from './url-state.ts'
-import { adopted, type Files, filesOf, mine, pattern, textOf, variantsOf } from './variant-files.ts'
+import {
+  adopted,
+  type Files,
+  filesOf,
+  pattern,
+  textOf,
+  userVariant,
+  variantsOf,
+} from './variant-files.ts'
 
 /** The catalogue, and why there is none. */
 export const catalogueStore = createStore<{ catalogue: Catalogue | null; problem: string | null }>({
@@ -118,7 +126,7 @@ export async function openLab(address: Address): Promise<void> {
   const scenario = chooseFor(contents.summary.description, address)
   if (contents.summary.own) definitionStore.set({ lab, files: contents.definition })
   const edited = Object.keys(contents.edits).length > 0
-  const meant = edited ? mine : (scenario?.variant ?? pattern)
+  const meant = edited ? userVariant : (scenario?.variant ?? pattern)
   const asked = address.variant ?? meant
   labStore.set({
     contents,
@@ -128,7 +136,7 @@ export async function openLab(address: Address): Promise<void> {
     variant: variantsOf(contents).includes(asked) ? asked : pattern,
     file: filesOf(contents)[0] ?? '',
   })
-  prefer({ lastLab: lab })
+  updatePreferences({ lastLab: lab })
   markProgress('opened')
 }
 
@@ -159,7 +167,7 @@ export function keepOwnNote(lab: string, ownNote: string): void {
 /** Raises the progress of the open lab. */
 export function markProgress(progress: 'opened' | 'run' | 'passed'): void {
   const { id } = labStore.get()
-  if (id !== null) client().markProgress({ lab: id, progress }).catch(tellFailure)
+  if (id !== null) client().markProgress({ lab: id, progress }).catch(showError)
 }
 
 /** A scenario of the open lab. */
@@ -230,16 +238,16 @@ export function editFile(file: string, text: string): void {
     editDefinition(contents, file, text)
     return
   }
-  const begun = variant === mine ? edits : adopted(contents, variant)
+  const begun = variant === userVariant ? edits : adopted(contents, variant)
   const changed = { ...begun, [file]: text }
   labStore.set({
     edits: changed,
-    variant: mine,
+    variant: userVariant,
     removed: null,
     saving: 'saving',
-    ...(variant === mine ? {} : { revision: nextRevision() }),
+    ...(variant === userVariant ? {} : { revision: nextRevision() }),
   })
-  saveLater(contents.summary.id, variant === mine ? { [file]: text } : changed)
+  saveLater(contents.summary.id, variant === userVariant ? { [file]: text } : changed)
   saveSoon()
 }
 
@@ -259,7 +267,7 @@ function editDefinition(contents: LabContents, file: string, text: string): void
 export function mayEdit(state: LabState): boolean {
   if (!state.contents || isLocked(state)) return false
   if (state.file in state.contents.definition) return state.contents.summary.own
-  return state.variant === mine || Object.keys(state.edits).length === 0
+  return state.variant === userVariant || Object.keys(state.edits).length === 0
 }
 
 /** Sends what is not yet saved. */
@@ -272,7 +280,7 @@ export async function flushEdits(): Promise<void> {
   } catch (error) {
     // What a later key has not replaced is tried again with the next key, or by Save now.
     labStore.set({ saving: 'failed' })
-    tellFailure(error)
+    showError(error)
   }
 }
 
@@ -294,7 +302,7 @@ export async function reset(file?: string): Promise<void> {
   )
   labStore.set({ edits: left, removed, revision: nextRevision(), saving: 'saved' })
   const said = file ? t('store.isAsShippedAgain', { file }) : t('store.allFilesAreAs')
-  tell(said, {
+  showNotice(said, {
     topic: labTopic,
     action: { label: t('store.undo'), run: undoReset },
   })
@@ -307,7 +315,7 @@ export function undoReset(): void {
   labStore.set({
     edits: { ...edits, ...removed },
     removed: null,
-    variant: mine,
+    variant: userVariant,
     revision: nextRevision(),
     saving: 'saving',
   })

@@ -1,5 +1,5 @@
 /** Saves the user's own note on a lab shortly after the last keystroke. */
-import { client, tellFailure } from './client.ts'
+import { client, showError } from './client.ts'
 import { Drafts } from './drafts.ts'
 
 const saveAfterMs = 400
@@ -21,5 +21,5 @@ export function editNote(lab: string, text: string, onSend: () => void): void {
 /** Sends all unsaved notes now. A note that fails is sent again with the next save. */
 export async function flushNotes(): Promise<void> {
   clearTimeout(saveTimer)
-  await noteDrafts.flush().catch(tellFailure)
+  await noteDrafts.flush().catch(showError)
 }

@@ -1,7 +1,7 @@
 /** What the window remembers between starts; kept by main as one JSON object. */
 import type { Params } from '../../app/contract/api.ts'
 import { createStore, useStore } from '../create-store.ts'
-import { client, tellFailure } from './client.ts'
+import { client, showError } from './client.ts'
 import { isSketch, type Sketch } from './timeline-thumbnail.ts'
 
 /** Colours: dark, light, or whatever the system says. */
@@ -60,7 +60,7 @@ export const defaultPreferences: Preferences = {
   cardsADay: 20,
 }
 
-/** The preferences. Change them by {@link prefer}, which also keeps them. */
+/** The preferences. Change them by {@link updatePreferences}, which also keeps them. */
 export const preferencesStore = createStore<Preferences>(defaultPreferences)
 
 /** One preference, drawn again when it changes. */
@@ -123,7 +123,7 @@ let timer: ReturnType<typeof setTimeout> | undefined
 let unsaved: Partial<Preferences> = {}
 
 /** Changes preferences and keeps them a moment later, many changes at once. */
-export function prefer(change: Partial<Preferences>): void {
+export function updatePreferences(change: Partial<Preferences>): void {
   preferencesStore.set(change)
   unsaved = { ...unsaved, ...change }
   clearTimeout(timer)
@@ -134,7 +134,7 @@ export function prefer(change: Partial<Preferences>): void {
       .savePreferences(keptFrom(sent))
       .catch((error: unknown) => {
         unsaved = { ...sent, ...unsaved }
-        tellFailure(error)
+        showError(error)
       })
   }, saveAfterMs)
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { knobValue, runParams, type Scenario, signatureOf } from './settings.ts'
+import { knobValue, runCacheKey, runParams, type Scenario } from './settings.ts'
 
 const knob = {
   id: 'rate',
@@ -43,9 +43,9 @@ test('run: own files travel with the run, a shipped variant needs none', () => {
 test('signature: is the same whatever the order of keys, another for another seed or text', () => {
   const one = runParams('outbox', 'mine', { 'a.ts': '1', 'b.ts': '2' }, settings)
   const turned = { ...settings, knobs: { mode: 'b', rate: 7 } }
-  expect(signatureOf(runParams('outbox', 'mine', { 'b.ts': '2', 'a.ts': '1' }, turned))).toBe(
-    signatureOf(one),
+  expect(runCacheKey(runParams('outbox', 'mine', { 'b.ts': '2', 'a.ts': '1' }, turned))).toBe(
+    runCacheKey(one),
   )
-  expect(signatureOf({ ...one, seed: 43 })).not.toBe(signatureOf(one))
-  expect(signatureOf({ ...one, code: { 'a.ts': '1', 'b.ts': '3' } })).not.toBe(signatureOf(one))
+  expect(runCacheKey({ ...one, seed: 43 })).not.toBe(runCacheKey(one))
+  expect(runCacheKey({ ...one, code: { 'a.ts': '1', 'b.ts': '3' } })).not.toBe(runCacheKey(one))
 })

@@ -4,7 +4,7 @@ import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import { createStore } from '../create-store.ts'
 import type { Address } from './url-state.ts'
-import { type Files, mine } from './variant-files.ts'
+import { type Files, userVariant } from './variant-files.ts'
 
 /** One scenario, as a lab's description has it. */
 export type Scenario = LabDescription['scenarios'][number]
@@ -123,7 +123,7 @@ export function runParams(
     ...(settings.host === 'threads' ? { host: settings.host } : {}),
     history: true,
     // What is on the screen runs, saved or not.
-    ...(variant === mine ? { code: { ...edits } } : {}),
+    ...(variant === userVariant ? { code: { ...edits } } : {}),
     ...(definition.lab === lab ? { definition: { ...definition.files } } : {}),
   }
 }
@@ -132,7 +132,7 @@ export function runParams(
  * The settings and code of a run as one text. Equal texts make equal runs: one that is kept need
  * not be made again.
  */
-export function signatureOf(params: Params<'startRun'>): string {
+export function runCacheKey(params: Params<'startRun'>): string {
   const sorted = (record: Readonly<Record<string, unknown>>) =>
     Object.entries(record).sort(([a], [b]) => (a < b ? -1 : 1))
   const { lab, variant, scenario, seed, knobs, faults, code, definition } = params

@@ -2,7 +2,7 @@
 import type { LabContents } from '../../app/contract/api.ts'
 
 /** The reader's own files over the pattern's. */
-export const mine = 'mine'
+export const userVariant = 'mine'
 /** The variant every lab has. */
 export const pattern = 'pattern'
 
@@ -13,7 +13,7 @@ export type Files = Readonly<Record<string, string>>
 export function variantsOf(contents: LabContents): string[] {
   const others = Object.keys(contents.variants).filter((variant) => variant !== pattern)
   others.sort((a, b) => Number(b === 'naive') - Number(a === 'naive') || (a < b ? -1 : 1))
-  return [...others, pattern, mine]
+  return [...others, pattern, userVariant]
 }
 
 /** Service files in the lab's order of services. */
@@ -45,7 +45,7 @@ export function textOf(
   file: string,
 ): string | undefined {
   if (file in contents.definition) return contents.definition[file]
-  if (variant === mine) return edits[file] ?? contents.variants[pattern]?.[file]
+  if (variant === userVariant) return edits[file] ?? contents.variants[pattern]?.[file]
   return contents.variants[variant]?.[file]
 }
 
@@ -80,7 +80,7 @@ export function originOf(contents: LabContents, edits: Files): string {
     const texts = filesOf(contents).map((file) => textOf(contents, edits, variant, file) ?? '')
     return new Set(texts.flatMap((text) => text.split('\n')))
   }
-  const own = linesOf(mine)
+  const own = linesOf(userVariant)
   const shipped = [pattern, ...Object.keys(contents.variants)].map((variant) => {
     const lines = linesOf(variant)
     const common = [...lines].filter((line) => own.has(line)).length
@@ -92,5 +92,5 @@ export function originOf(contents: LabContents, edits: Files): string {
 /** What is compared with a variant first: its opposite. */
 export function oppositeOf(contents: LabContents, variant: string): string {
   if (variant !== pattern) return pattern
-  return variantsOf(contents)[0] ?? mine
+  return variantsOf(contents)[0] ?? userVariant
 }

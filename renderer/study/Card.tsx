@@ -6,7 +6,7 @@ import { type Grade, intervalText } from '../../app/study/schedule.ts'
 import { Button } from '../controls/Button.tsx'
 import { t } from '../i18n/translate.ts'
 import { openCard, turnCard } from '../note/card.ts'
-import { Prose, type ProseWorld, Text } from '../note/Prose.tsx'
+import { type LessonContext, Prose, Text } from '../note/Prose.tsx'
 import { grade, nextFor, undoGrade } from './study.ts'
 
 const grades = (): readonly (readonly [Grade, string])[] => [
@@ -18,7 +18,7 @@ const grades = (): readonly (readonly [Grade, string])[] => [
 
 interface CardProps {
   readonly card: StudyCard
-  readonly world: ProseWorld
+  readonly world: LessonContext
   readonly lab: LabDescription | null
   /** Its keys act at once: Space turns it, 1 to 4 say how it was, U takes that back. */
   readonly hasFocus?: boolean

@@ -6,7 +6,7 @@ import { Button, IconButton } from '../controls/Button.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
 import { closeCard } from '../note/card.ts'
-import type { ProseWorld } from '../note/Prose.tsx'
+import type { LessonContext } from '../note/Prose.tsx'
 import { leadAgain } from '../note/reading-position.ts'
 import { Card } from './Card.tsx'
 import { removeCard } from './own-cards.ts'
@@ -18,7 +18,7 @@ import './study.css'
 interface CardsProps {
   /** As the lab ships them. */
   readonly cards: readonly StudyCard[]
-  readonly world: ProseWorld
+  readonly world: LessonContext
   /** Null until it is known: then no card has a stage. */
   readonly lab: LabDescription | null
 }

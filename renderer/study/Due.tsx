@@ -3,13 +3,13 @@ import { parseInline } from '../../app/note/parse-blocks.ts'
 import { plainText } from '../../app/note/parse-inline.ts'
 import { answeredToday } from '../../app/study/schedule.ts'
 import { titleOf } from '../catalogue/chapters.ts'
-import { keysOf } from '../commands/command-registry.ts'
+import { formatShortcut } from '../commands/command-registry.ts'
 import { Button } from '../controls/Button.tsx'
 import { NumberField } from '../controls/NumberField.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
 import { catalogueStore } from '../store/lab.ts'
-import { prefer, usePreference } from '../store/preferences.ts'
+import { updatePreferences, usePreference } from '../store/preferences.ts'
 import { saveForAnki } from './save-cards.ts'
 import { dueNow, loadStudy, startRound, studyStore } from './study.ts'
 import './study.css'
@@ -36,7 +36,7 @@ export function Due() {
         <>
           <p>{plainText(parseInline(first.question))}</p>
           <Button onClick={() => void startRound()}>
-            {t('study.answer')} <kbd>{keysOf('cards')}</kbd>
+            {t('study.answer')} <kbd>{formatShortcut('cards')}</kbd>
           </Button>
           <ByLab labs={due.map(({ lab }) => lab)} />
         </>
@@ -75,7 +75,7 @@ function Limit({ answered }: { answered: number }) {
         min={0}
         max={999}
         width={3}
-        onChange={(cardsADay) => prefer({ cardsADay })}
+        onChange={(cardsADay) => updatePreferences({ cardsADay })}
       />
       {t('study.aDay', { answered })}
       <span className="grow" />

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useState } from 'react'
 import type { StudyCard } from '../../app/contract/study.ts'
-import { keysOf } from '../commands/command-registry.ts'
+import { formatShortcut } from '../commands/command-registry.ts'
 import { Button } from '../controls/Button.tsx'
 import { Dialog } from '../controls/Dialog.tsx'
 import { useStore } from '../create-store.ts'
@@ -66,7 +66,7 @@ function Words({ draft, onClose }: { draft: StudyCard; onClose: () => void }) {
       </label>
       <footer>
         <Button weight="primary" type="submit" disabled={!isComplete}>
-          {t('study.keepTheCard')} <kbd>{keysOf('run')}</kbd>
+          {t('study.keepTheCard')} <kbd>{formatShortcut('run')}</kbd>
         </Button>
       </footer>
     </form>

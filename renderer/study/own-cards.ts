@@ -5,9 +5,9 @@ import { failuresOf } from '../current-run/failures.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
 import { measuredReason } from '../run-settings/threads-notice.ts'
-import { client, tell, tellFailure } from '../store/client.ts'
+import { client, showError, showNotice } from '../store/client.ts'
 import { scenarioNamed } from '../store/lab.ts'
-import { mine, pattern } from '../store/variant-files.ts'
+import { pattern, userVariant } from '../store/variant-files.ts'
 import { viewStore } from '../store/view.ts'
 import { loadStudy, studyStore } from './study.ts'
 
@@ -16,11 +16,11 @@ export function draftCard(failed?: CheckResult): void {
   const { result, spec, rows } = runStore.state
   const check = failed ?? failuresOf(result?.checks ?? [], rows)[0]?.check
   if (result === null || spec === null || check === undefined) {
-    tell(t('study.nothingFailedHereThat'))
+    showNotice(t('study.nothingFailedHereThat'))
     return
   }
   if (result.host === 'threads') {
-    tell(measuredReason())
+    showNotice(measuredReason())
     return
   }
   studyStore.set({ draft: cardOf(check) })
@@ -37,7 +37,7 @@ function cardOf(check: CheckResult): StudyCard {
   const event = cursorRow > 0 && cursorRow < broken ? cursorRow : Math.max(1, before)
   const { lab, variant, base = pattern, scenario, seed, history: _, host: __, ...rest } = spec
   const title = scenarioNamed(scenario)?.title ?? scenario
-  const shipped = variant === mine ? base : variant
+  const shipped = variant === userVariant ? base : variant
   const run: BrokenRun = { ...rest, variant: shipped, scenario, seed, event, check: check.name }
   const atMs = (reader.time(event) / 1_000).toFixed(3)
   const because = check.witness?.because ?? t('study.itDidNotHold')
@@ -54,9 +54,9 @@ export async function keepCard(card: StudyCard): Promise<void> {
   try {
     await client().keepCard(card)
     await loadStudy()
-    tell(t('study.theCardIsKept'))
+    showNotice(t('study.theCardIsKept'))
   } catch (error) {
-    tellFailure(error, 'cards')
+    showError(error, 'cards')
   }
 }
 
@@ -66,10 +66,10 @@ export async function removeCard({ lab, question }: StudyCard): Promise<void> {
     const { card } = await client().removeCard({ lab, question })
     await loadStudy()
     if (card === null) return
-    tell(t('study.theCardIsGone'), {
+    showNotice(t('study.theCardIsGone'), {
       action: { label: t('study.undo'), run: () => void keepCard(card) },
     })
   } catch (error) {
-    tellFailure(error, 'cards')
+    showError(error, 'cards')
   }
 }

@@ -12,7 +12,7 @@ import { createStore } from '../create-store.ts'
 import { followingStore } from '../current-run/follow-mode.ts'
 import { t } from '../i18n/translate.ts'
 import { showNotePart } from '../note/note-navigation.ts'
-import { client, tell, tellFailure } from '../store/client.ts'
+import { client, showError, showNotice } from '../store/client.ts'
 import { catalogueStore, labStore, openLab } from '../store/lab.ts'
 import { preferencesStore } from '../store/preferences.ts'
 
@@ -44,7 +44,7 @@ export async function loadStudy(): Promise<void> {
   try {
     studyStore.set(await client().study())
   } catch (error) {
-    tellFailure(error, 'cards')
+    showError(error, 'cards')
   }
 }
 
@@ -68,7 +68,7 @@ export function nextFor(card: StudyCard): Record<Grade, number> {
 export async function startRound(lab: string | null = null): Promise<void> {
   if (studyStore.get().cards === null) await loadStudy()
   if (dueNow(lab).length === 0) {
-    tell(t('study.noCardIsDue'), { topic: 'cards' })
+    showNotice(t('study.noCardIsDue'), { topic: 'cards' })
     return
   }
   // Who wants to be asked gives the stage to the cards.
@@ -102,7 +102,7 @@ export async function grade({ lab, question }: StudyCard, said: Grade): Promise<
   studyStore.set({ reviews: [...reviews, review] })
   client()
     .addReview(review)
-    .catch((error) => tellFailure(error, 'cards'))
+    .catch((error) => showError(error, 'cards'))
   if (round !== null) await ask(round.lab, round.done + 1)
 }
 

@@ -1,4 +1,4 @@
-import { keysOf } from '../commands/command-registry.ts'
+import { formatShortcut } from '../commands/command-registry.ts'
 import { Button } from '../controls/Button.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
@@ -15,7 +15,7 @@ export function SearchButton() {
     <Button
       icon="hunt"
       tip={t('search.searchForWhatBreaks')}
-      keys={keysOf('search')}
+      keys={formatShortcut('search')}
       aria-label={t('search.searchForWhatBreaks')}
       onClick={() => viewStore.set({ dialog: 'search' })}
     >

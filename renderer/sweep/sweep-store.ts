@@ -7,7 +7,7 @@ import { createStore } from '../create-store.ts'
 import { nextRun, showRun } from '../run-settings/actions.ts'
 import { client } from '../store/client.ts'
 import { flushEdits } from '../store/lab.ts'
-import { signatureOf } from '../store/settings.ts'
+import { runCacheKey } from '../store/settings.ts'
 import { viewStore } from '../store/view.ts'
 
 /** What the reader chose to vary. */
@@ -113,7 +113,7 @@ export function sweepOf(
 /** Whether the next run is of what was searched, apart from seed and faults: those are varied. */
 export function isOf(asked: Params<'startSweep'>, next: Params<'startRun'> | null): boolean {
   const varied = { seed: 0, faults: [], withoutScenarioFaults: false, host: undefined }
-  const made = (run: Params<'startRun'>) => signatureOf({ ...run, ...varied })
+  const made = (run: Params<'startRun'>) => runCacheKey({ ...run, ...varied })
   return next !== null && made({ ...asked, history: true }) === made(next)
 }
 

@@ -1,4 +1,4 @@
-import { keysOf } from '../commands/command-registry.ts'
+import { formatShortcut } from '../commands/command-registry.ts'
 import { useStore } from '../create-store.ts'
 import type { RunState } from '../current-run/run-state.ts'
 import { useRun } from '../current-run/use-run.ts'
@@ -16,7 +16,7 @@ export function PressRun() {
     <p>
       {isOn
         ? t('instrument.itComesWithThe')
-        : t('instrument.pressRun', { keys: keysOf('run') ?? '' })}
+        : t('instrument.pressRun', { keys: formatShortcut('run') ?? '' })}
     </p>
   )
 }

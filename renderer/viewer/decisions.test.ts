@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { MetricSeries } from '../../app/trace/format.ts'
-import { RowsAt } from '../../app/trace/indexes/table-history.ts'
+import { TableHistory } from '../../app/trace/indexes/table-history.ts'
 import { timeMapOf } from '../../app/trace/time-map.ts'
 import { firstFor } from '../controls/virtual-scroll.ts'
 import { chartsOf, withOther } from './charts/specs.ts'
@@ -75,7 +75,7 @@ test('table window: rows around what changed, with what they were', () => {
   const rows = Array.from({ length: 20 }, (_, i) => [`o-${i}`, '0'])
   const shape = { service: 'order', table: 'orders', columns: ['id', 'n'], key: [0], rows }
   const change = { event: 5, service: 'order', table: 'orders' }
-  const tables = new RowsAt(
+  const tables = new TableHistory(
     [shape],
     [
       { ...change, op: 'update', before: ['o-10', '0'], after: ['o-10', '7'] },

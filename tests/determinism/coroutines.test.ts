@@ -9,15 +9,18 @@ import { defaultLimits } from '../../app/protocol/limits.ts'
 import type { RunSpec } from '../../app/protocol/run.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import { isProblem } from '../../workers/simulation/compile-lab.ts'
-import { Host, sha256 } from '../../workers/simulation/simulation-runner.ts'
+import { SimulationRunner, sha256 } from '../../workers/simulation/simulation-runner.ts'
 import { build } from '../support/build.ts'
 import { root } from '../support/source-files.ts'
 
 const out = (...parts: string[]) => path.join(root, 'out', ...parts)
-let host: Host
+let host: SimulationRunner
 beforeAll(() => {
   build()
-  host = new Host({ realm: out('workers', 'realm.js'), image: out('postgres', 'image.tar') })
+  host = new SimulationRunner({
+    realm: out('workers', 'realm.js'),
+    image: out('postgres', 'image.tar'),
+  })
 })
 
 /** What handlers are put together from: `aside` has microtasks of its own. */

@@ -12,7 +12,7 @@ import { databasesOf } from '../../app/runtime/realm-api.ts'
 import type { Recording } from '../../app/runtime/run-inputs.ts'
 import { labIds, readLabFiles } from '../../workers/read-labs.ts'
 import { definitionOf, isProblem } from '../../workers/simulation/compile-lab.ts'
-import { Host, sha256 } from '../../workers/simulation/simulation-runner.ts'
+import { SimulationRunner, sha256 } from '../../workers/simulation/simulation-runner.ts'
 import { canRun, serversOver } from '../fixtures/server.ts'
 import { type Asked, keyOf, type LabPrints, type Prints, runsOf } from './runs.ts'
 
@@ -38,7 +38,7 @@ const patterns = path.join(root, 'patterns')
 const out = (...parts: string[]) => path.join(root, 'out', ...parts)
 
 async function printsOf(request: Request): Promise<Prints> {
-  const host = new Host({
+  const host = new SimulationRunner({
     realm: out('workers', 'realm.js'),
     image: out('postgres', 'image.bin'),
     servers: serversOver(out()),
@@ -67,7 +67,7 @@ function shippedOf(lab: LabFiles, asked: readonly Asked[]): string {
   return variants.map((variant) => shippedDigest(lab, variant)).join(' ')
 }
 
-async function fingerprint(host: Host, lab: LabFiles, asked: Asked, request: Request) {
+async function fingerprint(host: SimulationRunner, lab: LabFiles, asked: Asked, request: Request) {
   const { variant, scenario, seed } = asked
   const spec: RunSpec = { lab, variant, scenario, seed, knobs: {} }
   const name = `${lab.id} ${keyOf(asked)}`

@@ -14,7 +14,7 @@ import type { Recording } from '../../app/runtime/run-inputs.ts'
 import { Database } from '../../workers/postgres/embedded/database.ts'
 import { labIds, readLabFiles } from '../../workers/read-labs.ts'
 import { definitionOf, isProblem } from '../../workers/simulation/compile-lab.ts'
-import { Host, sha256 } from '../../workers/simulation/simulation-runner.ts'
+import { SimulationRunner, sha256 } from '../../workers/simulation/simulation-runner.ts'
 import { serversOver } from '../fixtures/server.ts'
 import { build } from '../support/build.ts'
 import { root } from '../support/source-files.ts'
@@ -25,7 +25,7 @@ const labs = new Map(labIds(patterns).map((id) => [id, readLabFiles(patterns, id
 const out = (...parts: string[]) => path.join(root, 'out', ...parts)
 const timeout = 240_000
 
-let host: Host
+let host: SimulationRunner
 beforeAll(() => {
   build()
   host = openHost()
@@ -33,7 +33,7 @@ beforeAll(() => {
 afterEach(() => vi.restoreAllMocks())
 
 const openHost = () =>
-  new Host({
+  new SimulationRunner({
     realm: out('workers', 'realm.js'),
     image: out('postgres', 'image.bin'),
     servers: serversOver(out()),
@@ -64,7 +64,7 @@ function recording(): Recording {
 }
 
 /** Fingerprint of a run in this process. */
-async function fingerprint(asked: Asked, on: Host = host): Promise<string> {
+async function fingerprint(asked: Asked, on: SimulationRunner = host): Promise<string> {
   const prepared = await on.prepare(specOf(asked))
   if (isProblem(prepared)) throw new Error(`${nameOf(asked)}: ${prepared.message}`)
   const ready = await on.begin(prepared, recording())

@@ -10,11 +10,11 @@ import { Recorder } from '../../app/engine/recording/recorder.ts'
 import type { Hash } from '../../app/engine/recording/recorder-types.ts'
 import { Simulation } from '../../app/engine/simulation.ts'
 import type { Plan } from '../../app/engine/simulation-config.ts'
-import type { Run } from '../../app/engine/simulation-context.ts'
+import type { SimulationContext } from '../../app/engine/simulation-context.ts'
 import { defaultLimits, type Limits } from '../../app/protocol/limits.ts'
 import { allWords, makeWords } from '../../app/runtime/sdk/create-sdk.ts'
 import type { Fault, LinkSpec, Load } from '../../app/sdk/orrery.d.ts'
-import { Kind, type KindName } from '../../app/trace/format.ts'
+import { EventKind, type KindName } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
 import { laneWidthOf, rowText } from '../../app/trace/text/format-trace.ts'
 
@@ -46,7 +46,7 @@ export interface Setup {
   readonly header?: Float64Array
   readonly budgets?: Plan['budgets']
   /** Makes the databases the services name; default none. */
-  readonly databases?: ((sim: Run) => Databases) | null
+  readonly databases?: ((sim: SimulationContext) => Databases) | null
 }
 /** A service with more than its code. */
 export interface ServiceSetup {
@@ -169,19 +169,20 @@ export async function run(setup: Setup): Promise<Ran> {
   await advance(sim)
   const trace = readerOf(sim)
   const text = (...kinds: KindName[]) => {
-    const wanted = new Set<number>(kinds.map((kind) => Kind[kind]))
+    const wanted = new Set<number>(kinds.map((kind) => EventKind[kind]))
     const width = laneWidthOf(trace, 0)
     const lines: string[] = []
     for (let row = 1; row <= trace.count; row++) {
       const kind = trace.kind(row)
-      if (kinds.length === 0 ? kind !== Kind.ready : wanted.has(kind))
+      if (kinds.length === 0 ? kind !== EventKind.ready : wanted.has(kind))
         lines.push(rowText(trace, row, width).trimStart())
     }
     return `\n${lines.join('\n')}\n`
   }
   const logged: string[] = []
   for (let row = 1; row <= trace.count; row++) {
-    if (trace.kind(row) === Kind.log) logged.push(`${trace.time(row) / 1000} ${trace.payload(row)}`)
+    if (trace.kind(row) === EventKind.log)
+      logged.push(`${trace.time(row) / 1000} ${trace.payload(row)}`)
   }
   return { sim, trace, fingerprint: sim.recorder.fingerprint(), text, logged }
 }

@@ -3,7 +3,7 @@
  * answering to rows before it. Most are of no run there could be; their writers must stand that.
  */
 import fc from 'fast-check'
-import { Kind, type KindName } from '../../app/trace/format.ts'
+import { EventKind, type KindName } from '../../app/trace/format.ts'
 import { TraceWriter } from '../fixtures/trace.ts'
 
 const lanes = ['', 'shop', 'broker', 'order#1', 'order#2', 'stock'] as const
@@ -17,7 +17,7 @@ const payloads = [
 ]
 
 const draft = fc.record({
-  kind: fc.constantFrom(...(Object.keys(Kind) as KindName[])),
+  kind: fc.constantFrom(...(Object.keys(EventKind) as KindName[])),
   gapUs: fc.nat(3),
   lane: fc.constantFrom(...lanes),
   peer: fc.constantFrom(...lanes),

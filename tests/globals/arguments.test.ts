@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { Random } from '../../app/engine/random.ts'
 import type { LabFiles, RunSpec } from '../../app/protocol/run.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
-import { Kind } from '../../app/trace/format.ts'
+import { EventKind } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
 import { serviceWords } from '../../workers/compile/sdk-exports.ts'
 import { build, realSupervisor } from '../support/build.ts'
@@ -48,7 +48,7 @@ async function runService(code: string, host: RunSpec['host'] = 'simulation') {
   const { result } = await work.done
   const logs: string[] = []
   for (let row = 1; row <= trace.count; row++) {
-    if (trace.kind(row) === Kind.log) logs.push(String(trace.payload(row)))
+    if (trace.kind(row) === EventKind.log) logs.push(String(trace.payload(row)))
   }
   return { result, logs }
 }

@@ -1,7 +1,7 @@
 /** What services say when they are run: code in, lines of the log out. */
-import type { LabFiles, Problem, Remark } from '../../app/protocol/run.ts'
+import type { LabFiles, Problem, RunWarning } from '../../app/protocol/run.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
-import { Kind } from '../../app/trace/format.ts'
+import { EventKind } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
 
 const lab: LabFiles = {
@@ -34,7 +34,7 @@ export interface Said {
   readonly second: readonly string[]
   readonly error: Problem | null
   readonly fingerprint: string
-  readonly remarks: readonly Remark[]
+  readonly remarks: readonly RunWarning[]
 }
 
 /** Runs two services, each called twice at `go` if it has that. */
@@ -52,7 +52,7 @@ export async function said(
   const { error, fingerprint, remarks } = (await work.done).result
   const lines = { first: [] as string[], second: [] as string[] }
   for (let row = 1; row <= trace.count; row++) {
-    if (trace.kind(row) !== Kind.log) continue
+    if (trace.kind(row) !== EventKind.log) continue
     const lane = trace.lane(trace.instance(row)).name as keyof typeof lines
     lines[lane].push(String(trace.payload(row)))
   }

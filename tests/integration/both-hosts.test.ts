@@ -3,7 +3,7 @@ import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { RunSpec } from '../../app/protocol/run.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
-import { Kind } from '../../app/trace/format.ts'
+import { EventKind } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { build, realSupervisor } from '../support/build.ts'
@@ -31,7 +31,7 @@ async function told(host: RunSpec['host'] & string) {
   }).done
   const said: unknown[] = []
   for (let row = 1; row <= trace.count; row++) {
-    if (trace.kind(row) === Kind.log) said.push(trace.payload(row))
+    if (trace.kind(row) === EventKind.log) said.push(trace.payload(row))
   }
   const checks = result.checks.map(({ held, witness }) => (held ? 'held' : witness?.because))
   return { said, checks, error: result.error?.message }

@@ -9,12 +9,12 @@ import { defaultLimits } from '../../app/protocol/limits.ts'
 import type { RunSpec } from '../../app/protocol/run.ts'
 import type { Recording } from '../../app/runtime/run-inputs.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
-import { Kind } from '../../app/trace/format.ts'
+import { EventKind } from '../../app/trace/format.ts'
 import { Messages } from '../../app/trace/indexes/link-messages.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { isProblem } from '../../workers/simulation/compile-lab.ts'
-import { Host, sha256 } from '../../workers/simulation/simulation-runner.ts'
+import { SimulationRunner, sha256 } from '../../workers/simulation/simulation-runner.ts'
 import { build } from '../support/build.ts'
 import { root } from '../support/source-files.ts'
 
@@ -28,11 +28,14 @@ const stories = [
   ['circuit-breaker', 'pattern', 'outage'],
 ] as const
 
-let host: Host
+let host: SimulationRunner
 beforeAll(() => {
   build()
   const out = (...parts: string[]) => path.join(root, 'out', ...parts)
-  host = new Host({ realm: out('workers', 'realm.js'), image: out('postgres', 'image.bin') })
+  host = new SimulationRunner({
+    realm: out('workers', 'realm.js'),
+    image: out('postgres', 'image.bin'),
+  })
 })
 
 function recording(): Recording {
@@ -94,9 +97,11 @@ test.for(stories)('branches: %s %s %s', async ([id, variant, scenario]) => {
     if (fault.kind !== 'deliver') {
       parted++
       // What befalls the message is told in the very next row: it was that message.
-      const told = { drop: Kind.drop, duplicate: Kind.duplicate, delay: Kind.delay }[fault.kind]
+      const told = { drop: EventKind.drop, duplicate: EventKind.duplicate, delay: EventKind.delay }[
+        fault.kind
+      ]
       // A request that arrived at the door must be sent first.
-      const fate = trace.kind(row) === Kind.arrive ? after + 2 : after + 1
+      const fate = trace.kind(row) === EventKind.arrive ? after + 2 : after + 1
       expect([row, fault, other.kind(fate)]).toEqual([row, fault, told])
       const [from, to] = [other.instance(fate), other.peer(fate)].map(
         (lane) => other.lane(lane).name,
@@ -111,7 +116,7 @@ test('branches: every message that a run shows as late comes in time when asked'
   const lab = readLabFiles(path.join(root, 'patterns'), 'delivery-semantics')
   const spec: RunSpec = { lab, variant: 'pattern', scenario: 'lost-answers', seed: 7, knobs: {} }
   const { trace, messages } = await made(spec)
-  const late = rowsOf(trace, (row) => trace.kind(row) === Kind.delay, 3)
+  const late = rowsOf(trace, (row) => trace.kind(row) === EventKind.delay, 3)
   expect(late).toHaveLength(3)
   for (const row of late) {
     const { after, ...message } = messages.at(row)!

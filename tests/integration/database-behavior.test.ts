@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { warnings } from '../../app/postgres/sql/sql-warnings.ts'
 import type { RunSpec } from '../../app/protocol/run.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
-import { Kind } from '../../app/trace/format.ts'
+import { EventKind } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
 import { programs } from '../fixtures/server.ts'
 import { build, realSupervisor } from '../support/build.ts'
@@ -71,7 +71,7 @@ export default [always('The run ends', () => undefined)]`,
   expect(result.error).toBeNull()
   const logs: string[] = []
   for (let row = 1; row <= trace.count; row++) {
-    if (trace.kind(row) === Kind.log) logs.push(String(trace.payload(row)))
+    if (trace.kind(row) === EventKind.log) logs.push(String(trace.payload(row)))
   }
   const remarks = result.remarks.map(({ line, message }) => [line, message])
   return { logs, remarks, values: result.tables.shop?.t?.map((row) => (row as { v: number }).v) }

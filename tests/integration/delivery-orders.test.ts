@@ -9,7 +9,7 @@ import { Random } from '../../app/engine/random.ts'
 import type { Simulation } from '../../app/engine/simulation.ts'
 import type { Fault, LinkSpec, Load } from '../../app/sdk/orrery.d.ts'
 import { OrderSource } from '../../app/sweep/delivery-orders.ts'
-import { Kind } from '../../app/trace/format.ts'
+import { EventKind } from '../../app/trace/format.ts'
 import { advance, type Code, once, readerOf, type Setup, simulationOf } from '../engine/harness.ts'
 
 const links: LinkSpec[] = [{ from: '*', to: '*', latencyMs: 1 }]
@@ -114,11 +114,11 @@ function arrivals(sim: Simulation): Arrival[] {
   const found: Arrival[] = []
   for (let row = 1; row <= trace.count; row++) {
     const [from, to] = [trace.lane(trace.instance(row)).name, trace.lane(trace.peer(row)).name]
-    if (trace.kind(row) === Kind.send) {
+    if (trace.kind(row) === EventKind.send) {
       const nth = (sent.get(`${from} ${to}`) ?? 0) + 1
       sent.set(`${from} ${to}`, nth)
       numbers.set(row, nth)
-    } else if (trace.kind(row) === Kind.receive) {
+    } else if (trace.kind(row) === EventKind.receive) {
       const nth = numbers.get(trace.parent(row))!
       found.push({ from: to, to: from, nth, us: trace.time(row) })
     }

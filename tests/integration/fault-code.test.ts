@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { fault as faultSchema } from '../../app/protocol/schemas.ts'
-import { labWords } from '../../app/runtime/sdk/lab-builders.ts'
+import { labBuilders } from '../../app/runtime/sdk/lab-builders.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import { faultCode, faultsCode } from '../../renderer/run-settings/fault-code.ts'
 
@@ -56,9 +56,9 @@ const byKind: Record<Fault['kind'], fc.Arbitrary<Fault>> = {
 
 /** What a lab's author would get from the text. */
 function evaluated(code: string): Fault[] {
-  const names = Object.keys(labWords)
+  const names = Object.keys(labBuilders)
   const make = new Function(...names, `"use strict"; return { ${code} }.faults`)
-  return make(...names.map((word) => labWords[word]))
+  return make(...names.map((word) => labBuilders[word]))
 }
 /** Without the differences no reader of a fault can see. */
 const plain = (fault: Fault) => JSON.parse(JSON.stringify(fault))

@@ -5,7 +5,7 @@ import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { editedFiles } from '../../app/exercise/edits.ts'
 import { servicesOf } from '../../app/lab/lab-files.ts'
-import type { Attempt } from '../../app/protocol/exercise.ts'
+import type { ExerciseSubmission } from '../../app/protocol/exercise.ts'
 import type { Exercise } from '../../app/sdk/orrery.d.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
@@ -29,7 +29,7 @@ beforeAll(async () => {
 })
 afterAll(() => supervisor.close())
 
-const judge = async (more: Partial<Attempt> = {}) =>
+const judge = async (more: Partial<ExerciseSubmission> = {}) =>
   (await supervisor.judge({ lab, exercise, code, ...more }).done).verdict
 
 test('judging: the run that speaks against an answer can be made again, to the event', async () => {

@@ -8,9 +8,9 @@ import { chmodSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync }
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
-import type { Done, LabFiles, RunSpec } from '../../app/protocol/run.ts'
+import type { LabFiles, RunDoneReport, RunSpec } from '../../app/protocol/run.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
-import { Kind } from '../../app/trace/format.ts'
+import { EventKind } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
 import { labOf, type Meeting, meetings } from '../fixtures/schedules.ts'
 import { programs } from '../fixtures/server.ts'
@@ -33,7 +33,7 @@ const specOf = (lab: LabFiles, more: Partial<RunSpec> = {}): RunSpec => {
 }
 
 /** A run, and what it logged. */
-async function met(spec: RunSpec): Promise<{ done: Done; logged: string[] }> {
+async function met(spec: RunSpec): Promise<{ done: RunDoneReport; logged: string[] }> {
   const trace = new TraceReader()
   const done = await supervisor.run(spec, (report) => {
     if (report.type === 'trace') trace.append(report)
@@ -41,7 +41,7 @@ async function met(spec: RunSpec): Promise<{ done: Done; logged: string[] }> {
   expect(done.result.error).toBeNull()
   const logged: string[] = []
   for (let row = 1; row <= trace.count; row++) {
-    if (trace.kind(row) === Kind.log) logged.push(String(trace.payload(row)))
+    if (trace.kind(row) === EventKind.log) logged.push(String(trace.payload(row)))
   }
   return { done, logged }
 }

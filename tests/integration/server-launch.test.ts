@@ -12,7 +12,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { superuser } from '../../workers/postgres/server/accounts.ts'
-import { Line } from '../../workers/postgres/server/connection.ts'
+import { SocketConnection } from '../../workers/postgres/server/connection.ts'
 import { launch, type Place } from '../../workers/postgres/server/launch.ts'
 import { programs } from '../fixtures/server.ts'
 
@@ -27,7 +27,7 @@ describe.skipIf(programs === null)('server launch', () => {
   async function query(sql: string, place: Partial<Place> = {}): Promise<string | undefined> {
     const server = await launch({ programs: programs!, temporary, cache, ...place })
     try {
-      const line = await Line.open(server.address, superuser)
+      const line = await SocketConnection.open(server.address, superuser)
       const [value] = await line.ask(sql)
       line.close()
       return value

@@ -4,10 +4,10 @@
  */
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
-import type { Done, LabFiles, RunSpec } from '../../app/protocol/run.ts'
+import type { LabFiles, RunDoneReport, RunSpec } from '../../app/protocol/run.ts'
 import type { SqlAnswer, SqlQuestion } from '../../app/protocol/sql-query.ts'
 import { createSupervisor, type Supervisor } from '../../app/supervisor/supervisor.ts'
-import { RowsAt } from '../../app/trace/indexes/table-history.ts'
+import { TableHistory } from '../../app/trace/indexes/table-history.ts'
 import { nodeFork, realClock } from '../../workers/fork-lab-process.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { build } from '../support/build.ts'
@@ -56,8 +56,8 @@ const sorted = (rows: readonly (readonly (string | null)[])[]) =>
 type Ask = (question: Partial<SqlQuestion>) => Promise<SqlAnswer>
 
 /** Compares every table at an event with what the committed row changes make of it. */
-async function compare(done: Done, ask: Ask, event: number): Promise<void> {
-  const history = new RowsAt(done.shapes, done.changes)
+async function compare(done: RunDoneReport, ask: Ask, event: number): Promise<void> {
+  const history = new TableHistory(done.shapes, done.changes)
   while (history.left > 0) history.extend(10_000)
   for (const { service, table, columns, slots } of history.seek(event)) {
     const names = columns.map((column) => `"${column}"`).join(', ')

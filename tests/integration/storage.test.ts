@@ -1,10 +1,10 @@
 /** Databases that fail, and disks of an instance's own, through real lab processes. */
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import type { Done, LabFiles, RunSpec } from '../../app/protocol/run.ts'
+import type { LabFiles, RunDoneReport, RunSpec } from '../../app/protocol/run.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
-import { Kind } from '../../app/trace/format.ts'
-import { RowsAt } from '../../app/trace/indexes/table-history.ts'
+import { EventKind } from '../../app/trace/format.ts'
+import { TableHistory } from '../../app/trace/indexes/table-history.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
 import { build, realSupervisor } from '../support/build.ts'
 
@@ -43,7 +43,7 @@ const lab = (service: string, more = ''): LabFiles => ({
 })
 
 interface Ran {
-  readonly done: Done
+  readonly done: RunDoneReport
   readonly spec: RunSpec
   readonly logged: readonly string[]
 }
@@ -57,7 +57,7 @@ async function run(files: LabFiles, faults: readonly Fault[], history = true): P
   }).done
   const logged: string[] = []
   for (let row = 1; row <= trace.count; row++) {
-    if (trace.kind(row) === Kind.log) logged.push(String(trace.payload(row)))
+    if (trace.kind(row) === EventKind.log) logged.push(String(trace.payload(row)))
   }
   return { done, spec, logged }
 }
@@ -67,7 +67,7 @@ const numbers = ({ done }: Ran, owner: string) =>
 
 /** The rows at an instant, as the history has them and as Postgres answers. */
 async function at({ done, spec }: Ran, service: string, event: number) {
-  const history = new RowsAt(done.shapes, done.changes)
+  const history = new TableHistory(done.shapes, done.changes)
   history.extend(Number.POSITIVE_INFINITY)
   const table = history.seek(event).find((one) => one.service === service)!
   const told = table.slots.flatMap((cells) => (cells ? [cells.join(' ')] : []))

@@ -1,7 +1,7 @@
 /** Small labs that could tell a sweep from a single run. Each must give one result in both. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { RunSpec } from '../../app/protocol/run.ts'
-import type { Host } from '../../workers/simulation/simulation-runner.ts'
+import type { SimulationRunner } from '../../workers/simulation/simulation-runner.ts'
 import { closeHost, observeRun, observeSweep, openHost } from '../fixtures/parity.ts'
 import { build } from '../support/build.ts'
 
@@ -122,7 +122,7 @@ const cases: readonly Case[] = [
   },
 ]
 
-let host: Host
+let host: SimulationRunner
 beforeAll(() => {
   build()
   host = openHost()

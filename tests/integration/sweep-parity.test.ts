@@ -6,7 +6,7 @@ import { databasesOf } from '../../app/runtime/realm-api.ts'
 import { Database } from '../../workers/postgres/embedded/database.ts'
 import { labIds, readLabFiles } from '../../workers/read-labs.ts'
 import { definitionOf, isProblem } from '../../workers/simulation/compile-lab.ts'
-import type { Host } from '../../workers/simulation/simulation-runner.ts'
+import type { SimulationRunner } from '../../workers/simulation/simulation-runner.ts'
 import {
   closeHost,
   type Observation,
@@ -26,8 +26,8 @@ const labs = labIds(patterns).map((id) => readLabFiles(patterns, id))
 const declaresDatabase = ({ files }: LabFiles): boolean => /\bdatabase:/.test(files['lab.ts']!)
 
 /** The two hosts share no realm and no database, so neither can hide the other's leftover state. */
-let sweepHost: Host
-let runHost: Host
+let sweepHost: SimulationRunner
+let runHost: SimulationRunner
 beforeAll(() => {
   build()
   sweepHost = openHost()

@@ -1,7 +1,7 @@
 /** What a lab process does before it is asked, and gives back when nobody asks. */
 import path from 'node:path'
 import { beforeAll, expect, test, vi } from 'vitest'
-import { Host } from '../../workers/simulation/simulation-runner.ts'
+import { SimulationRunner } from '../../workers/simulation/simulation-runner.ts'
 import { Readiness } from '../../workers/simulation/warm-up.ts'
 import { build, realSupervisor } from '../support/build.ts'
 import { root } from '../support/source-files.ts'
@@ -24,7 +24,10 @@ beforeAll(build, timeout)
 test('readiness: who asks waits for one step at most, and what is unused is given back', {
   timeout,
 }, async () => {
-  const host = new Host({ realm: out('workers', 'realm.js'), image: out('postgres', 'image.bin') })
+  const host = new SimulationRunner({
+    realm: out('workers', 'realm.js'),
+    image: out('postgres', 'image.bin'),
+  })
   let working = Promise.resolve()
   const inTurn = (task: () => Promise<void>) => {
     working = working.then(task)
@@ -48,7 +51,10 @@ test('readiness: who asks waits for one step at most, and what is unused is give
 })
 
 test('readiness: what fails ahead of time harms nobody who asks later', { timeout }, async () => {
-  const host = new Host({ realm: out('workers', 'realm.js'), image: out('postgres', 'image.tar') })
+  const host = new SimulationRunner({
+    realm: out('workers', 'realm.js'),
+    image: out('postgres', 'image.tar'),
+  })
   vi.spyOn(host.pool, 'warm').mockRejectedValue(new Error('no room'))
   const said = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
   await new Readiness(host, (task) => task()).asked()

@@ -2,9 +2,9 @@
 import { chmodSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import type { Done, RunSpec } from '../../app/protocol/run.ts'
+import type { RunDoneReport, RunSpec } from '../../app/protocol/run.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
-import { Kind } from '../../app/trace/format.ts'
+import { EventKind } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
 
 /** A temporary folder with one marker file. Lab code must not read the file or add another. */
@@ -33,12 +33,12 @@ export class MarkerFolder {
 export async function runWithLog(
   supervisor: Supervisor,
   spec: RunSpec,
-): Promise<{ done: Done; logged: string[] }> {
+): Promise<{ done: RunDoneReport; logged: string[] }> {
   const trace = new TraceReader()
   const done = await supervisor.run(spec, (report) => {
     if (report.type === 'trace') trace.append(report)
   }).done
   const rows = Array.from({ length: trace.count }, (_, i) => i + 1)
-  const logs = rows.filter((row) => trace.kind(row) === Kind.log)
+  const logs = rows.filter((row) => trace.kind(row) === EventKind.log)
   return { done, logged: logs.map((row) => String(trace.payload(row))) }
 }

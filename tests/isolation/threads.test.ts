@@ -4,9 +4,9 @@
  * long anything took: only that it ended, and how.
  */
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import type { Done, LabFiles, RunSpec } from '../../app/protocol/run.ts'
+import type { LabFiles, RunDoneReport, RunSpec } from '../../app/protocol/run.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
-import { Kind } from '../../app/trace/format.ts'
+import { EventKind } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
 import { build, realSupervisor } from '../support/build.ts'
 import { attacks } from './attacks.ts'
@@ -155,7 +155,7 @@ beforeAll(async () => {
 afterAll(() => supervisor.close())
 
 interface Run {
-  readonly done: Done
+  readonly done: RunDoneReport
   readonly trace: TraceReader
 }
 async function runOf(asked: RunSpec): Promise<Run> {
@@ -260,16 +260,16 @@ test('hostile threads: a crash between commit and publish, and a restart', {
   expect(done.result.error).toBeNull()
   const rows = (kind: number) =>
     Array.from({ length: trace.count }, (_, i) => i + 1).filter((row) => trace.kind(row) === kind)
-  const crashes = rows(Kind.crash)
+  const crashes = rows(EventKind.crash)
   expect(crashes.map((row) => trace.payload(row))).toEqual(['after query 2'])
   // It is ready three times: the two services, and the one again.
-  expect(rows(Kind.restart).map((row) => trace.parent(row))).toEqual(crashes)
-  expect(rows(Kind.ready).length).toBe(3)
+  expect(rows(EventKind.restart).map((row) => trace.parent(row))).toEqual(crashes)
+  expect(rows(EventKind.ready).length).toBe(3)
   // The database kept what was committed; the caller lost its answer. Whether the third call finds
   // the new life is a matter of the machine's speed.
   const kept = (done.result.tables.target?.hits ?? []) as { id: number }[]
   expect(kept.slice(0, 2).map(({ id }) => id)).toEqual([1, 2])
-  const codes = rows(Kind.reject).map((row) => (trace.payload(row) as { code: string }).code)
+  const codes = rows(EventKind.reject).map((row) => (trace.payload(row) as { code: string }).code)
   expect(codes[0]).toBe('lost')
   expectInOrder(trace)
 })

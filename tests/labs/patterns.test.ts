@@ -6,7 +6,7 @@ import { folderProblems, servicesOf, variantsOf } from '../../app/lab/lab-files.
 import { codeFootnotes, type Note, parseNote } from '../../app/lab/parse-note.ts'
 import { parseCard } from '../../app/note/parse-blocks.ts'
 import { type MakeRun, runsOf } from '../../app/note/run-cache.ts'
-import { type Proof, provedCards, provedNote } from '../../app/note/verify-note.ts'
+import { type NoteAssertion, provedCards, provedNote } from '../../app/note/verify-note.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { type CheckResult, isViolated, type RunSpec } from '../../app/protocol/run.ts'
 import type { SweepResult, SweepSpec } from '../../app/protocol/sweep.ts'
@@ -51,7 +51,7 @@ function told(checks: readonly CheckResult[], which: (check: CheckResult) => boo
     .map(({ kind, name, witness }) => `${kind} ${name}: ${witness?.because}`)
 }
 
-function wrongIn(file: string, proofs: readonly Proof[]): string[] {
+function wrongIn(file: string, proofs: readonly NoteAssertion[]): string[] {
   return proofs.flatMap(({ line, problem }) => (problem ? [`${file}:${line} ${problem}`] : []))
 }
 

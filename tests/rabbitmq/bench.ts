@@ -4,7 +4,7 @@ import { BrokerCore } from '../../app/engine/broker/broker-core.ts'
 import { Refusal } from '../../app/engine/broker/broker-error.ts'
 import { deadSuffix } from '../../app/engine/broker/consumer-dispatch.ts'
 import { type Declaration, declare } from '../../app/engine/broker/declarations.ts'
-import type { Consumer, Delivery, Stored } from '../../app/engine/broker/queue-types.ts'
+import type { Consumer, Delivery, QueuedMessage } from '../../app/engine/broker/queue-types.ts'
 
 const noLimit = Number.POSITIVE_INFINITY
 
@@ -132,7 +132,7 @@ export function refusal(attempt: () => unknown): string {
 }
 
 /** A message for `q`, or another queue. */
-export function messageOf(id: string, payload: string, name = 'q'): Stored {
+export function messageOf(id: string, payload: string, name = 'q'): QueuedMessage {
   const nothing = { key: undefined, publishedAt: 0, span: 0, request: 0, died: undefined }
   return { id, name, payload, attempts: 0, place: 0, ...nothing }
 }

@@ -1,7 +1,7 @@
 /** The real Postgres behind the programs that query: one, put back to its snapshot for each. */
 
 import type { Databases } from '../../app/engine/database-port.ts'
-import type { Run } from '../../app/engine/simulation-context.ts'
+import type { SimulationContext } from '../../app/engine/simulation-context.ts'
 import type { PreparedDatabase } from '../../app/postgres/prepared-database.ts'
 import { SimulatedDatabases } from '../../app/postgres/simulated-databases.ts'
 import { prepareDatabase } from '../../app/runtime/realm-api.ts'
@@ -32,7 +32,7 @@ export class Postgres {
   }
 
   /** What the next program's simulation gets its databases from. */
-  fresh(seed: number): (sim: Run) => Databases {
+  fresh(seed: number): (sim: SimulationContext) => Databases {
     if (!this.#database.restore()) throw new Error('the database could not be restored')
     this.#database.reseed(seed)
     const { linkUs, ...costs } = prices

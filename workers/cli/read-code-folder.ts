@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { lostAt, textOfFile } from '../../app/formats/decode-text.ts'
 import { expandFileName, servicesOf } from '../../app/lab/lab-files.ts'
-import { instead, listed, nearest } from '../../app/lab/suggestions.ts'
+import { formatList, nearest, suggestAlternatives } from '../../app/lab/suggestions.ts'
 import type { LabFiles } from '../../app/protocol/run.ts'
 import { UsageError } from './args/usage-error.ts'
 
@@ -40,11 +40,13 @@ export function readCode(
   for (const { name, label } of unmatched) {
     const meant = name.endsWith('.ts') ? nearest(name, services) : undefined
     if (meant === undefined || sources.has(meant)) continue
-    throw new UsageError(`${lab.id} has no service file ${label}: ${instead(name, services)}`)
+    throw new UsageError(
+      `${lab.id} has no service file ${label}: ${suggestAlternatives(name, services)}`,
+    )
   }
   if (sources.size === 0) {
     throw new UsageError(
-      `${place} holds no service file of ${lab.id}: there are ${listed(services)}.`,
+      `${place} holds no service file of ${lab.id}: there are ${formatList(services)}.`,
     )
   }
   const code: Record<string, string> = {}
@@ -52,7 +54,7 @@ export function readCode(
   const isReported = (file: string) => !isSupportFile(file, Object.values(code))
   for (const { name, label } of unmatched) {
     if (!isReported(name)) continue
-    tell(`${label} is left out: it is no service of ${lab.id} (${listed(services)}).`)
+    tell(`${label} is left out: it is no service of ${lab.id} (${formatList(services)}).`)
   }
   for (const file of hasInner ? listSources(folder).filter(isReported) : []) {
     tell(`${file} is left out: only the files in ${inner} are used.`)
@@ -82,7 +84,7 @@ function chooseSources(
       for (const file of shared) tell(`${service} overrides ${file} for that service.`)
     } else if (shared.length > 1) {
       throw new UsageError(
-        `${listed(shared)} each supply ${service}. Keep that service in only one file name.`,
+        `${formatList(shared)} each supply ${service}. Keep that service in only one file name.`,
       )
     } else if (shared.length === 1) sources.set(service, shared[0]!)
   }

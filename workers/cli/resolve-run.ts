@@ -2,10 +2,10 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { parseNote } from '../../app/lab/parse-note.ts'
-import { instead, listed, nearest } from '../../app/lab/suggestions.ts'
+import { formatList, nearest, suggestAlternatives } from '../../app/lab/suggestions.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import type { LabFiles, Problem, RunSpec } from '../../app/protocol/run.ts'
-import type { Supervisor, Work } from '../../app/supervisor/supervisor.ts'
+import type { JobHandle, Supervisor } from '../../app/supervisor/supervisor.ts'
 import { labIds, readLabFiles } from '../read-labs.ts'
 import type { RunWords } from './args/request.ts'
 import { UsageError } from './args/usage-error.ts'
@@ -13,13 +13,13 @@ import type { Terminal } from './output/terminal.ts'
 import { readCode } from './read-code-folder.ts'
 
 /** What a command works with. */
-export interface Bench {
+export interface CommandContext {
   readonly terminal: Terminal
   readonly supervisor: Supervisor
   /** The labs' folder. */
   readonly folder: string
   /** Work that an interrupt stops. */
-  working(work: Work<unknown>): void
+  working(work: JobHandle<unknown>): void
 }
 
 /** A lab whose own files do not stand. */
@@ -44,7 +44,7 @@ type Knob = LabDescription['knobs'][number]
 
 /** Throws a {@link UsageError} for what the lab lacks, a {@link BrokenLab} if it does not stand. */
 export async function prepare(
-  { terminal, supervisor, folder }: Bench,
+  { terminal, supervisor, folder }: CommandContext,
   words: RunWords,
 ): Promise<Prepared> {
   const lab = findLab(folder, words.lab)
@@ -82,7 +82,7 @@ export function findLab(folder: string, id: string): LabFiles {
   if (/^[\w-]+$/.test(id) && existsSync(path.join(folder, id, 'lab.ts'))) {
     return readLabFiles(folder, id)
   }
-  throw new UsageError(`No lab is called "${id}": ${instead(id, ids)}`)
+  throw new UsageError(`No lab is called "${id}": ${suggestAlternatives(id, ids)}`)
 }
 
 /** Somebody who asks for a variant wants to see what it does: its own scenario, if it has one. */
@@ -95,7 +95,7 @@ export function defaultScenario(description: LabDescription, variant: string): s
 /** Throws a {@link UsageError} for a word that is not among the valid ones. */
 export function refuse(what: string, word: string, valid: readonly string[]): void {
   if (valid.includes(word)) return
-  throw new UsageError(`No ${what} is called "${word}": ${instead(word, valid)}`)
+  throw new UsageError(`No ${what} is called "${word}": ${suggestAlternatives(word, valid)}`)
 }
 
 function readKnobs(
@@ -128,4 +128,5 @@ function knobValue(knob: Knob, text: string): number | string {
   return value
 }
 
-const alternatives = (words: readonly string[]) => listed(words).replace(/ and (?=[^ ]*$)/, ' or ')
+const alternatives = (words: readonly string[]) =>
+  formatList(words).replace(/ and (?=[^ ]*$)/, ' or ')

@@ -10,7 +10,7 @@ import { eachChild } from './ast.ts'
 import { strangeCharacter } from './paste-errors.ts'
 import type { Names } from './scopes.ts'
 import { labWords, serviceWords } from './sdk-exports.ts'
-import type { Draft } from './source-file.ts'
+import type { SourceFile } from './source-file.ts'
 import {
   absentInLabs,
   absentMembers,
@@ -29,7 +29,7 @@ export const reservedNames: ReadonlySet<string> = new Set([
 ])
 
 /** Refuses every name of the file that could not mean what it seems to. */
-export function checkNames(draft: Draft, names: Names): void {
+export function checkNames(draft: SourceFile, names: Names): void {
   const reserved = (name: Identifier) => {
     const joiner = name.name.search(/[\u200C\u200D]/)
     // Allowed in names, and copied into them unseen: two names that look the same are not.
@@ -80,7 +80,7 @@ function usesOf(tree: AnyNode, free: ReadonlySet<AnyNode>) {
 }
 
 /** Why a name that nothing in the file declares is refused; null if it is an ordinary global. */
-function missing(draft: Draft, name: string, member = ''): string | null {
+function missing(draft: SourceFile, name: string, member = ''): string | null {
   const lab = draft.kind === 'lab'
   const exact = absentMembers.get(`${name}.${member}`)
   if (exact) return `\`${name}.${member}\` does not exist here; ${exact}`
@@ -106,7 +106,7 @@ function pathOf(node: AnyNode, free: ReadonlySet<AnyNode>): string {
 }
 
 /** Refuses calls of what a global has elsewhere and not here. To ask after it is fine. */
-function checkMembers(draft: Draft, free: ReadonlySet<AnyNode>): void {
+function checkMembers(draft: SourceFile, free: ReadonlySet<AnyNode>): void {
   const visit = (node: AnyNode) => {
     if (node.type === 'CallExpression' && !node.optional) {
       const { callee } = node
@@ -125,7 +125,7 @@ function checkMembers(draft: Draft, free: ReadonlySet<AnyNode>): void {
 }
 
 /** A lab is described without a run, so it has no clock and no dice. */
-function checkLabMembers(draft: Draft, free: ReadonlySet<AnyNode>): void {
+function checkLabMembers(draft: SourceFile, free: ReadonlySet<AnyNode>): void {
   const visit = (node: AnyNode) => {
     const name = node.type === 'MemberExpression' ? pathOf(node, free) : ''
     const advice = absentMembersInLabs.get(name)

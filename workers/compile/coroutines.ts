@@ -7,7 +7,7 @@ import type { AnyNode, ArrowFunctionExpression, CallExpression, Program } from '
 import { coroutineWords } from '../../app/protocol/compiled-module.ts'
 import { eachChild, type FunctionNode, isFunction } from './ast.ts'
 import type { Meaning } from './sdk-bindings.ts'
-import type { Draft } from './source-file.ts'
+import type { SourceFile } from './source-file.ts'
 
 /** What the one pass writes as generators. */
 export interface Coroutines {
@@ -41,7 +41,7 @@ export function findCoroutines(tree: Program, meaning: Meaning): Coroutines {
 }
 
 /** Makes an arrow what may yield; its body must be a block, or become one. */
-export function writeGenerator(draft: Draft, { start, params }: FunctionNode): void {
+export function writeGenerator(draft: SourceFile, { start, params }: FunctionNode): void {
   const { edits } = draft
   const [first] = params
   const isBare = first !== undefined && draft.after('(', start) > first.start

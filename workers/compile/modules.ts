@@ -11,7 +11,7 @@ import type {
 } from 'acorn'
 import type { Compiled } from '../../app/protocol/compiled-module.ts'
 import { labWords, sdkTypes, serviceWords } from './sdk-exports.ts'
-import type { Draft } from './source-file.ts'
+import type { SourceFile } from './source-file.ts'
 import { absentModules } from './unavailable-globals.ts'
 
 type Imports = { name: string; as: string }[]
@@ -32,7 +32,7 @@ const virtualGlobals: ReadonlySet<string> = new Set([
 ])
 
 /** Blanks the imports and answers what they name; anything but SDK words is refused. */
-export function takeImports(draft: Draft): Compiled['imports'] {
+export function takeImports(draft: SourceFile): Compiled['imports'] {
   const imports: Imports = []
   for (const statement of draft.tree.body) {
     if (statement.type !== 'ImportDeclaration') continue
@@ -43,11 +43,11 @@ export function takeImports(draft: Draft): Compiled['imports'] {
   return imports
 }
 
-function wordsOf(draft: Draft): string {
+function wordsOf(draft: SourceFile): string {
   return [...(draft.kind === 'service' ? serviceWords : labWords)].join(', ')
 }
 
-function refuseModule(draft: Draft, statement: ImportDeclaration): void {
+function refuseModule(draft: SourceFile, statement: ImportDeclaration): void {
   // `import { type A } from './a.ts'` brings nothing at run time, whatever it names.
   const source = draft.text.slice(statement.start, statement.source.start)
   if (statement.specifiers.length === 0 && source.includes('{')) return
@@ -62,7 +62,7 @@ function refuseModule(draft: Draft, statement: ImportDeclaration): void {
   draft.refuse(statement.start, 'import', `${advice}. ${allowed}`)
 }
 
-function takeWords(draft: Draft, statement: ImportDeclaration, imports: Imports): void {
+function takeWords(draft: SourceFile, statement: ImportDeclaration, imports: Imports): void {
   const allowed = draft.kind === 'service' ? serviceWords : labWords
   const others = draft.kind === 'service' ? labWords : serviceWords
   for (const specifier of statement.specifiers) {
@@ -87,7 +87,7 @@ function takeWords(draft: Draft, statement: ImportDeclaration, imports: Imports)
   }
 }
 
-function refuseAlias(draft: Draft, specifier: ImportSpecifier, as: string): void {
+function refuseAlias(draft: SourceFile, specifier: ImportSpecifier, as: string): void {
   const reason = `\`${as}\` is a name every file already has; import the word under another one`
   draft.refuse(specifier.start, 'import', reason)
 }
@@ -97,7 +97,7 @@ function nameOf(node: Identifier | Literal): string {
 }
 
 /** Drops `export` from a service's declarations: nobody can import from a service. */
-export function dropExports(draft: Draft): void {
+export function dropExports(draft: SourceFile): void {
   for (const statement of draft.tree.body) {
     if (statement.type === 'ExportDefaultDeclaration') {
       const reason = 'a service has no `export default`: register it with `handle` or `subscribe`'
@@ -107,7 +107,7 @@ export function dropExports(draft: Draft): void {
 }
 
 /** Turns a lab file's exports into the object its function returns; answers that statement. */
-export function collectExports(draft: Draft): string {
+export function collectExports(draft: SourceFile): string {
   const entries: string[] = []
   for (const statement of draft.tree.body) {
     if (statement.type === 'ExportDefaultDeclaration') {
@@ -122,7 +122,7 @@ export function collectExports(draft: Draft): string {
 }
 
 /** Exported name → local name, of one statement, which loses its `export`. */
-function dropExport(draft: Draft, statement: AnyNode): [string, string][] {
+function dropExport(draft: SourceFile, statement: AnyNode): [string, string][] {
   if (statement.type === 'ExportAllDeclaration') {
     refuseReexport(draft, statement.start)
     return []
@@ -154,12 +154,12 @@ function named(statement: ExportNamedDeclaration): [string, string][] {
   })
 }
 
-function refuseReexport(draft: Draft, offset: number): void {
+function refuseReexport(draft: SourceFile, offset: number): void {
   draft.refuse(offset, 'import', 'a file cannot export what another one declares; declare it here')
 }
 
 /** Gives the default export a name in place; answers the name. */
-function takeDefault(draft: Draft, statement: ExportDefaultDeclaration): string {
+function takeDefault(draft: SourceFile, statement: ExportDefaultDeclaration): string {
   const { declaration, start } = statement
   const end = draft.after('default', start + 'export'.length)
   if ('id' in declaration && declaration.id && declaration.type.endsWith('Declaration')) {

@@ -19,7 +19,7 @@ import { eachChild, extent, type FunctionNode, isFunction } from './ast.ts'
 import { type Coroutines, findCoroutines, writeGenerator } from './coroutines.ts'
 import { writtenObjects } from './find-writes.ts'
 import type { Meaning } from './sdk-bindings.ts'
-import type { Draft } from './source-file.ts'
+import type { SourceFile } from './source-file.ts'
 
 /** One function while the pass is inside it. */
 interface Activation {
@@ -42,7 +42,7 @@ const methods: ReadonlySet<string> = new Set(locatedMethods)
  * calls, keeps the request context across awaits and counts them. Text is put in on the way down,
  * so that an outer opening stands before an inner one, and on the way up for closings.
  */
-export function rewrite(draft: Draft, meaning: Meaning | null): void {
+export function rewrite(draft: SourceFile, meaning: Meaning | null): void {
   const pass = new Pass(draft, meaning)
   const { module } = pass
   for (const statement of draft.tree.body) pass.visit(statement, module)
@@ -51,7 +51,7 @@ export function rewrite(draft: Draft, meaning: Meaning | null): void {
 }
 
 class Pass {
-  readonly #draft: Draft
+  readonly #draft: SourceFile
   readonly #meaning: Meaning | null
   readonly #free: ReadonlySet<AnyNode>
   /** Objects whose properties are written to; they may be the language's own. */
@@ -60,7 +60,7 @@ class Pass {
   /** The file's top level, which in a service is an async function. */
   readonly module: Activation
 
-  constructor(draft: Draft, meaning: Meaning | null) {
+  constructor(draft: SourceFile, meaning: Meaning | null) {
     this.#draft = draft
     this.#meaning = meaning
     this.#written = writtenObjects(draft.tree)

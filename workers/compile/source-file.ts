@@ -37,7 +37,7 @@ export class Lines {
 }
 
 /** A file being compiled: its JavaScript, the edits so far and what is wrong with it. */
-export class Draft {
+export class SourceFile {
   readonly file: string
   readonly kind: FileKind
   readonly text: string

@@ -4,7 +4,7 @@ import type { Compiled } from '../../app/protocol/compiled-module.ts'
 import { defaultLimits } from '../../app/protocol/limits.ts'
 import type { LabFiles, Problem, RunSpec } from '../../app/protocol/run.ts'
 import type { Definition } from '../../app/runtime/lab-definition.ts'
-import type { RunParts } from '../../app/runtime/run-inputs.ts'
+import type { RunInputs } from '../../app/runtime/run-inputs.ts'
 import { compileLab, compileService } from '../compile.ts'
 import type { Realm } from './realm.ts'
 
@@ -65,7 +65,7 @@ export function redefine(realm: Realm, definition: Definition): Definition | Pro
 }
 
 /** Everything a run needs but its databases. */
-export function partsOf(realm: Realm, spec: RunSpec): RunParts | Problem {
+export function partsOf(realm: Realm, spec: RunSpec): RunInputs | Problem {
   const { lab, variant, scenario, knobs, seed } = spec
   const definition = definitionOf(realm, lab)
   if (isProblem(definition)) return definition

@@ -3,7 +3,12 @@ import type { CallSite } from '../../app/engine/faults/crash.ts'
 import { failureIn, suspendedFor } from '../../app/exercise/failure.ts'
 import { worseOf } from '../../app/exercise/targets.ts'
 import { type PlannedTrial, trialsOf } from '../../app/exercise/trials.ts'
-import type { Attempt, ExerciseVerdict, FailedRun, Measured } from '../../app/protocol/exercise.ts'
+import type {
+  ExerciseSubmission,
+  ExerciseVerdict,
+  FailedRun,
+  TargetMeasurement,
+} from '../../app/protocol/exercise.ts'
 import type { Problem, RunSpec } from '../../app/protocol/run.ts'
 import type { Definition } from '../../app/runtime/lab-definition.ts'
 import type { Outcome } from '../../app/runtime/run-outcome.ts'
@@ -11,7 +16,7 @@ import type { Exercise, Fault } from '../../app/sdk/orrery.d.ts'
 import { crashSites } from '../../app/sweep/crash-points.ts'
 import { definitionOf, isProblem } from './compile-lab.ts'
 import type { ThreadMessage } from './messages.ts'
-import type { Host, Prepared } from './simulation-runner.ts'
+import type { PreparedRun, SimulationRunner } from './simulation-runner.ts'
 import { brokeOff, one } from './sweep/run-schedule.ts'
 import { SweepMemory } from './sweep/trace-buffer-pool.ts'
 
@@ -19,7 +24,12 @@ type Tell = (message: ThreadMessage) => void
 const stopped: Problem = { code: 'stopped', message: 'The check was stopped.' }
 
 /** Tries an answer and tells the verdict. */
-export async function judge(host: Host, run: number, spec: Attempt, tell: Tell): Promise<void> {
+export async function judge(
+  host: SimulationRunner,
+  run: number,
+  spec: ExerciseSubmission,
+  tell: Tell,
+): Promise<void> {
   const definition = definitionOf(host.realm, spec.lab)
   const exercise = isProblem(definition)
     ? definition
@@ -43,7 +53,7 @@ export async function judge(host: Host, run: number, spec: Attempt, tell: Tell):
   tell({ type: 'report', report: { type: 'judged', run, verdict } })
 }
 
-function unknown({ id, exercises }: Definition, { exercise }: Attempt): Problem {
+function unknown({ id, exercises }: Definition, { exercise }: ExerciseSubmission): Problem {
   const names = exercises.map((one) => one.id).join(', ') || 'none'
   const message = `The lab '${id}' has no exercise '${exercise}' (it has: ${names}).`
   return { code: 'lab', message }
@@ -58,11 +68,11 @@ const fine: Fate = { failed: null, error: null }
 
 class Judging {
   runs = 0
-  measured: readonly Measured[] = []
+  measured: readonly TargetMeasurement[] = []
   readonly variant: string
-  readonly #host: Host
+  readonly #host: SimulationRunner
   readonly #run: number
-  readonly #spec: Attempt
+  readonly #spec: ExerciseSubmission
   readonly #exercise: Exercise
   readonly #suspended: ReadonlySet<string>
   readonly #tell: Tell
@@ -74,9 +84,9 @@ class Judging {
   #events = 0
 
   constructor(
-    host: Host,
+    host: SimulationRunner,
     run: number,
-    spec: Attempt,
+    spec: ExerciseSubmission,
     exercise: Exercise,
     suspended: ReadonlySet<string>,
     tell: Tell,
@@ -124,7 +134,7 @@ class Judging {
   }
 
   async #one(
-    prepared: Prepared,
+    prepared: PreparedRun,
     trial: PlannedTrial,
     plan: readonly Fault[],
     memory: SweepMemory,

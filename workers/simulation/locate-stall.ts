@@ -1,5 +1,5 @@
 /** In whose handler a run stands still, read from its trace. */
-import { Kind, type Lane } from '../../app/trace/format.ts'
+import { EventKind, type Lane } from '../../app/trace/format.ts'
 import { Handlers } from '../../app/trace/indexes/handlers.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
 
@@ -25,7 +25,7 @@ export function whereaboutsOf(trace: TraceReader, lane: Lane): Whereabouts | nul
 function lastRowOn(trace: TraceReader, lane: Lane): number {
   for (let row = trace.count; row > 0; row--) {
     // A load that calls at the door is told by one row, which is the load's.
-    const own = trace.kind(row) === Kind.arrive ? trace.peer(row) : trace.instance(row)
+    const own = trace.kind(row) === EventKind.arrive ? trace.peer(row) : trace.instance(row)
     if (trace.lane(own).name === lane.name) return row
   }
   return 0
@@ -33,8 +33,8 @@ function lastRowOn(trace: TraceReader, lane: Lane): number {
 
 function nameOf(trace: TraceReader, handler: number): string {
   if (handler === 0) return ''
-  if (trace.kind(handler) === Kind.rejoin) return 'stored work'
-  return trace.kind(handler) === Kind.fire ? 'timer' : trace.name(handler)
+  if (trace.kind(handler) === EventKind.rejoin) return 'stored work'
+  return trace.kind(handler) === EventKind.fire ? 'timer' : trace.name(handler)
 }
 
 function lineOf(trace: TraceReader, handlers: Handlers, handler: number, last: number): number {
@@ -43,5 +43,7 @@ function lineOf(trace: TraceReader, handlers: Handlers, handler: number, last: n
     if (handlers.of(row) === handler && trace.line(row) > 0) return trace.line(row)
   }
   // A timer's task begins at the line that set it.
-  return handler > 0 && trace.kind(handler) === Kind.fire ? trace.line(trace.parent(handler)) : 0
+  return handler > 0 && trace.kind(handler) === EventKind.fire
+    ? trace.line(trace.parent(handler))
+    : 0
 }

@@ -14,7 +14,7 @@ import type { ComparedRun, NamedComparison } from '../../app/sdk/orrery.d.ts'
 import { joinedComparisons } from '../../app/sweep/comparisons.ts'
 import { definitionOf, isProblem } from './compile-lab.ts'
 import type { ThreadMessage } from './messages.ts'
-import type { Host } from './simulation-runner.ts'
+import type { SimulationRunner } from './simulation-runner.ts'
 import { printed } from './sweep/run-schedule.ts'
 import { SweepMemory } from './sweep/trace-buffer-pool.ts'
 
@@ -28,7 +28,7 @@ interface Measured {
 
 /** Judges all comparisons of a lab, on the seeds that fall to this part, and reports as a sweep. */
 export async function compareRuns(
-  host: Host,
+  host: SimulationRunner,
   run: number,
   spec: SweepSpec,
   tell: Tell,
@@ -74,14 +74,14 @@ class Comparing {
   made = 0
   readonly found: ComparisonResult[] = []
   readonly violations: Violation[] = []
-  readonly #host: Host
+  readonly #host: SimulationRunner
   readonly #run: number
   readonly #spec: SweepSpec
   readonly #tell: Tell
   readonly #memory: SweepMemory
   readonly #known = new Map<string, Measured>()
 
-  constructor(host: Host, run: number, spec: SweepSpec, tell: Tell) {
+  constructor(host: SimulationRunner, run: number, spec: SweepSpec, tell: Tell) {
     this.#host = host
     this.#run = run
     this.#spec = spec

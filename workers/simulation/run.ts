@@ -3,13 +3,20 @@
 import type { RecorderOptions } from '../../app/engine/recording/recorder-types.ts'
 import type { Simulation } from '../../app/engine/simulation.ts'
 import { defaultLimits, type Limits } from '../../app/protocol/limits.ts'
-import type { Doing, Done, Problem, Progress, RunResult, RunSpec } from '../../app/protocol/run.ts'
+import type {
+  Doing,
+  Problem,
+  Progress,
+  RunDoneReport,
+  RunResult,
+  RunSpec,
+} from '../../app/protocol/run.ts'
 import type { Recording } from '../../app/runtime/run-inputs.ts'
 import type { Outcome } from '../../app/runtime/run-outcome.ts'
 import type { TableShape } from '../../app/trace/format.ts'
 import { isProblem } from './compile-lab.ts'
 import type { ThreadMessage } from './messages.ts'
-import { type Host, sha256 } from './simulation-runner.ts'
+import { type SimulationRunner, sha256 } from './simulation-runner.ts'
 
 /** Numbers in the header shared with the process. */
 const headerNumbers = 8
@@ -23,7 +30,12 @@ const pointMs = 0.2
 type Tell = (message: ThreadMessage) => void
 
 /** Runs and reports; every failure ends in a result that says so. */
-export async function simulate(host: Host, run: number, spec: RunSpec, tell: Tell): Promise<void> {
+export async function simulate(
+  host: SimulationRunner,
+  run: number,
+  spec: RunSpec,
+  tell: Tell,
+): Promise<void> {
   const began = performance.now()
   tellPhase(tell, run, 'booting')
   // Its own: the rehearsal starts the services once, and they may hang already there.
@@ -122,7 +134,7 @@ export function recordingFor(spec: RunSpec, run: number, tell: Tell): Recording 
   }
 }
 
-type Ending = Omit<Done, 'type' | 'run'>
+type Ending = Omit<RunDoneReport, 'type' | 'run'>
 
 function ended(run: number, ending: Ending): ThreadMessage {
   return { type: 'report', report: { type: 'done', run, ...ending } }

@@ -5,9 +5,9 @@ import type { Hash } from '../../app/engine/recording/recorder-types.ts'
 import type { Migration, PreparedDatabase } from '../../app/postgres/prepared-database.ts'
 import type { Doing, Problem, RunSpec } from '../../app/protocol/run.ts'
 import { type DatabasePlan, databasesOf, type ReadyRun } from '../../app/runtime/realm-api.ts'
-import type { Recording, RunParts } from '../../app/runtime/run-inputs.ts'
+import type { Recording, RunInputs } from '../../app/runtime/run-inputs.ts'
 import type { Outcome } from '../../app/runtime/run-outcome.ts'
-import type { Session } from '../../app/runtime/run-session.ts'
+import type { RunSession } from '../../app/runtime/run-session.ts'
 import { type Asking, namesAsked, SqlChecks } from '../sql/checks.ts'
 import { isProblem, partsOf, redefine } from './compile-lab.ts'
 import { DatabasePool } from './database-pool.ts'
@@ -34,20 +34,20 @@ export function sha256(): Hash {
 }
 
 /** A run whose databases stand ready; it can be made again and again, as sweeps do. */
-export interface Prepared {
-  readonly parts: RunParts
+export interface PreparedRun {
+  readonly parts: RunInputs
   readonly databases: readonly PreparedDatabase[]
 }
 
 type Files = Omit<ThreadData, 'isWarm'>
 
 /** Makes and drives runs, one at a time. */
-export class Host {
+export class SimulationRunner {
   readonly realm: Realm
   readonly pool: DatabasePool
   readonly checks: SqlChecks
   /** The session whose code may be running: who lost a rejected promise. */
-  current: Session | null = null
+  current: RunSession | null = null
   /** Set to end the present run or sweep at the next slice. */
   stopping = false
   #drain: (() => void) | null = null
@@ -75,7 +75,7 @@ export class Host {
     spec: RunSpec,
     recording?: Recording,
     loading: (doing?: Doing) => void = () => {},
-  ): Promise<Prepared | Problem> {
+  ): Promise<PreparedRun | Problem> {
     const parts = partsOf(this.realm, spec)
     if (isProblem(parts)) return parts
     const plans = this.plansOf(parts)
@@ -91,7 +91,7 @@ export class Host {
   }
 
   /** The databases of a run. */
-  plansOf(parts: RunParts): DatabasePlan[] | Problem {
+  plansOf(parts: RunInputs): DatabasePlan[] | Problem {
     const { definition, services, scenario, knobs } = parts
     return this.#guarded(parts, () =>
       databasesOf(
@@ -103,7 +103,7 @@ export class Host {
   }
 
   /** Starts the services once without load, to learn what their databases must hold. */
-  async rehearse(parts: RunParts, recording?: Recording): Promise<Migration[] | Problem> {
+  async rehearse(parts: RunInputs, recording?: Recording): Promise<Migration[] | Problem> {
     const made = this.#guarded(parts, () => this.realm.api.rehearse(parts, recording))
     if (isProblem(made)) return made
     const { session, migrations } = made
@@ -117,7 +117,7 @@ export class Host {
   }
 
   /** Makes the run anew from its seed and faults, over restored databases. */
-  async begin(prepared: Prepared, recording: Recording): Promise<ReadyRun | Problem> {
+  async begin(prepared: PreparedRun, recording: Recording): Promise<ReadyRun | Problem> {
     const { databases } = prepared
     await this.pool.restore(databases, prepared.parts.seed)
     const definition = redefine(this.realm, prepared.parts.definition)
@@ -128,7 +128,7 @@ export class Host {
 
   /** Judges a run that is over, and reads its final tables. It is prepared anew for the next. */
   async finish(
-    prepared: Prepared,
+    prepared: PreparedRun,
     { session, tables, shownTables }: ReadyRun,
     exercise: string | undefined,
     doing: (what: Doing) => void,
@@ -142,7 +142,7 @@ export class Host {
 
   /** Judges one of many runs, whose tables nobody is shown: only what checks ask is read. */
   async judge(
-    prepared: Prepared,
+    prepared: PreparedRun,
     { session, tables }: ReadyRun,
     exercise?: string,
   ): Promise<Outcome> {
@@ -153,12 +153,12 @@ export class Host {
     return session.finish(tables(), { exercise, ask })
   }
 
-  #askOf({ databases }: Prepared, session: Session, asking: Asking) {
+  #askOf({ databases }: PreparedRun, session: RunSession, asking: Asking) {
     const tables = this.pool.copies(databases, namesAsked(session, asking.exercise))
     return this.checks.of(session, tables, asking)
   }
 
-  #guarded<T extends object>(parts: RunParts, make: () => T): T | Problem {
+  #guarded<T extends object>(parts: RunInputs, make: () => T): T | Problem {
     try {
       return make()
     } catch (error) {
@@ -167,7 +167,7 @@ export class Host {
   }
 
   /** Advances to the end, or until stopped. */
-  async advance(session: Session, slice: () => void = () => {}): Promise<void> {
+  async advance(session: RunSession, slice: () => void = () => {}): Promise<void> {
     await this.#loop(session, () => false, slice)
     this.current = null
   }
@@ -182,7 +182,7 @@ export class Host {
     })
   }
 
-  #loop(session: Session, enough: () => boolean, slice: () => void = () => {}): Promise<void> {
+  #loop(session: RunSession, enough: () => boolean, slice: () => void = () => {}): Promise<void> {
     this.current = session
     const { sim } = session
     return new Promise((resolve, reject) => {

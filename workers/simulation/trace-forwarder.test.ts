@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { headerFields } from '../../app/engine/simulation-config.ts'
-import { chunkBytes, chunkOf, Kind, payloadChunkBytes } from '../../app/trace/format.ts'
+import { chunkBytes, chunkOf, EventKind, payloadChunkBytes } from '../../app/trace/format.ts'
 import { PayloadWriter } from '../../app/trace/payload.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
 import { Forwarder } from './trace-forwarder.ts'
@@ -22,7 +22,7 @@ function heldUp() {
     reader,
     forwarder,
     row(row: number, lane = 0, name = 0) {
-      chunk.kind[row - 1] = Kind.log
+      chunk.kind[row - 1] = EventKind.log
       chunk.instance[row - 1] = lane
       chunk.name[row - 1] = name
       header[headerFields.rows] = row

@@ -5,7 +5,7 @@
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import { simulate } from './run.ts'
-import type { Host } from './simulation-runner.ts'
+import type { SimulationRunner } from './simulation-runner.ts'
 import { warmLab } from './warm-up-lab.ts'
 
 /** Somebody may read for so long and run then, ms. */
@@ -19,7 +19,7 @@ type Step = () => Promise<void>
 
 /** Has a lab process ready for what it may be asked next. */
 export class Readiness {
-  readonly #host: Host
+  readonly #host: SimulationRunner
   readonly #inTurn: (step: Step) => Promise<void>
   readonly #unusedMs: number
   /** What is still to be done ahead. */
@@ -28,7 +28,7 @@ export class Readiness {
   #timer: NodeJS.Timeout | undefined
 
   /** `inTurn` does a step behind what was asked before it: whoever asks waits for one at most. */
-  constructor(host: Host, inTurn: (step: Step) => Promise<void>, unusedMs = longMs) {
+  constructor(host: SimulationRunner, inTurn: (step: Step) => Promise<void>, unusedMs = longMs) {
     this.#host = host
     this.#inTurn = inTurn
     this.#unusedMs = unusedMs
@@ -83,7 +83,7 @@ function collectGarbage(): void {
 }
 
 /** A small run nobody sees: code and Postgres have done it all once. */
-async function warmRun(host: Host, hasDatabase: boolean): Promise<void> {
+async function warmRun(host: SimulationRunner, hasDatabase: boolean): Promise<void> {
   // Somebody was faster, and does not want the databases of that run given back.
   if (host.pool.isUsed) return
   host.stopping = false

@@ -1,17 +1,17 @@
 /** Puts the queries of a lab's checks to the run that has just ended, in its own thread. */
 
 import type { AskSql } from '../../app/runtime/checks/sql-check.ts'
-import type { Session } from '../../app/runtime/run-session.ts'
+import type { RunSession } from '../../app/runtime/run-session.ts'
 import type { CopiedTable } from '../postgres/copy-tables.ts'
 import type { Database } from '../postgres/embedded/database.ts'
 import { CheckDatabase } from './check-database.ts'
 import { namesIn } from './trace-database.ts'
 
-const queriesOf = (session: Session, exercise?: string): string[] =>
+const queriesOf = (session: RunSession, exercise?: string): string[] =>
   session.sim.problem === null ? session.asked(exercise).flatMap(({ sql }) => sql ?? []) : []
 
 /** Names that the queries of a run's checks may mean; none where no check asks in SQL. */
-export function namesAsked(session: Session, exercise?: string): ReadonlySet<string> {
+export function namesAsked(session: RunSession, exercise?: string): ReadonlySet<string> {
   return namesIn(queriesOf(session, exercise).join('\n'))
 }
 
@@ -46,7 +46,7 @@ export class SqlChecks {
    * those of services that {@link namesAsked} names, as they ended.
    */
   async of(
-    session: Session,
+    session: RunSession,
     tables: readonly CopiedTable[],
     { exercise, start = this.#start }: Asking,
   ): Promise<AskSql | undefined> {

@@ -1,7 +1,7 @@
 /** Drives a hub by the clock on the wall, and watches the threads around it. */
 import type { Hub } from '../../app/threads/coordinator.ts'
 import type { SharedTrace } from '../../app/threads/trace-memory.ts'
-import type { Host } from '../simulation/simulation-runner.ts'
+import type { SimulationRunner } from '../simulation/simulation-runner.ts'
 import type { Park } from './thread-manager.ts'
 
 /** Messages are heard at least this often, ms. */
@@ -13,14 +13,14 @@ const settleBeats = 200
 
 /** The loop of one run. */
 export class Driver {
-  readonly #host: Host
+  readonly #host: SimulationRunner
   readonly #turnMs: number
   #go: () => void = () => {}
   #isQueued = false
   #timer: NodeJS.Timeout | undefined
 
   /** One turn of a thread's code, or one statement, may take `turnMs` of work. */
-  constructor(host: Host, turnMs: number) {
+  constructor(host: SimulationRunner, turnMs: number) {
     this.#host = host
     this.#turnMs = turnMs
   }

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { parentPort, workerData } from 'node:worker_threads'
 import type { PreparedDatabase } from '../../app/postgres/prepared-database.ts'
 import { prepareDatabase } from '../../app/runtime/realm-api.ts'
-import { Levers } from '../../app/threads/control-flags.ts'
+import { ControlFlags } from '../../app/threads/control-flags.ts'
 import { DatabaseDesk } from '../../app/threads/database-runtime.ts'
 import { WallAgenda } from '../../app/threads/real-time-simulation.ts'
 import { SharedRecorder } from '../../app/threads/shared-recorder.ts'
@@ -35,7 +35,7 @@ const desk = new DatabaseDesk({
   owns: (service, table) => port.postMessage({ type: 'owns', service, table }),
   recorder: new SharedRecorder(trace, thread, []),
   agenda: new WallAgenda(wallClock(origin)),
-  levers: new Levers(levers),
+  levers: new ControlFlags(levers),
   header: trace.header(thread),
   later: (ms, task) => {
     if (ms > 0) setTimeout(task, ms)

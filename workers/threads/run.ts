@@ -1,9 +1,9 @@
 /** One run on real threads, from its files to its result. */
 
 import { defaultLimits } from '../../app/protocol/limits.ts'
-import type { Done, Problem, RunSpec } from '../../app/protocol/run.ts'
-import type { RunParts } from '../../app/runtime/run-inputs.ts'
-import { Levers } from '../../app/threads/control-flags.ts'
+import type { Problem, RunDoneReport, RunSpec } from '../../app/protocol/run.ts'
+import type { RunInputs } from '../../app/runtime/run-inputs.ts'
+import { ControlFlags } from '../../app/threads/control-flags.ts'
 import type { Threads } from '../../app/threads/coordinator.ts'
 import type { ThreadsRun } from '../../app/threads/realm-api.ts'
 import { allocateTrace, SharedTrace } from '../../app/threads/trace-memory.ts'
@@ -11,21 +11,21 @@ import type { Lane } from '../../app/trace/format.ts'
 import { isProblem, partsOf } from '../simulation/compile-lab.ts'
 import type { ThreadMessage } from '../simulation/messages.ts'
 import { failed, recordingFor, resultOf, tellPhase } from '../simulation/run.ts'
-import type { Host } from '../simulation/simulation-runner.ts'
+import type { SimulationRunner } from '../simulation/simulation-runner.ts'
 import { namesAsked } from '../sql/checks.ts'
 import { originMemory, startClock, wallClock } from './clock.ts'
 import { Driver } from './driver.ts'
 import { Park } from './thread-manager.ts'
 
 type Tell = (message: ThreadMessage) => void
-type Ending = Omit<Done, 'type' | 'run'>
+type Ending = Omit<RunDoneReport, 'type' | 'run'>
 
 /** Waited for a database's tables when the run is over, ms; less where something has hung. */
 const tablesMs = { usually: 60_000, afterProblem: 5_000 }
 
 /** Runs and reports; every failure ends in a result that says so. */
 export async function runOnThreads(
-  host: Host,
+  host: SimulationRunner,
   run: number,
   spec: RunSpec,
   tell: Tell,
@@ -41,10 +41,10 @@ export async function runOnThreads(
 }
 
 async function runParts(
-  host: Host,
+  host: SimulationRunner,
   run: number,
   spec: RunSpec,
-  parts: RunParts,
+  parts: RunInputs,
   tell: Tell,
 ): Promise<Ending> {
   const began = performance.now()
@@ -104,9 +104,9 @@ async function runParts(
 }
 
 interface Opening {
-  readonly host: Host
+  readonly host: SimulationRunner
   readonly spec: RunSpec
-  readonly parts: RunParts
+  readonly parts: RunInputs
   readonly made: ThreadsRun
   readonly memory: ReturnType<typeof allocateTrace>
   readonly origin: SharedArrayBuffer
@@ -124,7 +124,7 @@ function openPark({ host, spec, parts, made, memory, origin, trace, driver }: Op
   const park = new Park({
     shared: { memory, levers, origin },
     trace,
-    levers: new Levers(levers),
+    levers: new ControlFlags(levers),
     files: host.files,
     modules: parts.services,
     seed: parts.seed,

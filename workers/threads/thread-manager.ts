@@ -5,7 +5,7 @@ import type { Migration } from '../../app/postgres/prepared-database.ts'
 import type { Compiled } from '../../app/protocol/compiled-module.ts'
 import type { Problem } from '../../app/protocol/run.ts'
 import type { DatabasePlan } from '../../app/runtime/realm-api.ts'
-import type { Levers } from '../../app/threads/control-flags.ts'
+import type { ControlFlags } from '../../app/threads/control-flags.ts'
 import type { LifeSpec, Threads } from '../../app/threads/coordinator.ts'
 import type { Remote } from '../../app/threads/instance-proxy.ts'
 import { maxThreads, type SharedTrace } from '../../app/threads/trace-memory.ts'
@@ -41,7 +41,7 @@ interface Postgres {
 export interface ParkOptions {
   readonly shared: SharedData
   readonly trace: SharedTrace
-  readonly levers: Levers
+  readonly levers: ControlFlags
   readonly files: { readonly realm: string; readonly image: string }
   readonly modules: Readonly<Record<string, Compiled>>
   readonly seed: number

@@ -6,7 +6,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { BrokerCore } from './broker-core.ts'
 import { deadSuffix } from './consumer-dispatch.ts'
-import type { Consumer, Delivery, Queue, Stored } from './queue-types.ts'
+import type { Consumer, Delivery, Queue, QueuedMessage } from './queue-types.ts'
 
 const groups = ['mail', 'stock']
 
@@ -43,7 +43,7 @@ class Ledger {
   readonly consumers: Consumer[] = []
   /** Copies put in, by queue; each is done, dead, or still in its queue. */
   readonly put = new Map<string, number>()
-  readonly done = new Set<Stored>()
+  readonly done = new Set<QueuedMessage>()
   readonly buried: { queue: string; attempts: number }[] = []
   readonly direct: Queue
   #ids = 0
@@ -78,7 +78,7 @@ class Ledger {
     this.put.set(queue, (this.put.get(queue) ?? 0) + 1)
   }
 
-  #message(name: string): Stored {
+  #message(name: string): QueuedMessage {
     const id = `m-${++this.#ids}`
     const rest = { key: undefined, publishedAt: 0, span: 0, request: 0, place: 0, died: undefined }
     return { id, name, payload: this.#ids, attempts: 0, ...rest }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { BrokerCore } from './broker-core.ts'
-import type { Consumer, Delivery, Queue, Stored } from './queue-types.ts'
+import type { Consumer, Delivery, Queue, QueuedMessage } from './queue-types.ts'
 
 /** A broker whose host writes down what it is asked to do. */
 function broker() {
@@ -29,7 +29,7 @@ function broker() {
   return { core, told, last }
 }
 
-const message = (name: string, payload: unknown): Stored => ({
+const message = (name: string, payload: unknown): QueuedMessage => ({
   id: `m-${payload}`,
   key: undefined,
   name,

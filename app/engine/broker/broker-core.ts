@@ -5,7 +5,7 @@
  */
 import { Consuming } from './consumer-dispatch.ts'
 import { TopicLog, type TopicPlan } from './partitioned-log.ts'
-import type { Stored } from './queue-types.ts'
+import type { QueuedMessage } from './queue-types.ts'
 
 /** Topics, queues, consumers and what is delivered to whom. */
 export class BrokerCore extends Consuming {
@@ -16,7 +16,7 @@ export class BrokerCore extends Consuming {
     return `m-${++this.#messages}`
   }
 
-  enqueue(message: Stored): void {
+  enqueue(message: QueuedMessage): void {
     this.put(this.queue(message.name), message)
   }
 
@@ -24,7 +24,7 @@ export class BrokerCore extends Consuming {
    * Copies a message to every group and by every binding; returns how many copies that were.
    * Throws a refusal for an exchange that takes nothing from outside.
    */
-  publish(message: Stored): number {
+  publish(message: QueuedMessage): number {
     const { name, key = '' } = message
     const headers = message.headers ?? {}
     const log = this.logs.get(name)
@@ -44,7 +44,7 @@ export class BrokerCore extends Consuming {
     this.logs.set(topic.name, new TopicLog(topic))
   }
 
-  #append(log: TopicLog, message: Stored): number {
+  #append(log: TopicLog, message: QueuedMessage): number {
     const record = log.append(message)
     const partition = record.partition!
     this.host.routed(record, `${log.name}[${partition}]`)

@@ -1,6 +1,6 @@
 /** What the broker's core asks of whoever drives it. */
 import type { TopicLog } from './partitioned-log.ts'
-import type { Delivery, Place, Queue, Stored } from './queue-types.ts'
+import type { Delivery, Place, Queue, QueuedMessage } from './queue-types.ts'
 
 /** What the core asks of whoever drives it. */
 export interface BrokerHost {
@@ -17,7 +17,7 @@ export interface BrokerHost {
   tookBack(delivery: Delivery, why: string): void
   putAside(delivery: Delivery, because: string): void
   /** An exchange gives a copy to a queue, or a log has it in a partition, which `to` names. */
-  routed(message: Stored, to: string): void
+  routed(message: QueuedMessage, to: string): void
   /** A group has done with a partition's records up to `offset`; or the log has forgotten them. */
   moved(place: string, offset: number): void
   /** A member of a group reads this partition from now on. */

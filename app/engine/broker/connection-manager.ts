@@ -2,14 +2,14 @@
  * Connections to the broker, one an instance: made when first used, given up by both ends when
  * nothing gets through any more, and made anew as soon as that is possible.
  */
-import { Kind } from '../../trace/format.ts'
+import { EventKind } from '../../trace/format.ts'
 import type { Instance } from '../instances/instance.ts'
-import { type Cut, type Decision, givenUpAfterUs } from '../network/retransmission.ts'
+import { type Cut, givenUpAfterUs, type SendOutcome } from '../network/retransmission.ts'
 import type { CallFailure } from '../rpc/call-types.ts'
-import { Act } from '../scheduler/action-codes.ts'
+import { ActionCode } from '../scheduler/action-codes.ts'
 import { Deque } from '../scheduler/deque.ts'
-import type { Event } from '../scheduler/event.ts'
-import type { Run } from '../simulation-context.ts'
+import type { ScheduledEvent } from '../scheduler/event.ts'
+import type { SimulationContext } from '../simulation-context.ts'
 import { Connection, type Joining } from './connection.ts'
 import { GroupRemarks } from './consumer-group-warnings.ts'
 import { type Broker, carryOut, type Declaring } from './declarations.ts'
@@ -18,14 +18,14 @@ import type { Subscriber } from './subscriber.ts'
 /** The connections of all instances. */
 export class Connections {
   readonly groupRemarks = new GroupRemarks()
-  readonly #sim: Run
+  readonly #sim: SimulationContext
   readonly #broker: Broker
   /** Of those who have used one: their present connection. */
   readonly #open = new Map<Instance, Connection>()
   /** Consumers that were removed from a group and cannot rejoin until their handlers return. */
   readonly #busyMembers = new Map<Subscriber, Joining>()
 
-  constructor(sim: Run, broker: Broker) {
+  constructor(sim: SimulationContext, broker: Broker) {
     this.#sim = sim
     this.#broker = broker
   }
@@ -127,11 +127,11 @@ export class Connections {
   }
 
   /** Does a message arrive? If its connection is given up instead, both ends will know when. */
-  carries(connection: Connection, { arrival, brokenAt }: Decision, row: number): boolean {
+  carries(connection: Connection, { arrival, brokenAt }: SendOutcome, row: number): boolean {
     if (arrival >= 0) return true
     if (brokenAt >= 0 && brokenAt < connection.brokenAt) {
       connection.brokenAt = brokenAt
-      this.#sim.agenda.add(brokenAt, Act.giveUp, null, connection, null, row, 0)
+      this.#sim.agenda.add(brokenAt, ActionCode.giveUp, null, connection, null, row, 0)
     }
     return false
   }
@@ -153,7 +153,7 @@ export class Connections {
     const at = arrival < 0 ? brokenAt : arrival
     const connection = this.#open.get(instance) ?? null
     this.#open.delete(instance)
-    agenda.add(at, Act.closeSession, null, connection, null, row, 0)
+    agenda.add(at, ActionCode.closeSession, null, connection, null, row, 0)
   }
 
   /** Event: the broker learns that the instance behind a connection has exited. */
@@ -182,7 +182,7 @@ export class Connections {
     const { instance, isOpen, joining, unconfirmed } = connection
     // Of a death, or of an earlier end, the broker is told otherwise.
     if (!instance.alive || this.#open.get(instance) !== connection || !isOpen) return
-    const row = sim.record(Kind.disconnect, instance.lane, this.#broker.lane, 0, 0, span, 0, 0)
+    const row = sim.record(EventKind.disconnect, instance.lane, this.#broker.lane, 0, 0, span, 0, 0)
     sim.payload(why)
     const next = new Connection(instance, false)
     this.#open.set(instance, next)
@@ -193,7 +193,7 @@ export class Connections {
     const message = `${why}: connection to the broker lost`
     const failure: CallFailure = { code: 'lost', message }
     for (const out of unconfirmed) {
-      sim.agenda.add(sim.now, Act.unconfirmed, instance, out, failure, out.row, out.request)
+      sim.agenda.add(sim.now, ActionCode.unconfirmed, instance, out, failure, out.row, out.request)
     }
   }
 
@@ -214,16 +214,17 @@ export class Connections {
   }
 
   #await(connection: Connection, until: number, row: number): void {
-    this.#sim.agenda.add(until, Act.connect, connection.instance, connection, null, row, 0)
+    this.#sim.agenda.add(until, ActionCode.connect, connection.instance, connection, null, row, 0)
   }
 
   /** Event: nothing is cut any more. True when somebody has waited for it. */
-  connect({ subject, span }: Event): boolean {
+  connect({ subject, span }: ScheduledEvent): boolean {
     const connection = subject as Connection
     const { instance, isOpen, joining } = connection
     // Back from its death, the broker has everybody connect again.
     if (this.#open.get(instance) !== connection || this.#broker.core.isDown) return false
-    if (!isOpen) this.#sim.record(Kind.connect, instance.lane, this.#broker.lane, 0, 0, span, 0, 0)
+    if (!isOpen)
+      this.#sim.record(EventKind.connect, instance.lane, this.#broker.lane, 0, 0, span, 0, 0)
     connection.isOpen = true
     const hasTold = connection.told < connection.declared.length
     this.#tell(connection, connection.told)

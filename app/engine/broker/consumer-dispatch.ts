@@ -5,7 +5,7 @@
  */
 import type { BrokerHost } from './broker-host.ts'
 import { heldByGone, nextConsumer } from './consumer-selection.ts'
-import type { Consumer, Delivery, Group, Place, Queue, Stored } from './queue-types.ts'
+import type { Consumer, Delivery, Group, Place, Queue, QueuedMessage } from './queue-types.ts'
 import { Routing } from './routing.ts'
 
 /** Suffix of the queue that gets messages delivered too often. */
@@ -25,7 +25,7 @@ export class Consuming extends Routing {
     this.host = host
   }
 
-  protected put(queue: Queue, message: Stored): void {
+  protected put(queue: Queue, message: QueuedMessage): void {
     queue.waiting.push(message)
     this.serve(queue)
   }

@@ -1,6 +1,6 @@
 /** Warnings about consumer groups, each reported once at the line that subscribed. */
-import type { Remark } from '../../protocol/run.ts'
-import { counted } from '../../trace/text/format-value.ts'
+import type { RunWarning } from '../../protocol/run.ts'
+import { pluralize } from '../../trace/text/format-value.ts'
 import type { Joining } from './connection.ts'
 import type { Group, Place } from './queue-types.ts'
 import type { Subscriber } from './subscriber.ts'
@@ -12,7 +12,7 @@ export class GroupRemarks {
   /** The most recent subscription of each group. */
   readonly #subscriptions = new Map<Group, Subscription>()
   /** The first removal of a member, by cause and source line. */
-  readonly #removals = new Map<string, Remark>()
+  readonly #removals = new Map<string, RunWarning>()
 
   addSubscription({ queue, consumer }: Joining): void {
     if (queue.group !== null) this.#subscriptions.set(queue.group, consumer as Subscriber)
@@ -40,7 +40,7 @@ export class GroupRemarks {
     this.#addRemoval('crash', member, message)
   }
 
-  list(): Remark[] {
+  list(): RunWarning[] {
     const losses = [...this.#subscriptions]
       .filter(([group]) => group.expiredCount > 0)
       .map(([group, subscription]) => createRemark(subscription, describeLoss(group)))
@@ -53,18 +53,18 @@ export class GroupRemarks {
   }
 }
 
-function createRemark({ instance, line }: Subscription, message: string): Remark {
+function createRemark({ instance, line }: Subscription, message: string): RunWarning {
   return { message, file: `${instance.program}.ts`, line, service: instance.service.name }
 }
 
 function describeLoss({ whole, expiredCount, skippedCount }: Group): string {
   const expired =
-    `${counted(expiredCount, 'record')} expired unread because the consumer group ${whole.name} ` +
+    `${pluralize(expiredCount, 'record')} expired unread because the consumer group ${whole.name} ` +
     "fell behind the topic's retention. Increase retentionMs, or consume faster."
   if (skippedCount === 0) return expired
   return (
     `${expired} The group then reset to the end of the log, as Kafka does with ` +
-    `auto.offset.reset=latest, and skipped ${counted(skippedCount, 'more record')}. To resume at ` +
+    `auto.offset.reset=latest, and skipped ${pluralize(skippedCount, 'more record')}. To resume at ` +
     "the oldest retained record instead, subscribe with from: 'start'."
   )
 }

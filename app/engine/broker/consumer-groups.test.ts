@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { type Code, type Ran, run, type Setup } from '../../../tests/engine/harness.ts'
 import { crash, partition, pause, stop } from '../../../tests/engine/lab-words.ts'
 import type { SubscribeOptions } from '../../sdk/orrery.d.ts'
-import { Kind } from '../../trace/format.ts'
+import { EventKind } from '../../trace/format.ts'
 
 /** Publishes the numbers from 0, one every 10 ms, beginning at 10 ms. */
 const producer =
@@ -33,7 +33,7 @@ function listRows({ trace }: Ran, kind: number): { atMs: number; lane: string }[
     }))
 }
 const listRebalances = (ran: Ran) =>
-  listRows(ran, Kind.assign)
+  listRows(ran, EventKind.assign)
     .filter(({ atMs }) => atMs > 0)
     .map(({ atMs, lane }) => `${atMs} ${lane}`)
 const listRecords = ({ logged }: Ran) => logged.map((line) => Number(line.split(' ')[1]))
@@ -63,7 +63,7 @@ test('groups: a slow member rejoins after its handler returns, and its commit is
   const ran = await run({ topics: topics(1), services: { source: producer(2), reader } })
   expect(listRebalances(ran)).toEqual(['210 reader'])
   expect(ran.logged).toEqual(['10 0', '210 0', '211 1'])
-  expect(listRows(ran, Kind.offset).map(({ atMs }) => atMs)).toEqual([211, 212])
+  expect(listRows(ran, EventKind.offset).map(({ atMs }) => atMs)).toEqual([211, 212])
 })
 
 test('groups: a removed member that is being stopped does not rejoin', async () => {
@@ -135,7 +135,7 @@ test("groups: a slow member's commit does not move the offset backward", async (
   const ran = await run({ topics: topics(1, 40), services: { source: producer(10), reader } })
   const { trace } = ran
   const offsets = Array.from({ length: trace.count }, (_, index) => index + 1)
-    .filter((row) => trace.kind(row) === Kind.offset && trace.name(row) === 'events/reader[0]')
+    .filter((row) => trace.kind(row) === EventKind.offset && trace.name(row) === 'events/reader[0]')
     .map((row) => trace.value(row))
   expect(offsets).toEqual([2, 3, 4, 5, 6, 6, 7, 8, 9, 10])
 })

@@ -1,9 +1,9 @@
 /** What services ask the broker to have: exchanges, queues, and bindings between them. */
 
-import { Kind } from '../../trace/format.ts'
+import { EventKind } from '../../trace/format.ts'
 import type { Instance } from '../instances/instance.ts'
 import type { CallFailure } from '../rpc/call-types.ts'
-import type { Run } from '../simulation-context.ts'
+import type { SimulationContext } from '../simulation-context.ts'
 import type { Headers } from './binding-match.ts'
 import type { BrokerCore } from './broker-core.ts'
 import { Refusal } from './broker-error.ts'
@@ -70,7 +70,7 @@ export interface Broker {
 
 /** Carries out a declaration of a connection's instance; tells its code, if that still waits. */
 export function carryOut(
-  sim: Run,
+  sim: SimulationContext,
   broker: Broker,
   connection: { readonly instance: Instance },
   { asked, line, resolve, reject }: Declaring,
@@ -84,7 +84,7 @@ export function carryOut(
   }
   const { lane } = connection.instance
   const nameId = sim.recorder.nameOf(name)
-  sim.record(Kind.declare, lane, broker.lane, nameId, line, sim.span, 0, 0)
+  sim.record(EventKind.declare, lane, broker.lane, nameId, line, sim.span, 0, 0)
   sim.payload(refused === undefined ? what : { ...what, refused })
   if (refused === undefined) resolve(undefined)
   else reject({ code: 'refused', message: refused })

@@ -1,10 +1,10 @@
 /** Messages from the broker to their consumers, and what becomes of them. */
-import { Kind } from '../../trace/format.ts'
+import { EventKind } from '../../trace/format.ts'
 import { leaveWhenDone } from '../instances/shutdown.ts'
 import { copy } from '../network/clone-payload.ts'
-import { Act } from '../scheduler/action-codes.ts'
-import type { Event } from '../scheduler/event.ts'
-import type { Run } from '../simulation-context.ts'
+import { ActionCode } from '../scheduler/action-codes.ts'
+import type { ScheduledEvent } from '../scheduler/event.ts'
+import type { SimulationContext } from '../simulation-context.ts'
 import type { BrokerHost } from './broker-host.ts'
 import type { Connections } from './connection-manager.ts'
 import type { TopicLog } from './partitioned-log.ts'
@@ -17,10 +17,10 @@ const tooLate = 'too late: the broker has taken it back'
 
 /** Carries out what the broker's core decides. */
 export class Deliveries extends BrokerRows implements BrokerHost {
-  readonly #sim: Run
+  readonly #sim: SimulationContext
   readonly #connections: Connections
 
-  constructor(sim: Run, connections: Connections, lane: number) {
+  constructor(sim: SimulationContext, connections: Connections, lane: number) {
     super(sim, lane)
     this.#sim = sim
     this.#connections = connections
@@ -34,13 +34,29 @@ export class Deliveries extends BrokerRows implements BrokerHost {
     const decision = sim.carry(this.lane, instance.lane, 0, nameId, message.span, message.request)
     if (!this.#connections.carries(session, decision, message.span)) return
     const { arrival, second } = decision
-    sim.agenda.add(arrival, Act.deliver, instance, delivery, null, message.span, message.request)
+    sim.agenda.add(
+      arrival,
+      ActionCode.deliver,
+      instance,
+      delivery,
+      null,
+      message.span,
+      message.request,
+    )
     if (second >= 0)
-      sim.agenda.add(second, Act.deliver, instance, delivery, null, message.span, message.request)
+      sim.agenda.add(
+        second,
+        ActionCode.deliver,
+        instance,
+        delivery,
+        null,
+        message.span,
+        message.request,
+      )
   }
 
   /** Event: a message reaches its consumer, whose handler begins. */
-  arrive(event: Event): boolean {
+  arrive(event: ScheduledEvent): boolean {
     const sim = this.#sim
     const delivery = event.subject as Delivery
     const { message } = delivery
@@ -53,7 +69,7 @@ export class Deliveries extends BrokerRows implements BrokerHost {
     subscriber.working++
     const { instance, nameId } = subscriber
     const row = sim.record(
-      Kind.deliver,
+      EventKind.deliver,
       instance.lane,
       this.lane,
       nameId,
@@ -110,7 +126,7 @@ export class Deliveries extends BrokerRows implements BrokerHost {
     if (instance.isLeaving) leaveWhenDone(sim, instance)
     this.#goOn(subscriber)
     const { request } = delivery.message
-    const kind = failed ? Kind.nack : Kind.ack
+    const kind = failed ? EventKind.nack : EventKind.ack
     const took = sim.now - deliveredAt
     const answered = sim.record(kind, instance.lane, this.lane, nameId, 0, sim.span, request, row)
     const thrown = failed ? sim.thrown(error, instance, delivery.message.name) : null
@@ -126,7 +142,15 @@ export class Deliveries extends BrokerRows implements BrokerHost {
     }
     const decision = sim.carry(instance.lane, this.lane, 0, nameId, answered, request)
     if (!this.#connections.carries(session, decision, answered)) return
-    sim.agenda.add(decision.arrival, Act.acknowledge, null, delivery, thrown, answered, request)
+    sim.agenda.add(
+      decision.arrival,
+      ActionCode.acknowledge,
+      null,
+      delivery,
+      thrown,
+      answered,
+      request,
+    )
   }
 
   /** A handler has ended: on to what was sent ahead. */
@@ -136,11 +160,11 @@ export class Deliveries extends BrokerRows implements BrokerHost {
     if (next === undefined) return
     const { agenda } = this.#sim
     const { span, request } = next.message
-    agenda.add(agenda.now, Act.takeUp, subscriber.instance, next, null, span, request)
+    agenda.add(agenda.now, ActionCode.takeUp, subscriber.instance, next, null, span, request)
   }
 
   expireAfter(us: number, delivery: Delivery): void {
-    this.#sim.agenda.addDeadline(us, Act.expire, null, delivery, 0, delivery.message.request)
+    this.#sim.agenda.addDeadline(us, ActionCode.expire, null, delivery, 0, delivery.message.request)
   }
 
   settled(delivery: Delivery): void {
@@ -149,7 +173,7 @@ export class Deliveries extends BrokerRows implements BrokerHost {
 
   retryAfter(us: number, delivery: Delivery): void {
     const { agenda } = this.#sim
-    agenda.add(agenda.now + us, Act.retry, null, delivery, null, 0, delivery.message.request)
+    agenda.add(agenda.now + us, ActionCode.retry, null, delivery, null, 0, delivery.message.request)
   }
 
   reopen(place: Place): void {
@@ -159,6 +183,6 @@ export class Deliveries extends BrokerRows implements BrokerHost {
   }
 
   forgetAt(time: number, log: TopicLog, partition: number): void {
-    this.#sim.agenda.add(time, Act.forget, null, log, partition, 0, 0)
+    this.#sim.agenda.add(time, ActionCode.forget, null, log, partition, 0, 0)
   }
 }

@@ -6,7 +6,7 @@
 
 import { Deque } from '../scheduler/deque.ts'
 import { dealt, partitionOf } from './partitioner.ts'
-import type { Group, Queue, Stored } from './queue-types.ts'
+import type { Group, Queue, QueuedMessage } from './queue-types.ts'
 
 /** A topic that is a log, as it is planned. */
 export interface TopicPlan {
@@ -18,7 +18,7 @@ export interface TopicPlan {
 
 /** One partition: the records it still has, and the number of the next. */
 interface Partition {
-  readonly records: Deque<Stored>
+  readonly records: Deque<QueuedMessage>
   end: number
 }
 
@@ -38,7 +38,7 @@ export class TopicLog {
   }
 
   /** Puts a record at the end of its key's partition; without a key partitions take turns. */
-  append(message: Stored): Stored {
+  append(message: QueuedMessage): QueuedMessage {
     const { length } = this.partitions
     const partition =
       (message.key ?? null) === null ? this.#turn++ % length : partitionOf(message.key!, length)
@@ -49,7 +49,7 @@ export class TopicLog {
   }
 
   /** The oldest record of a partition, if it has been kept long enough. */
-  expired(partition: number, now: number): Stored | undefined {
+  expired(partition: number, now: number): QueuedMessage | undefined {
     const { records } = this.partitions[partition]!
     if (records.length === 0 || records.at(0).publishedAt + this.retentionUs > now) return undefined
     return records.shift()

@@ -5,7 +5,7 @@ import type { Headers } from './binding-match.ts'
 import type { Waiting } from './ready-queue.ts'
 
 /** A message in a queue. */
-export interface Stored {
+export interface QueuedMessage {
   readonly id: string
   readonly key: string | undefined
   readonly headers?: Headers | undefined
@@ -56,7 +56,7 @@ export interface Consumer {
 
 /** A message on its way to, or at, a consumer. */
 export interface Delivery extends Awaited {
-  readonly message: Stored
+  readonly message: QueuedMessage
   readonly queue: Queue
   readonly consumer: Consumer
   readonly attempt: number
@@ -101,7 +101,7 @@ export interface Queue {
   readonly properties: QueueProperties
   /** The readers of a log, where this is their queue or that of one partition. */
   readonly group: Group | null
-  readonly waiting: Waiting<Stored>
+  readonly waiting: Waiting<QueuedMessage>
   readonly consumers: Consumer[]
   readonly unacknowledged: Set<Delivery>
   next: number

@@ -3,7 +3,7 @@
 import { Refusal } from './broker-error.ts'
 import { Exchanges } from './exchanges.ts'
 import { LogGroup, type TopicLog } from './partitioned-log.ts'
-import type { Delivery, Group, Queue, QueueProperties, Stored } from './queue-types.ts'
+import type { Delivery, Group, Queue, QueuedMessage, QueueProperties } from './queue-types.ts'
 import { Waiting } from './ready-queue.ts'
 
 /** Of a queue that was not declared. */
@@ -23,7 +23,7 @@ export class Routing {
 
   #make(name: string, properties: QueueProperties, group: Group | null): Queue {
     const unacknowledged = new Set<Delivery>()
-    const rest = { waiting: new Waiting<Stored>(), consumers: [], unacknowledged, next: 0 }
+    const rest = { waiting: new Waiting<QueuedMessage>(), consumers: [], unacknowledged, next: 0 }
     const queue = { name, properties, group, ...rest }
     this.queues.set(name, queue)
     return queue

@@ -1,36 +1,36 @@
 /** What the broker does of its own, as rows of the trace. */
-import { Kind } from '../../trace/format.ts'
-import type { Run } from '../simulation-context.ts'
-import type { Delivery, Queue, Stored } from './queue-types.ts'
+import { EventKind } from '../../trace/format.ts'
+import type { SimulationContext } from '../simulation-context.ts'
+import type { Delivery, Queue, QueuedMessage } from './queue-types.ts'
 import type { Subscriber } from './subscriber.ts'
 
 /** Writes them in the broker's lane, or in that of the consumer it is about. */
 export class BrokerRows {
   readonly lane: number
-  readonly #sim: Run
+  readonly #sim: SimulationContext
 
-  constructor(sim: Run, lane: number) {
+  constructor(sim: SimulationContext, lane: number) {
     this.#sim = sim
     this.lane = lane
   }
 
   tookBack(delivery: Delivery, why: string): void {
-    this.#note(Kind.requeue, delivery, why)
+    this.#note(EventKind.requeue, delivery, why)
   }
 
   putAside(delivery: Delivery, because: string): void {
     const why = `delivered ${delivery.attempt} times: ${because}`
-    this.#note(Kind.deadLetter, delivery, why)
+    this.#note(EventKind.deadLetter, delivery, why)
   }
 
-  routed({ span, request, offset = 0 }: Stored, to: string): void {
+  routed({ span, request, offset = 0 }: QueuedMessage, to: string): void {
     const name = this.#sim.recorder.nameOf(to)
-    this.#sim.record(Kind.route, this.lane, 0, name, 0, span, request, offset)
+    this.#sim.record(EventKind.route, this.lane, 0, name, 0, span, request, offset)
   }
 
   moved(place: string, offset: number): void {
     const sim = this.#sim
-    sim.record(Kind.offset, this.lane, 0, sim.recorder.nameOf(place), 0, 0, 0, offset)
+    sim.record(EventKind.offset, this.lane, 0, sim.recorder.nameOf(place), 0, 0, 0, offset)
   }
 
   assigned(part: Queue): void {
@@ -38,7 +38,7 @@ export class BrokerRows {
     const { lane } = (consumers[0] as Subscriber).instance
     const sim = this.#sim
     sim.record(
-      Kind.assign,
+      EventKind.assign,
       lane,
       this.lane,
       sim.recorder.nameOf(name),

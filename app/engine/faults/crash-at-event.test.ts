@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { once, run, type Setup } from '../../../tests/engine/harness.ts'
 import { crash, deliver, drop, partition } from '../../../tests/engine/lab-words.ts'
 import { firstDivergence } from '../../compare/divergence.ts'
-import { Kind } from '../../trace/format.ts'
+import { EventKind } from '../../trace/format.ts'
 
 /** A shop that does all a service can do, with a bank and a broker behind it. */
 const busy: Setup = {
@@ -82,7 +82,7 @@ test('crash rows: the dead do nothing more; a message that left has left', async
     loads: [once('shop', 'buy')],
   }
   const { trace } = await run(setup)
-  const send = rowsOf(trace, Kind.send)[0]!
+  const send = rowsOf(trace, EventKind.send)[0]!
   const cut = await run({ ...setup, faults: [crash('shop').afterEvent(send)] })
   expect(cut.text()).toMatchInlineSnapshot(`
     "
@@ -110,8 +110,8 @@ test('crash rows: a life that begins at the row ends there; a dead one dies no s
     faults: [crash('store').at(5)],
   }
   const { trace } = await run(setup)
-  const [died] = rowsOf(trace, Kind.crash)
-  const [born] = rowsOf(trace, Kind.restart)
+  const [died] = rowsOf(trace, EventKind.crash)
+  const [born] = rowsOf(trace, EventKind.restart)
   const after = async (row: number) => {
     const faults = [...setup.faults!, crash('store').afterEvent(row)]
     return (await run({ ...setup, faults })).text('crash', 'restart', 'log')

@@ -4,7 +4,7 @@
  */
 import type { Fault } from '../../sdk/orrery.d.ts'
 import type { Instance, Replica } from '../instances/instance.ts'
-import { type CrashRun, strike } from './crash.ts'
+import { type CrashContext, strike } from './crash.ts'
 
 type CrashFault = Extract<Fault, { kind: 'crash' }>
 
@@ -22,13 +22,13 @@ interface Dying {
 
 /** Crashes waiting for their rows. */
 export class CrashRows {
-  readonly #sim: CrashRun
+  readonly #sim: CrashContext
   readonly #waiting: RowFault[] = []
   #dying: Dying[] = []
   /** The next row that kills; Infinity for none. */
   next = Number.POSITIVE_INFINITY
 
-  constructor(sim: CrashRun) {
+  constructor(sim: CrashContext) {
     this.#sim = sim
   }
 

@@ -1,21 +1,21 @@
 /** The end of a life, like `kill -9`, and the points of code where it may come. */
 import type { Fault } from '../../sdk/orrery.d.ts'
-import { Kind } from '../../trace/format.ts'
+import { EventKind } from '../../trace/format.ts'
 import { databaseNamed } from '../../trace/target-names.ts'
 import { type Databases, databaseOf } from '../database-port.ts'
 import { isOf } from '../instances/deployment.ts'
 import type { Instance, Replica } from '../instances/instance.ts'
 import { gone, tellAskers } from '../instances/shutdown.ts'
-import { usOf } from '../instances/timers.ts'
+import { msToUs } from '../instances/timers.ts'
 import { abandon } from '../rpc/pending-requests.ts'
-import { bounce, type CallRun, unansweredAt } from '../rpc/send-request.ts'
-import { Act } from '../scheduler/action-codes.ts'
-import type { Event } from '../scheduler/event.ts'
+import { bounce, type RpcContext, unansweredAt } from '../rpc/send-request.ts'
+import { ActionCode } from '../scheduler/action-codes.ts'
+import type { ScheduledEvent } from '../scheduler/event.ts'
 import { type BrokerRun, crashBroker, isBroker } from './broker-outage.ts'
 import { crashDatabase } from './database-outage.ts'
 
 /** A run whose instances can die: who has to be told of it. */
-export interface CrashRun extends CallRun, BrokerRun {
+export interface CrashContext extends RpcContext, BrokerRun {
   readonly databases: Databases | null
   /** Faults that have changed the state of an instance, a database, the broker, or the network. */
   readonly triggeredFaults: Set<Fault>
@@ -37,7 +37,7 @@ interface PointFault {
 
 /** Time from a crash fault to the restart it asks for, µs; −1 where it asks for none. */
 export const restartOf = ({ restartAfterMs }: CrashFault): number =>
-  restartAfterMs === undefined ? -1 : usOf(restartAfterMs)
+  restartAfterMs === undefined ? -1 : msToUs(restartAfterMs)
 
 /** Where in its code an instance made an SDK call. */
 export interface CallSite {
@@ -52,12 +52,12 @@ export interface CallSite {
 export class CrashPoints {
   /** Every call of the run, where somebody wants to know which are alike. */
   sites: CallSite[] | null = null
-  readonly #sim: CrashRun
+  readonly #sim: CrashContext
   readonly #waiting: PointFault[] = []
   /** The crash that the present call ends in. */
   #dying: (PointFault & { line: number }) | null = null
 
-  constructor(sim: CrashRun) {
+  constructor(sim: CrashContext) {
     this.#sim = sim
   }
 
@@ -122,7 +122,7 @@ export class CrashPoints {
 
 /** Ends a life, at a line where one is known: its code never runs again, connections break. */
 export function crash(
-  sim: CrashRun,
+  sim: CrashContext,
   instance: Instance,
   because: string,
   restartAfterUs: number,
@@ -131,20 +131,21 @@ export function crash(
   if (!instance.alive) return
   instance.alive = false
   const { lane, service, replica } = instance
-  const row = sim.record(Kind.crash, lane, 0, 0, line, sim.span, sim.request, 0)
+  const row = sim.record(EventKind.crash, lane, 0, 0, line, sim.span, sim.request, 0)
   sim.payload(because)
   sim.metrics.count(`${service.name}.crashes`, 1)
   endLife(sim, instance, row, 'crashed')
   const after = restartAfterUs >= 0 ? restartAfterUs : service.restartAfterUs
   if (instance.isLeaving) gone(sim, replica, row)
-  else if (after >= 0) sim.agenda.add(sim.now + after, Act.restart, null, replica, null, row, 0)
+  else if (after >= 0)
+    sim.agenda.add(sim.now + after, ActionCode.restart, null, replica, null, row, 0)
   else
     tellAskers(sim, replica, row, { code: 'failed', message: `${replica.name} died: ${because}` })
 }
 
 /** The crash that a fault wants, perhaps with the disk. */
 export function strike(
-  sim: CrashRun,
+  sim: CrashContext,
   instance: Instance,
   fault: CrashFault,
   because: string,
@@ -158,7 +159,7 @@ export function strike(
 }
 
 /** What the end of a process, told by a row, means to all others. */
-export function endLife(sim: CrashRun, instance: Instance, row: number, how: string): void {
+export function endLife(sim: CrashContext, instance: Instance, row: number, how: string): void {
   for (const call of instance.attempts) abandon(sim, call, 'its sender died before it got through')
   const why = `${instance.name} ${how}: connection lost`
   for (const call of unansweredAt(instance)) bounce(sim, call, 'lost', why)
@@ -171,20 +172,20 @@ export function endLife(sim: CrashRun, instance: Instance, row: number, how: str
 }
 
 /** Whether a fault's target is the broker or a database, and that target is down. */
-export function isDown(sim: CrashRun, target: string): boolean {
+export function isDown(sim: CrashContext, target: string): boolean {
   if (isBroker(sim, target)) return sim.messaging.core.isDown
   const database = databaseNamed(target)
   return database !== null && sim.databases?.healthOf(database)?.isDown === true
 }
 
 /** What has no platform to restart it comes back if the fault says so. */
-function restartLater(sim: CrashRun, fault: CrashFault): void {
+function restartLater(sim: CrashContext, fault: CrashFault): void {
   const after = restartOf(fault)
-  if (after >= 0) sim.agenda.add(sim.now + after, Act.restart, null, fault, null, 0, 0)
+  if (after >= 0) sim.agenda.add(sim.now + after, ActionCode.restart, null, fault, null, 0, 0)
 }
 
 /** Event: a crash at its time. */
-export function onCrash(sim: CrashRun, event: Event): boolean {
+export function onCrash(sim: CrashContext, event: ScheduledEvent): boolean {
   const fault = event.subject as CrashFault
   if (isBroker(sim, fault.target) || databaseNamed(fault.target) !== null) {
     const wasDown = isDown(sim, fault.target)

@@ -1,12 +1,12 @@
 /** What befalls a database by its name: it dies and comes back, stands still, or is slow. */
 import type { Fault } from '../../sdk/orrery.d.ts'
-import { Kind } from '../../trace/format.ts'
+import { EventKind } from '../../trace/format.ts'
 import { databaseNamed } from '../../trace/target-names.ts'
 import type { Databases, Health } from '../database-port.ts'
-import type { Run } from '../simulation-context.ts'
+import type { SimulationContext } from '../simulation-context.ts'
 
 /** A run whose databases can fail. */
-export interface DatabaseRun extends Run {
+export interface DatabaseRun extends SimulationContext {
   readonly databases: Databases | null
 }
 
@@ -27,7 +27,7 @@ export function crashDatabase(sim: DatabaseRun, target: string, losesDisk: boole
   const health = databaseMeant(sim, target)
   const name = databaseNamed(target)!
   if (health === undefined || health.isDown) return
-  const row = sim.record(Kind.crash, health.lane, 0, 0, 0, 0, 0, 0)
+  const row = sim.record(EventKind.crash, health.lane, 0, 0, 0, 0, 0, 0)
   sim.payload(`at ${sim.now / 1000} ms${losesDisk ? ', with its disk' : ''}`)
   health.isDown = true
   health.pausedBy.clear()
@@ -40,7 +40,7 @@ export function crashDatabase(sim: DatabaseRun, target: string, losesDisk: boole
 export function restartDatabase(sim: DatabaseRun, target: string): void {
   const health = databaseMeant(sim, target)
   if (!health?.isDown) return
-  sim.record(Kind.restart, health.lane, 0, 0, 0, 0, 0, 0)
+  sim.record(EventKind.restart, health.lane, 0, 0, 0, 0, 0, 0)
   health.isDown = false
 }
 
@@ -52,15 +52,15 @@ export function changePace(sim: DatabaseRun, fault: Window, begins: boolean): vo
   if (fault.kind === 'slow') {
     if (begins) health.slowness *= fault.factor
     else health.slowness /= fault.factor
-    sim.record(begins ? Kind.slow : Kind.unslow, lane, 0, 0, 0, 0, 0, health.slowness)
+    sim.record(begins ? EventKind.slow : EventKind.unslow, lane, 0, 0, 0, 0, 0, health.slowness)
     return
   }
   if (begins) {
     if (health.isDown) return
     pausedBy.add(fault)
-    if (pausedBy.size === 1) sim.record(Kind.pause, lane, 0, 0, 0, 0, 0, 0)
+    if (pausedBy.size === 1) sim.record(EventKind.pause, lane, 0, 0, 0, 0, 0, 0)
   } else if (pausedBy.delete(fault) && pausedBy.size === 0) {
-    const row = sim.record(Kind.unpause, lane, 0, 0, 0, 0, 0, 0)
+    const row = sim.record(EventKind.unpause, lane, 0, 0, 0, 0, 0, 0)
     goOn(sim, health, row)
   }
 }

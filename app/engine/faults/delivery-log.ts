@@ -1,5 +1,5 @@
 /** A log of deliveries as they came due, and of what set them off. */
-import type { Event } from '../scheduler/event.ts'
+import type { ScheduledEvent } from '../scheduler/event.ts'
 import type { Way } from './delivery-route.ts'
 
 /** One delivery as it came due. */
@@ -26,14 +26,14 @@ export class OrderLog {
   readonly #scheduled: number[] = []
 
   /** A step begins. */
-  step(event: Event, scheduled: number): number {
+  step(event: ScheduledEvent, scheduled: number): number {
     this.times.push(event.time)
     this.causes.push(this.causeOf(event))
     return this.#scheduled.push(scheduled) - 1
   }
 
   /** The step during which an event was scheduled. */
-  causeOf({ order }: Event): number {
+  causeOf({ order }: ScheduledEvent): number {
     let low = -1
     let high = this.#scheduled.length - 1
     while (low < high) {

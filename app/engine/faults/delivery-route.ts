@@ -4,8 +4,8 @@ import type { Delivery } from '../broker/queue-types.ts'
 import type { Subscriber } from '../broker/subscriber.ts'
 import { databaseOf } from '../database-port.ts'
 import type { Call, Instance } from '../instances/instance.ts'
-import { Act } from '../scheduler/action-codes.ts'
-import type { Event } from '../scheduler/event.ts'
+import { ActionCode } from '../scheduler/action-codes.ts'
+import type { ScheduledEvent } from '../scheduler/event.ts'
 
 /** A delivery's way: whose state it touches, and over which connection it comes. */
 export interface Way {
@@ -20,27 +20,30 @@ export interface Way {
 }
 
 /** The way of an event that is a delivery; null for all others. */
-export function wayOf({ action, subject, owner, value }: Event, broker: number): Way | null {
+export function wayOf(
+  { action, subject, owner, value }: ScheduledEvent,
+  broker: number,
+): Way | null {
   switch (action) {
-    case Act.receive: {
+    case ActionCode.receive: {
       const { to, fromLane, name } = subject as Call
       return { to: to!.name, over: null, from: fromLane, at: to!.lane, name }
     }
-    case Act.settle: {
+    case ActionCode.settle: {
       if (owner === null) return null
       const { to, fromLane, name } = subject as Call
       const from = to?.lane ?? fromLane
       return { to: (owner as Instance).name, over: null, from, at: fromLane, name }
     }
-    case Act.deliver: {
+    case ActionCode.deliver: {
       const { nameId } = (subject as Delivery).consumer as Subscriber
       return into(owner as Instance, 'broker', broker, nameId)
     }
-    case Act.confirm:
+    case ActionCode.confirm:
       return into(owner as Instance, 'broker', broker, (subject as { nameId: number }).nameId)
-    case Act.answer:
+    case ActionCode.answer:
       return into(owner as Instance, 'database', 0, (subject as { nameId: number }).nameId)
-    case Act.accept: {
+    case ActionCode.accept: {
       const { name, nameId, instance } = subject as {
         name: string
         nameId: number
@@ -48,12 +51,12 @@ export function wayOf({ action, subject, owner, value }: Event, broker: number):
       }
       return outOf(instance, `broker/${name}`, broker, nameId)
     }
-    case Act.acknowledge: {
+    case ActionCode.acknowledge: {
       const { message, consumer } = subject as Delivery
       const { instance, nameId } = consumer as Subscriber
       return outOf(instance, `broker/${message.name}`, broker, nameId)
     }
-    case Act.statement: {
+    case ActionCode.statement: {
       if (value === 'timeout') return null
       const { instance, nameId } = subject as { instance: Instance; nameId: number }
       return outOf(instance, `database/${databaseOf(instance)}`, 0, nameId)

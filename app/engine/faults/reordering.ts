@@ -9,12 +9,12 @@
  * their own and pass each other.
  */
 import type { Fault } from '../../sdk/orrery.d.ts'
-import { Kind } from '../../trace/format.ts'
-import { usOf } from '../instances/timers.ts'
-import { Act } from '../scheduler/action-codes.ts'
+import { EventKind } from '../../trace/format.ts'
+import { msToUs } from '../instances/timers.ts'
+import { ActionCode } from '../scheduler/action-codes.ts'
 import { Deque } from '../scheduler/deque.ts'
-import type { Event } from '../scheduler/event.ts'
-import type { Run } from '../simulation-context.ts'
+import type { ScheduledEvent } from '../scheduler/event.ts'
+import type { SimulationContext } from '../simulation-context.ts'
 import { type Due, OrderLog } from './delivery-log.ts'
 import { type Way, wayOf } from './delivery-route.ts'
 
@@ -22,7 +22,7 @@ import { type Way, wayOf } from './delivery-route.ts'
 export const patienceMs = 250
 
 interface Held {
-  readonly event: Event
+  readonly event: ScheduledEvent
   readonly way: Way
   readonly due: Due | null
   /** Its number at its place. */
@@ -33,7 +33,7 @@ interface Held {
 }
 
 /** A run whose deliveries may be put in another order. */
-interface OrderedRun extends Run {
+interface OrderedRun extends SimulationContext {
   readonly endUs: number
   readonly messaging: { readonly lane: number }
 }
@@ -41,19 +41,19 @@ interface OrderedRun extends Run {
 type Overtake = Extract<Fault, { kind: 'overtake' }>
 
 /** The overtakings among `faults`; null when there are none, and then orders cost nothing. */
-export function ordersOf(sim: OrderedRun, faults: readonly Fault[]): Orders | null {
+export function ordersOf(sim: OrderedRun, faults: readonly Fault[]): DeliveryReorderer | null {
   const own = faults.filter((fault) => fault.kind === 'overtake')
-  return own.length === 0 ? null : new Orders(sim, own)
+  return own.length === 0 ? null : new DeliveryReorderer(sim, own)
 }
 
 /** Has a simulation that has not begun keep a log of its deliveries. */
-export function watchOrders(sim: OrderedRun & { orders: Orders | null }): void {
-  sim.orders ??= new Orders(sim, [])
+export function watchOrders(sim: OrderedRun & { orders: DeliveryReorderer | null }): void {
+  sim.orders ??= new DeliveryReorderer(sim, [])
   sim.orders.log = new OrderLog()
 }
 
 /** Stands between the agenda and the simulation, and holds back what is to be overtaken. */
-export class Orders {
+export class DeliveryReorderer {
   log: OrderLog | null = null
   /** Overtakings whose others did not come in time. */
   missed = 0
@@ -73,7 +73,7 @@ export class Orders {
   }
 
   /** The next event to execute, or null. */
-  take(): Event | null {
+  take(): ScheduledEvent | null {
     this.#handled()
     const { agenda, endUs, messaging } = this.#sim
     for (;;) {
@@ -89,14 +89,14 @@ export class Orders {
     }
   }
 
-  #begins(event: Event, way: Way | null, due: Due | null, nth: number): void {
+  #begins(event: ScheduledEvent, way: Way | null, due: Due | null, nth: number): void {
     const step = this.log?.step(event, this.#sim.agenda.scheduled) ?? -1
     if (due !== null) due.step = step
     this.#handling = way?.to ?? null
     this.#handlingNth = nth
   }
 
-  #resumed({ event, way, due, nth }: Held): Event {
+  #resumed({ event, way, due, nth }: Held): ScheduledEvent {
     event.time = Math.max(event.time, this.#sim.now)
     this.#begins(event, way, due, nth)
     return event
@@ -128,7 +128,7 @@ export class Orders {
   }
 
   /** Event: one has waited long enough, and with it those it carries. */
-  giveUp(event: Event): void {
+  giveUp(event: ScheduledEvent): void {
     const one = event.subject as Held
     if (one.isFree) return
     this.missed++
@@ -141,7 +141,7 @@ export class Orders {
     this.#free(held)
   }
 
-  #due(event: Event, way: Way): Due | null {
+  #due(event: ScheduledEvent, way: Way): Due | null {
     const { to } = way
     const nth = (this.#counts.get(to) ?? 0) + 1
     this.#counts.set(to, nth)
@@ -163,7 +163,7 @@ export class Orders {
   }
 
   /** Holds a delivery that is to be overtaken, or that follows one. */
-  #holds(event: Event, way: Way, due: Due | null): boolean {
+  #holds(event: ScheduledEvent, way: Way, due: Due | null): boolean {
     const { to } = way
     const nth = this.#counts.get(to)!
     const fault = this.#faults.get(`${to} ${nth}`)
@@ -173,10 +173,10 @@ export class Orders {
     this.#held.set(to, [...(this.#held.get(to) ?? []), held])
     const { agenda } = this.#sim
     agenda.now = event.time
-    const until = event.time + usOf(fault?.withinMs ?? patienceMs)
-    agenda.add(until, Act.patience, null, held, null, event.span, event.request)
+    const until = event.time + msToUs(fault?.withinMs ?? patienceMs)
+    agenda.add(until, ActionCode.patience, null, held, null, event.span, event.request)
     const { from, at, name } = way
-    this.#sim.record(Kind.delay, from, at, name, 0, event.span, event.request, 0)
+    this.#sim.record(EventKind.delay, from, at, name, 0, event.span, event.request, 0)
     this.#sim.payload(`fault: overtaken by the next ${left === 1 ? 'one' : left}`)
     return true
   }

@@ -1,24 +1,24 @@
 /** Faults as data, put into effect: at an instant, for a while, or at a side of an SDK call. */
 import type { Fault } from '../../sdk/orrery.d.ts'
-import { Kind, type Lane } from '../../trace/format.ts'
-import { databaseNamed, isNamed } from '../../trace/target-names.ts'
+import { EventKind, type Lane } from '../../trace/format.ts'
+import { databaseNamed, matchesTarget } from '../../trace/target-names.ts'
 import type { Instance } from '../instances/instance.ts'
 import { launch, retire } from '../instances/platform.ts'
-import { usOf } from '../instances/timers.ts'
+import { msToUs } from '../instances/timers.ts'
 import { type NamedCut, type NamedLinkFault, Network } from '../network/network.ts'
 import { givenUpAfterUs } from '../network/retransmission.ts'
 import { Random, streams } from '../random.ts'
 import { lose, unansweredAt } from '../rpc/send-request.ts'
-import { Act } from '../scheduler/action-codes.ts'
-import type { Event } from '../scheduler/event.ts'
+import { ActionCode } from '../scheduler/action-codes.ts'
+import type { ScheduledEvent } from '../scheduler/event.ts'
 import type { Plan } from '../simulation-config.ts'
 import { isBroker } from './broker-outage.ts'
-import { type CrashPoints, type CrashRun, isDown } from './crash.ts'
+import { type CrashContext, type CrashPoints, isDown } from './crash.ts'
 import type { CrashRows } from './crash-at-event.ts'
 import { changePace } from './database-outage.ts'
 
 /** A run that faults happen to. */
-export interface FaultRun extends CrashRun {
+export interface FaultRun extends CrashContext {
   readonly crashPoints: CrashPoints
   readonly crashRows: CrashRows
 }
@@ -27,7 +27,7 @@ export interface FaultRun extends CrashRun {
 export function linkFaults(faults: readonly Fault[]): NamedLinkFault[] {
   const found: NamedLinkFault[] = []
   for (const fault of faults) {
-    if (fault.kind === 'delay') found.push({ byUs: usOf(fault.byMs), ...fault })
+    if (fault.kind === 'delay') found.push({ byUs: msToUs(fault.byMs), ...fault })
     else if ('nth' in fault && 'from' in fault) found.push({ byUs: 0, ...fault })
   }
   return found
@@ -38,7 +38,7 @@ export function partitionsIn(faults: readonly Fault[]): NamedCut[] {
   return faults.flatMap((fault) => {
     if (fault.kind !== 'partition') return []
     const { a, b, fromMs, untilMs } = fault
-    return [{ a, b, from: usOf(fromMs), until: usOf(untilMs) }]
+    return [{ a, b, from: msToUs(fromMs), until: msToUs(untilMs) }]
   })
 }
 
@@ -48,33 +48,33 @@ export function scheduleFaults(sim: FaultRun, faults: readonly Fault[]): void {
     if ('target' in fault && isBroker(sim, fault.target)) mayBefallBroker(fault)
     if ('target' in fault && databaseNamed(fault.target) !== null) mayBefallDatabase(fault)
     const at = (ms: number, action: number) =>
-      sim.agenda.add(usOf(ms), action, null, fault, null, 0, 0)
+      sim.agenda.add(msToUs(ms), action, null, fault, null, 0, 0)
     switch (fault.kind) {
       case 'crash':
-        if ('atMs' in fault.when) at(fault.when.atMs, Act.crash)
+        if ('atMs' in fault.when) at(fault.when.atMs, ActionCode.crash)
         else if ('event' in fault.when) sim.crashRows.add(fault)
         else sim.crashPoints.add(fault)
         break
       case 'restart':
-        at(fault.atMs, Act.restart)
+        at(fault.atMs, ActionCode.restart)
         break
       case 'start':
-        at(fault.atMs, Act.start)
+        at(fault.atMs, ActionCode.start)
         break
       case 'stop':
-        at(fault.atMs, Act.stop)
+        at(fault.atMs, ActionCode.stop)
         break
       case 'pause':
-        at(fault.fromMs, Act.pause)
-        at(fault.untilMs, Act.unpause)
+        at(fault.fromMs, ActionCode.pause)
+        at(fault.untilMs, ActionCode.unpause)
         break
       case 'slow':
-        at(fault.fromMs, Act.slow)
-        at(fault.untilMs, Act.unslow)
+        at(fault.fromMs, ActionCode.slow)
+        at(fault.untilMs, ActionCode.unslow)
         break
       case 'partition':
-        at(fault.fromMs, Act.cut)
-        at(fault.untilMs, Act.heal)
+        at(fault.fromMs, ActionCode.cut)
+        at(fault.untilMs, ActionCode.heal)
         break
     }
   }
@@ -93,7 +93,7 @@ function mayBefallDatabase(fault: Fault): void {
 }
 
 /** Event: the platform is to add a replica. */
-export function onStart(sim: FaultRun, event: Event): boolean {
+export function onStart(sim: FaultRun, event: ScheduledEvent): boolean {
   const fault = event.subject as Extract<Fault, { kind: 'start' }>
   const { service, version, place } = fault
   sim.triggeredFaults.add(fault)
@@ -102,11 +102,11 @@ export function onStart(sim: FaultRun, event: Event): boolean {
 }
 
 /** Event: the platform is to stop instances. */
-export function onStop(sim: FaultRun, event: Event): boolean {
+export function onStop(sim: FaultRun, event: ScheduledEvent): boolean {
   const fault = event.subject as Extract<Fault, { kind: 'stop' }>
   for (const replica of sim.deployment.meantBy(fault.target)) {
     sim.triggeredFaults.add(fault)
-    retire(sim, replica, usOf(fault.drainMs ?? 0), null)
+    retire(sim, replica, msToUs(fault.drainMs ?? 0), null)
   }
   return false
 }
@@ -114,15 +114,19 @@ export function onStop(sim: FaultRun, event: Event): boolean {
 type Window = Extract<Fault, { kind: 'pause' | 'slow' | 'partition' }>
 
 /** Events: a pause, a slowness or a partition begins or ends. */
-export function onWindow(sim: FaultRun, event: Event): boolean {
+export function onWindow(sim: FaultRun, event: ScheduledEvent): boolean {
   const fault = event.subject as Window
-  const begins = event.action === Act.pause || event.action === Act.slow || event.action === Act.cut
+  const begins =
+    event.action === ActionCode.pause ||
+    event.action === ActionCode.slow ||
+    event.action === ActionCode.cut
   if (fault.kind === 'partition') {
     if (sim.network.separates(fault)) sim.triggeredFaults.add(fault)
-    const kind = begins ? Kind.partition : Kind.heal
+    const kind = begins ? EventKind.partition : EventKind.heal
     const row = sim.record(kind, laneNamed(sim, fault.a), laneNamed(sim, fault.b), 0, 0, 0, 0, 0)
     sim.payload(`${fault.a} – ${fault.b}`)
-    if (begins) sim.agenda.add(sim.now + givenUpAfterUs, Act.silence, null, fault, null, row, 0)
+    if (begins)
+      sim.agenda.add(sim.now + givenUpAfterUs, ActionCode.silence, null, fault, null, row, 0)
     return false
   }
   if (databaseNamed(fault.target) !== null) {
@@ -140,13 +144,22 @@ export function onWindow(sim: FaultRun, event: Event): boolean {
       slowedBy.add(fault)
       if (begins) instance.slowness *= fault.factor
       else instance.slowness /= fault.factor
-      sim.record(begins ? Kind.slow : Kind.unslow, instance.lane, 0, 0, 0, 0, 0, instance.slowness)
+      sim.record(
+        begins ? EventKind.slow : EventKind.unslow,
+        instance.lane,
+        0,
+        0,
+        0,
+        0,
+        0,
+        instance.slowness,
+      )
     } else if (begins) {
       if (instance.alive) sim.triggeredFaults.add(fault)
       instance.pausedBy.add(fault)
       if (instance.paused) continue
       instance.paused = true
-      sim.record(Kind.pause, instance.lane, 0, 0, 0, 0, 0, 0)
+      sim.record(EventKind.pause, instance.lane, 0, 0, 0, 0, 0, 0)
       // Who was restarted in the meantime is not paused.
     } else if (instance.pausedBy.delete(fault) && instance.pausedBy.size === 0) {
       unpause(sim, instance)
@@ -156,9 +169,9 @@ export function onWindow(sim: FaultRun, event: Event): boolean {
 }
 
 /** Event: a cut has lasted so long that both sides give up what connections they have across it. */
-export function onSilence(sim: FaultRun, event: Event): boolean {
+export function onSilence(sim: FaultRun, event: ScheduledEvent): boolean {
   const { network, messaging, deployment } = sim
-  const from = usOf((event.subject as Window).fromMs)
+  const from = msToUs((event.subject as Window).fromMs)
   const isBroken = (one: number, other: number) =>
     network.link(one, other).transmission.isBrokenBy(from)
   for (const { instance, lane } of deployment.replicas.values()) {
@@ -174,9 +187,9 @@ export function onSilence(sim: FaultRun, event: Event): boolean {
 /** What was put off happens now, in the order it was due. */
 function unpause(sim: FaultRun, instance: Instance): void {
   instance.paused = false
-  const row = sim.record(Kind.unpause, instance.lane, 0, 0, 0, 0, 0, 0)
+  const row = sim.record(EventKind.unpause, instance.lane, 0, 0, 0, 0, 0, 0)
   for (const { action, subject, value, span, request } of instance.held.splice(0)) {
-    const owner = action === Act.receive ? null : instance
+    const owner = action === ActionCode.receive ? null : instance
     sim.agenda.add(sim.now, action, owner, subject, value, span || row, request)
   }
 }
@@ -187,7 +200,7 @@ function laneNamed(sim: FaultRun, name: string): number {
   if (name === '*') return 0
   return Math.max(
     0,
-    lanes.findIndex((lane) => isNamed(name, lane)),
+    lanes.findIndex((lane) => matchesTarget(name, lane)),
   )
 }
 

@@ -1,13 +1,13 @@
 /** Finds the faults of a finished run that were never triggered. */
 import type { Fault } from '../../sdk/orrery.d.ts'
-import { usOf } from '../instances/timers.ts'
-import type { Orders } from './reordering.ts'
+import { msToUs } from '../instances/timers.ts'
+import type { DeliveryReorderer } from './reordering.ts'
 import type { FaultRun } from './schedule-faults.ts'
 
 /** What a run that is over knows of its faults. */
 export interface EndedRun extends FaultRun {
   readonly endUs: number
-  readonly orders: Orders | null
+  readonly orders: DeliveryReorderer | null
 }
 
 /**
@@ -30,7 +30,7 @@ export function idleFaults(sim: EndedRun, faults: readonly Fault[]): Fault[] {
 /** A partition also isolates instances that start after it begins. */
 function isOngoingPartition({ endUs, network }: EndedRun, fault: Fault): boolean {
   if (fault.kind !== 'partition') return false
-  return usOf(fault.fromMs) <= endUs && endUs < usOf(fault.untilMs) && network.separates(fault)
+  return msToUs(fault.fromMs) <= endUs && endUs < msToUs(fault.untilMs) && network.separates(fault)
 }
 
 /** The network keeps its own copies of link faults, which have the derived field `byUs`. */

@@ -1,5 +1,5 @@
 /** What runs in a run: services, their replicas, and who is meant by a name. */
-import { isNamed, placePrefix, serviceOf } from '../../trace/target-names.ts'
+import { matchesTarget, placePrefix, serviceOf } from '../../trace/target-names.ts'
 import type { Replica, Service } from './instance.ts'
 
 /** Services and replicas by name. */
@@ -44,7 +44,7 @@ const isThere = ({ standing }: Replica) => standing === 'deployed' || standing =
 
 /** Does a name in a fault mean this instance? */
 export function isOf({ name, service, place }: Replica, meant: string): boolean {
-  return isNamed(meant, { name, service: service.name, place })
+  return matchesTarget(meant, { name, service: service.name, place })
 }
 
 /** The next live replica of a service, in turn; null when all are down. */

@@ -4,7 +4,7 @@ import type { Distribution } from '../metrics/metrics.ts'
 import { Random, streams } from '../random.ts'
 import type { Attempt, Caller, CallFailure, Outcomes } from '../rpc/call-types.ts'
 import { Deque } from '../scheduler/deque.ts'
-import type { Awaited, Event, Held } from '../scheduler/event.ts'
+import type { Awaited, Held, ScheduledEvent } from '../scheduler/event.ts'
 import { Processor } from './cpu.ts'
 
 /** A method's handler as one instance registered it. */
@@ -183,7 +183,7 @@ export class Call implements Awaited {
   /** Events in the agenda that point here: time-outs and outcomes on their way. */
   pending = 0
   /** When its caller gives up. */
-  deadline: Event | null = null
+  deadline: ScheduledEvent | null = null
   deadlineOrder = 0
   /** Neighbours among the calls at one instance. */
   previous: Call | null = null

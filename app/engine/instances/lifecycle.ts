@@ -1,20 +1,20 @@
 /** Services and the lives of their instances: declared, added, begun, loaded. */
 import type { Fault } from '../../sdk/orrery.d.ts'
-import { Kind } from '../../trace/format.ts'
+import { EventKind } from '../../trace/format.ts'
 import { databaseNamed } from '../../trace/target-names.ts'
 import { databaseOf } from '../database-port.ts'
 import { isBroker, restartBroker } from '../faults/broker-outage.ts'
-import { type CrashRun, crash, isDown } from '../faults/crash.ts'
+import { type CrashContext, crash, isDown } from '../faults/crash.ts'
 import { restartDatabase } from '../faults/database-outage.ts'
 import { explainStartupFailure } from '../rpc/startup-hints.ts'
-import { Act } from '../scheduler/action-codes.ts'
-import type { Event } from '../scheduler/event.ts'
+import { ActionCode } from '../scheduler/action-codes.ts'
+import type { ScheduledEvent } from '../scheduler/event.ts'
 import type { ServicePlan } from '../simulation-config.ts'
 import { Instance, type Replica, type Service } from './instance.ts'
 import { tellAskers } from './shutdown.ts'
 
 /** Makes a service and its replicas; their code is loaded by the events of {@link startLife}. */
-export function declare(sim: CrashRun, plan: ServicePlan): void {
+export function declare(sim: CrashContext, plan: ServicePlan): void {
   const { replicas } = plan
   // Spread out of its plan, each would be of a shape of its own to V8, and slow to read.
   const service: Service = {
@@ -47,7 +47,7 @@ const placeOf = ({ places }: Service, index: number) => places[index % places.le
  * one of a service has no number, unless the lab says how long a start takes: there more will come.
  */
 export function addReplica(
-  sim: CrashRun,
+  sim: CrashContext,
   service: Service,
   place: string,
   version: string,
@@ -94,18 +94,18 @@ export function addReplica(
 }
 
 /** Begins a life of a replica, whose last instance is new or dead. */
-export function startLife(sim: CrashRun, replica: Replica, row: number): void {
+export function startLife(sim: CrashContext, replica: Replica, row: number): void {
   const { alive, slowness } = replica.instance
   if (!alive) {
     replica.instance = new Instance(replica, sim.seed)
     // It is the machine that is slow.
     replica.instance.slowness = slowness
   }
-  sim.agenda.add(sim.now, Act.boot, replica.instance, null, null, row, 0)
+  sim.agenda.add(sim.now, ActionCode.boot, replica.instance, null, null, row, 0)
 }
 
 /** Event: the top level of an instance's code runs. */
-export function onBoot(sim: CrashRun, event: Event): boolean {
+export function onBoot(sim: CrashContext, event: ScheduledEvent): boolean {
   const instance = event.owner as Instance
   sim.span = event.span
   sim.request = 0
@@ -135,17 +135,17 @@ export function onBoot(sim: CrashRun, event: Event): boolean {
 }
 
 /** Calls that came too early find their handlers now, each in an event of its own. */
-function becomeReady(sim: CrashRun, instance: Instance): void {
+function becomeReady(sim: CrashContext, instance: Instance): void {
   instance.ready = true
-  sim.span = sim.record(Kind.ready, instance.lane, 0, 0, 0, sim.span, 0, 0)
+  sim.span = sim.record(EventKind.ready, instance.lane, 0, 0, 0, sim.span, 0, 0)
   tellAskers(sim, instance.replica, sim.span)
   for (let call = instance.early.shift(); call !== undefined; call = instance.early.shift()) {
-    sim.agenda.add(sim.now, Act.dispatch, instance, call, null, call.span, call.request)
+    sim.agenda.add(sim.now, ActionCode.dispatch, instance, call, null, call.span, call.request)
   }
 }
 
 /** Event: a crashed replica comes back. */
-export function onRestart(sim: CrashRun, event: Event): boolean {
+export function onRestart(sim: CrashContext, event: ScheduledEvent): boolean {
   const subject = event.subject as Replica | Extract<Fault, { kind: 'restart' | 'crash' }>
   if ('target' in subject && isDown(sim, subject.target)) sim.triggeredFaults.add(subject)
   if ('target' in subject && isBroker(sim, subject.target)) {
@@ -160,7 +160,7 @@ export function onRestart(sim: CrashRun, event: Event): boolean {
   for (const replica of replicas) {
     if (replica.instance.alive || replica.standing !== 'deployed') continue
     if ('target' in subject) sim.triggeredFaults.add(subject)
-    const row = sim.record(Kind.restart, replica.lane, 0, 0, 0, event.span, 0, 0)
+    const row = sim.record(EventKind.restart, replica.lane, 0, 0, 0, event.span, 0, 0)
     startLife(sim, replica, row)
   }
   return false

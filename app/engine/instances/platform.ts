@@ -1,8 +1,8 @@
 /** The platform that instances run on: it starts and stops them while the run goes on. */
-import { Kind } from '../../trace/format.ts'
-import { type CrashRun, endLife } from '../faults/crash.ts'
-import { Act } from '../scheduler/action-codes.ts'
-import type { Event } from '../scheduler/event.ts'
+import { EventKind } from '../../trace/format.ts'
+import { type CrashContext, endLife } from '../faults/crash.ts'
+import { ActionCode } from '../scheduler/action-codes.ts'
+import type { ScheduledEvent } from '../scheduler/event.ts'
 import type { Asker, Instance, Replica, Service } from './instance.ts'
 import { addReplica, startLife } from './lifecycle.ts'
 import { gone, leaveWhenDone, tellAskers } from './shutdown.ts'
@@ -33,12 +33,12 @@ export function checkWish(service: Wishable, { version, place }: Wish): void {
 }
 
 /** Begins to start an instance, for somebody or for a fault; a wish must have been checked. */
-export function launch(sim: CrashRun, service: Service, wish: Wish, asker: Asker | null): void {
+export function launch(sim: CrashContext, service: Service, wish: Wish, asker: Asker | null): void {
   const { startUs, versions } = service
   const { version = versions[0]!, place = emptiest(sim, service) } = wish
   const replica = addReplica(sim, service, place, version)
   if (asker !== null || startUs > 0) {
-    replica.launchedBy = noteWish(sim, Kind.launch, replica, startUs, asker)
+    replica.launchedBy = noteWish(sim, EventKind.launch, replica, startUs, asker)
     if (wish.version !== undefined || wish.place !== undefined) sim.payload({ ...wish })
   }
   if (startUs === 0) {
@@ -47,12 +47,12 @@ export function launch(sim: CrashRun, service: Service, wish: Wish, asker: Asker
   }
   replica.instance.alive = false
   const row = replica.launchedBy
-  sim.agenda.add(sim.now + startUs, Act.launched, null, replica, null, row, 0)
+  sim.agenda.add(sim.now + startUs, ActionCode.launched, null, replica, null, row, 0)
 }
 
 /** Writes what is asked of the platform, and remembers who waits for it. */
 function noteWish(
-  sim: CrashRun,
+  sim: CrashContext,
   kind: number,
   replica: Replica,
   us: number,
@@ -66,7 +66,7 @@ function noteWish(
 }
 
 /** The place with the fewest instances, the first of several. */
-function emptiest({ deployment }: CrashRun, service: Service): string {
+function emptiest({ deployment }: CrashContext, service: Service): string {
   const here = (place: string) =>
     [...deployment.replicas.values()].filter(
       (one) => one.service === service && one.place === place && one.standing !== 'gone',
@@ -75,7 +75,7 @@ function emptiest({ deployment }: CrashRun, service: Service): string {
 }
 
 /** Event: the time a start takes is over; it may have been stopped meanwhile. */
-export function onLaunched(sim: CrashRun, event: Event): boolean {
+export function onLaunched(sim: CrashContext, event: ScheduledEvent): boolean {
   const replica = event.subject as Replica
   if (replica.standing === 'starting' && replica.launchedBy === event.span) {
     begin(sim, replica, event.span)
@@ -84,18 +84,18 @@ export function onLaunched(sim: CrashRun, event: Event): boolean {
 }
 
 /** The process begins, and calls by the service's name reach it. */
-function begin(sim: CrashRun, replica: Replica, cause: number): void {
+function begin(sim: CrashContext, replica: Replica, cause: number): void {
   const { service, lane } = replica
   const { replicas } = service
   const behind = replicas.findIndex((other) => other.lane > lane)
   replicas.splice(behind < 0 ? replicas.length : behind, 0, replica)
   replica.standing = 'deployed'
-  startLife(sim, replica, sim.record(Kind.restart, lane, 0, 0, 0, cause, 0, 0))
+  startLife(sim, replica, sim.record(EventKind.restart, lane, 0, 0, 0, cause, 0, 0))
 }
 
 /** Takes an instance away: at once what is new, and after at most `drainUs` what it has in hand. */
 export function retire(
-  sim: CrashRun,
+  sim: CrashContext,
   replica: Replica,
   drainUs: number,
   asker: Asker | null,
@@ -105,7 +105,7 @@ export function retire(
     const message = `${replica.name} was stopped before it had started`
     tellAskers(sim, replica, replica.launchedBy, { code: 'refused', message })
   }
-  const row = noteWish(sim, Kind.drain, replica, drainUs, asker)
+  const row = noteWish(sim, EventKind.drain, replica, drainUs, asker)
   if (standing === 'deployed') leaveTurns(service, replica)
   if (!instance.alive) {
     if (standing === 'gone') gone(sim, replica, row)
@@ -117,7 +117,7 @@ export function retire(
   sim.messaging.connections.retire(instance)
   leaveWhenDone(sim, instance)
   if (drainUs === Number.POSITIVE_INFINITY) return
-  sim.agenda.add(sim.now + drainUs, Act.leave, null, instance, 'late', row, 0)
+  sim.agenda.add(sim.now + drainUs, ActionCode.leave, null, instance, 'late', row, 0)
 }
 
 function leaveTurns({ replicas }: Service, replica: Replica): void {
@@ -125,7 +125,7 @@ function leaveTurns({ replicas }: Service, replica: Replica): void {
 }
 
 /** Event: an instance that is being stopped has finished, or its time is up. */
-export function onLeave(sim: CrashRun, event: Event): boolean {
+export function onLeave(sim: CrashContext, event: ScheduledEvent): boolean {
   const instance = event.subject as Instance
   const { replica, callCount, messageCount } = instance
   if (!instance.alive) return false
@@ -145,8 +145,8 @@ export function onLeave(sim: CrashRun, event: Event): boolean {
   return false
 }
 
-function end(sim: CrashRun, replica: Replica, cause: number, how: string): number {
-  const row = sim.record(Kind.stop, replica.lane, 0, 0, 0, cause, 0, 0)
+function end(sim: CrashContext, replica: Replica, cause: number, how: string): number {
+  const row = sim.record(EventKind.stop, replica.lane, 0, 0, 0, cause, 0, 0)
   sim.payload(how)
   gone(sim, replica, row)
   return row

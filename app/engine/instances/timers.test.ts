@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { type Code, once, run } from '../../../tests/engine/harness.ts'
 import { slow } from '../../../tests/engine/lab-words.ts'
-import { usOf } from './timers.ts'
+import { msToUs } from './timers.ts'
 
 test('time: a time in ms is whole µs, never negative', () => {
-  expect([1, 0.0004, 0.0006, -3, Number.NaN].map(usOf)).toEqual([1_000, 0, 1, 0, 0])
+  expect([1, 0.0004, 0.0006, -3, Number.NaN].map(msToUs)).toEqual([1_000, 0, 1, 0, 0])
 })
 
 test('time: sleepers wake together, workers queue for the one processor', async () => {

@@ -1,18 +1,18 @@
 /** Load generators: who calls, how often, with what. */
 import type { Chance, Load } from '../../sdk/orrery.d.ts'
-import { Kind } from '../../trace/format.ts'
+import { EventKind } from '../../trace/format.ts'
 import type { Distribution } from '../metrics/metrics.ts'
 import { copy } from '../network/clone-payload.ts'
 import { Random, streams } from '../random.ts'
 import type { RunRecorder } from '../recording/recorder.ts'
 import type { Caller, CallFailure } from '../rpc/call-types.ts'
 import { receive } from '../rpc/handle-request.ts'
-import { type CallRun, send, watch } from '../rpc/send-request.ts'
-import { Act } from '../scheduler/action-codes.ts'
-import type { Event } from '../scheduler/event.ts'
+import { type RpcContext, send, watch } from '../rpc/send-request.ts'
+import { ActionCode } from '../scheduler/action-codes.ts'
+import type { ScheduledEvent } from '../scheduler/event.ts'
 
 /** A run with loads. */
-interface LoadRun extends CallRun {
+interface LoadRun extends RpcContext {
   /** Who varies the order of messages; null when nobody does. */
   readonly orders: object | null
 }
@@ -72,7 +72,8 @@ export class LoadSource implements Caller {
   }
 
   #at(time: number): void {
-    if (time <= this.#untilUs) this.#run.agenda.add(time, Act.arrival, null, this, null, 0, 0)
+    if (time <= this.#untilUs)
+      this.#run.agenda.add(time, ActionCode.arrival, null, this, null, 0, 0)
   }
 
   /** Event: requests arrive now. */
@@ -87,7 +88,7 @@ export class LoadSource implements Caller {
     // Several at one instant are still several events: each must be drained before the next.
     const more = shape === 'burst' ? spec.size - 1 : 0
     for (let i = 0; i < more; i++) {
-      this.#run.agenda.add(this.#run.now, Act.arrival, null, this, 'further', 0, 0)
+      this.#run.agenda.add(this.#run.now, ActionCode.arrival, null, this, 'further', 0, 0)
     }
     return this.one()
   }
@@ -117,7 +118,7 @@ export class LoadSource implements Caller {
     const isInline = isUp && run.orders === null && network.isPlain(this.lane, to)
     const atTheDoor = isInline && network.passes(run.now, this.lane, to)
     if (atTheDoor) run.messageLog?.inline(this.lane, to, 1)
-    const kind = atTheDoor ? Kind.arrive : Kind.send
+    const kind = atTheDoor ? EventKind.arrive : EventKind.send
     const row = run.record(kind, this.lane, to, call.name, 0, 0, 0, n)
     const bytes = run.payload(call.payload)
     call.sentRow = row
@@ -158,7 +159,7 @@ export function lanesOfLoads(recorder: RunRecorder, loads: readonly Load[]): num
 const placeOf = ({ place }: Load) => (place === undefined ? {} : { place })
 
 /** Event: a load's next arrival, or a further request of its burst. */
-export function onArrival(_run: LoadRun, event: Event): boolean {
+export function onArrival(_run: LoadRun, event: ScheduledEvent): boolean {
   const source = event.subject as LoadSource
   return event.value === 'further' ? source.one() : source.arrive()
 }

@@ -5,7 +5,7 @@
  */
 import type { LinkSpec } from '../../sdk/orrery.d.ts'
 import type { Lane } from '../../trace/format.ts'
-import { isNamed } from '../../trace/target-names.ts'
+import { matchesTarget } from '../../trace/target-names.ts'
 
 /** What a lab says of two names at once: of a link, a fault or a cut. */
 export type NamedPair = readonly [one: string, other: string]
@@ -51,7 +51,7 @@ export class SteadyLinks {
 
   #group(lane: number): number {
     const { name, service, kind, place = '' } = this.#lanes[lane]!
-    const isSingle = this.#single.some((one) => isNamed(one, this.#lanes[lane]!))
+    const isSingle = this.#single.some((one) => matchesTarget(one, this.#lanes[lane]!))
     const key = isSingle ? name : `${kind} ${service} ${place}`
     const group = this.#groups.get(key) ?? this.#groups.size
     this.#groups.set(key, group)
@@ -68,7 +68,8 @@ export class SteadyLinks {
       other.kind === 'broker' ||
       this.#troubles.some(
         ([x, y]) =>
-          (isNamed(x, one) && isNamed(y, other)) || (isNamed(x, other) && isNamed(y, one)),
+          (matchesTarget(x, one) && matchesTarget(y, other)) ||
+          (matchesTarget(x, other) && matchesTarget(y, one)),
       )
     const us = isTroubled ? -1 : this.#latencyOf(one, other)
     this.#latencies[a]![b] = us

@@ -5,7 +5,7 @@ import type { LinkSpec } from '../../sdk/orrery.d.ts'
 import { Random } from '../random.ts'
 import { Link, type LinkFault } from './link.ts'
 import { LinkModel } from './link-model.ts'
-import type { Decision } from './retransmission.ts'
+import type { SendOutcome } from './retransmission.ts'
 
 const fixed = { seed: 20260101, numRuns: 200 }
 const seeds = fc.integer({ min: 0, max: 2 ** 31 - 1 })
@@ -35,7 +35,7 @@ function sendAll(
 ): Sent[] {
   const link = new Link(new LinkModel({ ...ends, ...spec }), faults)
   const random = new Random(seed, 1)
-  const out: Decision = { arrival: 0, leaves: 0, second: -1, brokenAt: -1, why: '' }
+  const out: SendOutcome = { arrival: 0, leaves: 0, second: -1, brokenAt: -1, why: '' }
   let at = 0
   return sends.map(([wait, bytes]) => {
     at += wait

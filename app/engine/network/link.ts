@@ -2,7 +2,7 @@
 
 import type { Random } from '../random.ts'
 import type { LinkModel } from './link-model.ts'
-import { type Cut, type Decision, type Over, Transmission } from './retransmission.ts'
+import { type Cut, type Over, type SendOutcome, Transmission } from './retransmission.ts'
 
 /** One fault bound to the n-th message of a link, counted from 1. */
 export interface LinkFault {
@@ -62,7 +62,7 @@ export class Link {
    * Decides about one message of `bytes` sent at `now`: the arrival times (none: lost; two:
    * duplicated), virtual µs. `why` says what befell it.
    */
-  send(now: number, over: Over, bytes: number, random: Random, out: Decision): Decision {
+  send(now: number, over: Over, bytes: number, random: Random, out: SendOutcome): SendOutcome {
     const nth = ++this.sent
     const fault = this.#faults.size === 0 ? undefined : this.#faults.get(nth)
     return this.#decide(now, over, bytes, random, out, fault)
@@ -85,7 +85,7 @@ export class Link {
   }
 
   /** As {@link send}, for news that is no message: it is not counted, and no fault is about it. */
-  tell(now: number, random: Random, out: Decision): Decision {
+  tell(now: number, random: Random, out: SendOutcome): SendOutcome {
     return this.#decide(now, 'open', 0, random, out, undefined)
   }
 
@@ -94,9 +94,9 @@ export class Link {
     over: Over,
     bytes: number,
     random: Random,
-    out: Decision,
+    out: SendOutcome,
     fault: LinkFault | undefined,
-  ): Decision {
+  ): SendOutcome {
     out.why = ''
     out.leaves = now
     out.second = -1
@@ -131,7 +131,7 @@ export class Link {
   }
 
   /** What befalls a message that has left, besides being late. */
-  #disturbed(random: Random, out: Decision, fault: LinkFault | undefined): Decision {
+  #disturbed(random: Random, out: SendOutcome, fault: LinkFault | undefined): SendOutcome {
     if (fault?.kind === 'drop') {
       out.arrival = -1
       out.why = `fault: message ${fault.nth} of this link`

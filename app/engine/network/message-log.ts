@@ -2,11 +2,11 @@
  * Which message of which link each was: beside the trace and no part of the fingerprint, so that a
  * fault can be bound to a message that was seen.
  */
-import { Kind } from '../../trace/format.ts'
+import { EventKind } from '../../trace/format.ts'
 import { messageFields } from '../../trace/indexes/link-messages.ts'
-import { Act } from '../scheduler/action-codes.ts'
-import type { Event } from '../scheduler/event.ts'
-import type { Run } from '../simulation-context.ts'
+import { ActionCode } from '../scheduler/action-codes.ts'
+import type { ScheduledEvent } from '../scheduler/event.ts'
+import type { SimulationContext } from '../simulation-context.ts'
 
 /** Messages on the log's first page, and on its largest: each has twice the room of the last. */
 const firstMessages = 256
@@ -14,14 +14,14 @@ const mostMessages = 32_768
 
 /** The messages of a run, in the order they were sent. */
 export class MessageLog {
-  readonly #recorder: Run['recorder']
-  readonly #network: Run['network']
+  readonly #recorder: SimulationContext['recorder']
+  readonly #network: SimulationContext['network']
   /** Full pages, which are never copied while the run goes on. */
   readonly #full: Uint32Array[] = []
   #numbers = new Uint32Array(firstMessages * messageFields)
   #length = 0
 
-  constructor({ recorder, network }: Pick<Run, 'recorder' | 'network'>) {
+  constructor({ recorder, network }: Pick<SimulationContext, 'recorder' | 'network'>) {
     this.#recorder = recorder
     this.#network = network
   }
@@ -85,27 +85,37 @@ interface Doomed {
 }
 
 /** Event: a connection has been given up with a message in it. */
-export function onLapse(sim: Run, { subject, span, request }: Event): boolean {
+export function onLapse(
+  sim: SimulationContext,
+  { subject, span, request }: ScheduledEvent,
+): boolean {
   const { from, to, name } = subject as Doomed
-  sim.record(Kind.drop, from, to, name, 0, span, request, 0)
+  sim.record(EventKind.drop, from, to, name, 0, span, request, 0)
   sim.payload(brokenWhy)
   return false
 }
 
 /** Makes what decides one message's fate; null for a log nobody will look at. */
-export function carrier(sim: Omit<Run, 'carry'>, log: MessageLog | null): Run['carry'] {
+export function carrier(
+  sim: Omit<SimulationContext, 'carry'>,
+  log: MessageLog | null,
+): SimulationContext['carry'] {
   return (from, to, bytes, name, span, request, over = 'open', isConfirmation = false) => {
     const decision = sim.network.send(sim.now, from, to, over, bytes)
     log?.sent(span, from, to, isConfirmation)
     if (decision.why === '') return decision
     const isLost = decision.arrival < 0 && decision.brokenAt < 0
-    const kind = isLost ? Kind.drop : decision.second >= 0 ? Kind.duplicate : Kind.delay
+    const kind = isLost
+      ? EventKind.drop
+      : decision.second >= 0
+        ? EventKind.duplicate
+        : EventKind.delay
     sim.record(kind, from, to, name, 0, span, request, 0)
     sim.payload(decision.why)
     // A request is its call's, which may be given up before.
     if (decision.brokenAt >= 0 && over !== 'own') {
       const doomed: Doomed = { from, to, name }
-      sim.agenda.add(decision.brokenAt, Act.lapse, null, doomed, null, span, request)
+      sim.agenda.add(decision.brokenAt, ActionCode.lapse, null, doomed, null, span, request)
     }
     return decision
   }

@@ -1,12 +1,12 @@
 /** All links between lanes, and what cuts them. */
 import type { LinkSpec } from '../../sdk/orrery.d.ts'
 import type { Lane } from '../../trace/format.ts'
-import { isNamed, placePrefix } from '../../trace/target-names.ts'
+import { matchesTarget, placePrefix } from '../../trace/target-names.ts'
 import type { Random } from '../random.ts'
 import { SteadyLinks } from './constant-latency-links.ts'
 import { Link, type LinkFault } from './link.ts'
 import { LinkModel } from './link-model.ts'
-import { type Cut, type Decision, mergedCuts, type Over } from './retransmission.ts'
+import { type Cut, mergedCuts, type Over, type SendOutcome } from './retransmission.ts'
 
 /** A partition: the names of its two sides, and from when to when, µs. */
 export interface NamedCut extends Cut {
@@ -28,7 +28,7 @@ export class Network {
   readonly #lanes: readonly Lane[]
   readonly #random: Random
   readonly #models = new Map<LinkSpec | null, LinkModel>()
-  readonly #decision: Decision = { arrival: 0, leaves: 0, second: -1, brokenAt: -1, why: '' }
+  readonly #decision: SendOutcome = { arrival: 0, leaves: 0, second: -1, brokenAt: -1, why: '' }
   readonly #steady: SteadyLinks
   /** All others, by sender and receiver. */
   readonly #links: (Link | undefined)[][] = []
@@ -54,7 +54,7 @@ export class Network {
   }
 
   /** Decides about one message; the answer is good until the next one. */
-  send(now: number, from: number, to: number, over: Over, bytes: number): Decision {
+  send(now: number, from: number, to: number, over: Over, bytes: number): SendOutcome {
     const us = this.#steady.latencyUs(from, to)
     if (us < 0) return this.link(from, to).send(now, over, bytes, this.#random, this.#decision)
     this.#steady.count(from, to)
@@ -65,13 +65,13 @@ export class Network {
    * When the other end learns of something that is no message, as the end of a process is none, µs:
    * by being told, or by hearing nothing for too long.
    */
-  news(now: number, from: number, to: number): Decision {
+  news(now: number, from: number, to: number): SendOutcome {
     const us = this.#steady.latencyUs(from, to)
     if (us < 0) return this.link(from, to).tell(now, this.#random, this.#decision)
     return this.#undisturbed(now, us)
   }
 
-  #undisturbed(now: number, us: number): Decision {
+  #undisturbed(now: number, us: number): SendOutcome {
     const decision = this.#decision
     decision.arrival = now + us
     decision.leaves = now
@@ -110,7 +110,9 @@ export class Network {
     if (known !== undefined) return known
     const a = this.#lanes[from]!
     const b = this.#lanes[to]!
-    const faults = this.#faults.filter((fault) => isNamed(fault.from, a) && isNamed(fault.to, b))
+    const faults = this.#faults.filter(
+      (fault) => matchesTarget(fault.from, a) && matchesTarget(fault.to, b),
+    )
     const cuts = mergedCuts(this.#cuts.filter((cut) => isBetween(cut, a, b)))
     const isShared = a.kind === 'broker' || b.kind === 'broker'
     const link = new Link(this.#modelFor(a, b), faults, cuts, isShared)
@@ -140,7 +142,7 @@ export class Network {
   /** Whether a partition has a participant on each side, among those that have existed so far. */
   separates(sides: Pick<NamedCut, 'a' | 'b'>): boolean {
     const named = (name: string) =>
-      this.#lanes.filter((lane, index) => index > 0 && isNamed(name, lane))
+      this.#lanes.filter((lane, index) => index > 0 && matchesTarget(name, lane))
     const others = named(sides.b)
     return named(sides.a).some((one) => others.some((other) => isBetween(sides, one, other)))
   }
@@ -157,8 +159,9 @@ export class Network {
     let best: LinkSpec | null = null
     let bestRank = -1
     for (const spec of this.#specs) {
-      const there = isNamed(spec.from, a) && isNamed(spec.to, b)
-      const back = spec.bothWays !== false && isNamed(spec.from, b) && isNamed(spec.to, a)
+      const there = matchesTarget(spec.from, a) && matchesTarget(spec.to, b)
+      const back =
+        spec.bothWays !== false && matchesTarget(spec.from, b) && matchesTarget(spec.to, a)
       if (!there && !back) continue
       const rank = rankOf(spec.from) + rankOf(spec.to)
       if (rank < bestRank) continue
@@ -179,6 +182,9 @@ function isBetween({ a, b }: Pick<NamedCut, 'a' | 'b'>, from: Lane, to: Lane): b
   if (from.name === to.name) return false
   // Who is cut off with their place is not cut off from it.
   const place = [a, b].find((name) => name.startsWith(placePrefix))
-  if (place !== undefined && isNamed(place, from) && isNamed(place, to)) return false
-  return (isNamed(a, from) && isNamed(b, to)) || (isNamed(a, to) && isNamed(b, from))
+  if (place !== undefined && matchesTarget(place, from) && matchesTarget(place, to)) return false
+  return (
+    (matchesTarget(a, from) && matchesTarget(b, to)) ||
+    (matchesTarget(a, to) && matchesTarget(b, from))
+  )
 }

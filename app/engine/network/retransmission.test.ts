@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { Random } from '../random.ts'
 import { Link } from './link.ts'
 import { LinkModel } from './link-model.ts'
-import { type Cut, type Decision, mergedCuts, type Over } from './retransmission.ts'
+import { type Cut, mergedCuts, type Over, type SendOutcome } from './retransmission.ts'
 
 const second = 1_000_000
 const ends = { from: 'a', to: 'b' }
@@ -16,7 +16,7 @@ function fates(
 ): (number | string)[] {
   const link = new Link(new LinkModel({ ...ends, latencyMs: 1, loss }), [], cuts, isShared)
   const random = new Random(1, 1)
-  const out: Decision = { arrival: 0, leaves: 0, second: -1, brokenAt: -1, why: '' }
+  const out: SendOutcome = { arrival: 0, leaves: 0, second: -1, brokenAt: -1, why: '' }
   return sends.map((ms) => {
     const { arrival, brokenAt } = link.send(ms * 1000, over, 0, random, out)
     return arrival < 0 ? `given up ${brokenAt / 1000}` : arrival / 1000

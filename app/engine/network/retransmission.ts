@@ -18,7 +18,7 @@ export interface Cut {
 export type Over = 'own' | 'open' | 'awaited'
 
 /** The outcome of `Link.send`; one object is reused. `arrival` −1: it does not arrive. */
-export interface Decision {
+export interface SendOutcome {
   arrival: number
   /** When it gets through, for the first or another time of being sent, µs. */
   leaves: number
@@ -95,7 +95,7 @@ export class Transmission {
    * When a message gets through, µs. −1: its connection is given up before, at `out.brokenAt`.
    * `isSure`: whatever befalls it befalls nobody behind it.
    */
-  send(now: number, over: Over, random: Random, isSure: boolean, out: Decision): number {
+  send(now: number, over: Over, random: Random, isSure: boolean, out: SendOutcome): number {
     const cut = this.cutAt(now)
     if (cut !== null) {
       out.why = 'the network is cut: sent again until it gets through'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { readerOf, run, type Setup, sha256 } from '../../../tests/engine/harness.ts'
 import { poisson } from '../../../tests/engine/lab-words.ts'
-import { Kind, payloadChunkBytes } from '../../trace/format.ts'
+import { EventKind, payloadChunkBytes } from '../../trace/format.ts'
 import type { Simulation } from '../simulation.ts'
 import { Recorder } from './recorder.ts'
 
@@ -75,7 +75,7 @@ test('recorder: checks read on where whoever watches has no more', async () => {
   )
   const text = 'x'.repeat(200)
   for (let row = 1; row <= 20_000; row++) {
-    recorder.row(row, Kind.log, 0, 0, 0, 0, 0, 0, row)
+    recorder.row(row, EventKind.log, 0, 0, 0, 0, 0, 0, row)
     recorder.payload({ row, text })
   }
   // A chunk of rows is 16,384, and full before the limit is looked at.
@@ -103,7 +103,7 @@ test('recorder: payloads past their limit are not kept, rows are', async () => {
 })
 
 test('recorder: any column but line and payload place is in the fingerprint', () => {
-  const base = [1, Kind.log, 1, 2, 1, 10, 3, 4, 5] as const
+  const base = [1, EventKind.log, 1, 2, 1, 10, 3, 4, 5] as const
   const print = (values: readonly number[], payload: unknown = 'x') => {
     const recorder = new Recorder(
       { rows: 10, payloadBytes: payloadChunkBytes, hash: sha256() },
@@ -147,9 +147,9 @@ test('recorder: too many names share one; too large a payload is told to be cut'
   for (let i = 0; i < 70_000; i++) recorder.nameOf(`name ${i}`)
   expect(recorder.names.length).toBeLessThan(65_536)
   expect(recorder.nameOf('one more')).toBe(recorder.nameOf('and another'))
-  recorder.row(0, Kind.log, 0, 0, 0, 0, 0, 0, 0)
+  recorder.row(0, EventKind.log, 0, 0, 0, 0, 0, 0, 0)
   recorder.payload('x'.repeat(payloadChunkBytes))
-  recorder.row(0, Kind.log, 0, 0, 0, 0, 0, 0, 0)
+  recorder.row(0, EventKind.log, 0, 0, 0, 0, 0, 0, 0)
   recorder.payload('next')
   const trace = readerOf({ recorder } as unknown as Parameters<typeof readerOf>[0])
   expect([trace.payload(1), trace.payload(2)]).toEqual([{ cut: 'too large to keep' }, 'next'])
@@ -163,7 +163,7 @@ test('recorder: the first batch that differs holds the first difference', () => 
     )
     for (let row = 1; row <= 4_000; row++) {
       const name = row === change.row ? (change.name ?? 'usual') : row === 2_100 ? 'new' : 'usual'
-      recorder.row(row, Kind.log, 0, 0, recorder.nameOf(name), 0, 0, 0, 0)
+      recorder.row(row, EventKind.log, 0, 0, recorder.nameOf(name), 0, 0, 0, 0)
       recorder.payload(row === change.row ? (change.payload ?? 'usual') : 'usual')
     }
     return recorder.batches

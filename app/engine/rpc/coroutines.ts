@@ -5,7 +5,7 @@
  */
 
 import type { Call } from '../instances/instance.ts'
-import type { CallRun } from './send-request.ts'
+import type { RpcContext } from './send-request.ts'
 import { failCall, finish } from './send-response.ts'
 import { wake } from './wake.ts'
 
@@ -13,7 +13,7 @@ import { wake } from './wake.ts'
 const { next } = Object.getPrototypeOf(function* () {}).prototype as Generator
 
 /** Runs the handler of a call to where it waits first. */
-export function begin(sim: CallRun, call: Call, body: Generator): void {
+export function begin(sim: RpcContext, call: Call, body: Generator): void {
   sim.handled = call
   try {
     const { done, value } = next.call(body)
@@ -25,7 +25,7 @@ export function begin(sim: CallRun, call: Call, body: Generator): void {
 }
 
 /** The event that woke a handler is over: it goes on, before any microtask. */
-export function goOn(sim: CallRun, call: Call): void {
+export function goOn(sim: RpcContext, call: Call): void {
   const { body } = call
   const { given, isThrown } = sim
   sim.woken = null
@@ -49,7 +49,7 @@ export function goOn(sim: CallRun, call: Call): void {
 }
 
 /** Its outcome is known at once, unless microtasks of this event may have to come before. */
-function answer(sim: CallRun, call: Call, outcome: unknown, isError: boolean): void {
+function answer(sim: RpcContext, call: Call, outcome: unknown, isError: boolean): void {
   if (sim.awaits === 0 && (isError || !isThenable(outcome))) {
     if (isError) failCall(sim, call, outcome)
     else finish(sim, call, outcome)

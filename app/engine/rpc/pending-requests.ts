@@ -2,7 +2,7 @@
  * Requests that have not got through yet. A call has a connection of its own: until that is made
  * nothing has been asked, and whoever gives up or dies by then never will have.
  */
-import { Kind } from '../../trace/format.ts'
+import { EventKind } from '../../trace/format.ts'
 import type { Call } from '../instances/instance.ts'
 import type { Journal } from '../simulation-context.ts'
 
@@ -24,6 +24,6 @@ export function abandon(sim: Journal, call: Call, why: string): void {
   if (attempt === null || attempt.isOver || attempt.until <= sim.now) return
   attempt.isOver = true
   from?.attempts.delete(call)
-  sim.record(Kind.drop, fromLane, to!.lane, name, 0, sentRow, request, 0)
+  sim.record(EventKind.drop, fromLane, to!.lane, name, 0, sentRow, request, 0)
   sim.payload(why)
 }

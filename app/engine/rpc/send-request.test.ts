@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { once, readerOf, run } from '../../../tests/engine/harness.ts'
 import { crash, drop, duplicate, pause } from '../../../tests/engine/lab-words.ts'
-import { Kind } from '../../trace/format.ts'
+import { EventKind } from '../../trace/format.ts'
 import { Messages } from '../../trace/indexes/link-messages.ts'
 
 const links = [{ from: '*', to: '*', latencyMs: 2 }]
@@ -349,7 +349,7 @@ test('calls: thousands of messages are all in the log, each with its number on i
   const messages = new Messages(trace, ran.sim.messageLog!.bytes())
   const rows = Array.from({ length: trace.count }, (_, i) => i + 1)
   const numbers = rows.flatMap((row) =>
-    trace.kind(row) === Kind.send ? messages.at(row)?.nth : [],
+    trace.kind(row) === EventKind.send ? messages.at(row)?.nth : [],
   )
   expect(numbers).toEqual(Array.from({ length: 2_000 }, (_, i) => i + 1))
 })

@@ -5,14 +5,14 @@ import type { LateRequests } from '../load/untraced-requests.ts'
 import { copy } from '../network/clone-payload.ts'
 import type { MessageLog } from '../network/message-log.ts'
 import { givenUpAfterUs } from '../network/retransmission.ts'
-import { Act } from '../scheduler/action-codes.ts'
+import { ActionCode } from '../scheduler/action-codes.ts'
 import type { CallPool } from './call-pool.ts'
 import type { CallFailure, FailureCode } from './call-types.ts'
 import { attempt } from './pending-requests.ts'
 import type { CoroutineRun } from './wake.ts'
 
 /** A run with calls. */
-export interface CallRun extends CoroutineRun {
+export interface RpcContext extends CoroutineRun {
   readonly calls: CallPool
   readonly lateRequests: LateRequests
   /** Null in a run nobody will look at. */
@@ -24,7 +24,7 @@ export interface CallRun extends CoroutineRun {
  * name that was called, for the sentence when `to` is nobody.
  */
 export function send(
-  sim: CallRun,
+  sim: RpcContext,
   call: Call,
   target: string,
   bytes: number,
@@ -43,27 +43,27 @@ export function send(
     if (brokenAt >= 0) lose(sim, call, brokenAt)
     return
   }
-  sim.agenda.add(arrival, Act.receive, null, call, null, sentRow, request)
+  sim.agenda.add(arrival, ActionCode.receive, null, call, null, sentRow, request)
   if (second >= 0) {
-    sim.agenda.add(second, Act.receive, null, twinOf(sim, call), null, sentRow, request)
+    sim.agenda.add(second, ActionCode.receive, null, twinOf(sim, call), null, sentRow, request)
   }
 }
 
 /** Has the caller give up after a time. */
-export function watch(sim: CallRun, call: Call, timeoutUs: number): void {
+export function watch(sim: RpcContext, call: Call, timeoutUs: number): void {
   call.pending++
   const { from, sentRow, request } = call
-  sim.agenda.addDeadline(timeoutUs, Act.timeout, from, call, sentRow, request)
+  sim.agenda.addDeadline(timeoutUs, ActionCode.timeout, from, call, sentRow, request)
 }
 
 /** Its caller knows the outcome, and need not give up any more. */
-export function settled(sim: CallRun, call: Call): void {
+export function settled(sim: RpcContext, call: Call): void {
   call.settled = true
   if (sim.agenda.met(call)) call.pending--
 }
 
 /** A second copy of a message; nobody waits for its answer. */
-function twinOf(sim: CallRun, call: Call): Call {
+function twinOf(sim: RpcContext, call: Call): Call {
   const twin = sim.calls.take()
   twin.to = call.to
   twin.fromLane = call.fromLane
@@ -78,7 +78,7 @@ function twinOf(sim: CallRun, call: Call): Call {
 }
 
 /** The caller learns of a failure when news of it comes, or when nothing has for too long. */
-export function bounce(sim: CallRun, call: Call, code: FailureCode, message: string): void {
+export function bounce(sim: RpcContext, call: Call, code: FailureCode, message: string): void {
   const { fromLane } = call
   const { arrival, brokenAt } = sim.network.news(sim.now, call.to?.lane ?? fromLane, fromLane)
   if (arrival < 0) lose(sim, call, brokenAt)
@@ -86,15 +86,15 @@ export function bounce(sim: CallRun, call: Call, code: FailureCode, message: str
 }
 
 /** The caller gives up the connection of its call at a time, and never learns what became of it. */
-export function lose(sim: CallRun, call: Call, at: number): void {
+export function lose(sim: RpcContext, call: Call, at: number): void {
   const forSo = `${givenUpAfterUs / 1e6} s`
   const message = `nothing got through to ${call.to!.name} for ${forSo}: connection lost`
   failAt(sim, call, at, { code: 'lost', message })
 }
 
-function failAt(sim: CallRun, call: Call, at: number, failure: CallFailure): void {
+function failAt(sim: RpcContext, call: Call, at: number, failure: CallFailure): void {
   call.pending++
-  sim.agenda.add(at, Act.settle, call.from, call, failure, sim.span, call.request)
+  sim.agenda.add(at, ActionCode.settle, call.from, call, failure, sim.span, call.request)
 }
 
 /** Calls that an instance has not answered, the oldest first; then those it has not noticed. */
@@ -103,7 +103,7 @@ export function unansweredAt(instance: Instance): Call[] {
   for (let call = instance.calls; call !== null; call = call.next) calls.push(call)
   calls.reverse()
   for (const { action, subject } of instance.held) {
-    if (action === Act.receive) calls.push(subject as Call)
+    if (action === ActionCode.receive) calls.push(subject as Call)
   }
   return calls.filter(({ settled }) => !settled)
 }

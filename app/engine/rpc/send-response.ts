@@ -1,26 +1,26 @@
 /** Outcomes of calls: from the handler, over the link, back to the caller. */
-import { Kind } from '../../trace/format.ts'
-import { placed } from '../error-location.ts'
+import { EventKind } from '../../trace/format.ts'
+import { withSourceLocation } from '../error-location.ts'
 import type { Call, Instance } from '../instances/instance.ts'
 import { leaveWhenDone } from '../instances/shutdown.ts'
 import { copy } from '../network/clone-payload.ts'
 import { brokenWhy } from '../network/message-log.ts'
-import { Act } from '../scheduler/action-codes.ts'
-import type { Event } from '../scheduler/event.ts'
+import { ActionCode } from '../scheduler/action-codes.ts'
+import type { ScheduledEvent } from '../scheduler/event.ts'
 import { detach } from './call-pool.ts'
 import type { CallFailure, Outcomes } from './call-types.ts'
 import { abandon } from './pending-requests.ts'
-import { type CallRun, lose, settled } from './send-request.ts'
+import { lose, type RpcContext, settled } from './send-request.ts'
 import { wake } from './wake.ts'
 
 /** What becomes of the handlers of a run. */
-export const outcomesOf = (sim: CallRun): Outcomes<Call> => ({
+export const outcomesOf = (sim: RpcContext): Outcomes<Call> => ({
   finish: (call, value) => finish(sim, call, value),
   fail: (call, error) => failCall(sim, call, error),
 })
 
 /** The handler returned. */
-export function finish(sim: CallRun, call: Call, value: unknown): void {
+export function finish(sim: RpcContext, call: Call, value: unknown): void {
   const instance = call.at
   if (instance === null || !instance.alive || call.answered) return
   let result: unknown
@@ -28,25 +28,29 @@ export function finish(sim: CallRun, call: Call, value: unknown): void {
     result = copy(value)
   } catch (error) {
     // Nothing of the service runs any more: its stack would not say whose answer it was.
-    failCall(sim, call, placed(error as TypeError, instance.program, call.handler!.line))
+    failCall(
+      sim,
+      call,
+      withSourceLocation(error as TypeError, instance.program, call.handler!.line),
+    )
     return
   }
   const { fromLane, name, request, sentRow } = call
   const { lane } = instance
-  const row = sim.record(Kind.reply, lane, fromLane, name, 0, sim.span, request, sentRow)
+  const row = sim.record(EventKind.reply, lane, fromLane, name, 0, sim.span, request, sentRow)
   const bytes = sim.payload(result)
   call.handler!.latency.step.record(sim.now - call.receivedAt)
   answer(sim, call, instance, row, bytes, result, null)
 }
 
 /** The handler threw, or there is none. */
-export function failCall(sim: CallRun, call: Call, error: unknown): void {
+export function failCall(sim: RpcContext, call: Call, error: unknown): void {
   const instance = call.at
   if (instance === null || !instance.alive || call.answered) return
   const cause = sim.thrown(error, instance, call.method)
   const { fromLane, name, request, sentRow } = call
   const { lane } = instance
-  const row = sim.record(Kind.fail, lane, fromLane, name, 0, sim.span, request, sentRow)
+  const row = sim.record(EventKind.fail, lane, fromLane, name, 0, sim.span, request, sentRow)
   const bytes = sim.payload(cause)
   const message = `${instance.service.name}.${call.method} failed: ${cause.message}`
   answer(sim, call, instance, row, bytes, undefined, { code: 'failed', message, cause })
@@ -54,7 +58,7 @@ export function failCall(sim: CallRun, call: Call, error: unknown): void {
 
 /** Sends the outcome back and lets the next call of the handler begin. */
 function answer(
-  sim: CallRun,
+  sim: RpcContext,
   call: Call,
   instance: Instance,
   row: number,
@@ -80,14 +84,20 @@ function answer(
     const next = handler.active-- >= handler.concurrency ? handler.waiting.shift() : undefined
     if (next !== undefined) {
       handler.active++
-      sim.agenda.add(sim.now, Act.begin, instance, next, null, next.span, next.request)
+      sim.agenda.add(sim.now, ActionCode.begin, instance, next, null, next.span, next.request)
     }
   }
   if (instance.isLeaving) leaveWhenDone(sim, instance)
   sim.calls.release(call)
 }
 
-function sendBack(sim: CallRun, call: Call, instance: Instance, row: number, bytes: number): void {
+function sendBack(
+  sim: RpcContext,
+  call: Call,
+  instance: Instance,
+  row: number,
+  bytes: number,
+): void {
   const { fromLane, name, request } = call
   const { arrival, brokenAt } = sim.carry(instance.lane, fromLane, bytes, name, row, request)
   if (arrival < 0) {
@@ -95,11 +105,11 @@ function sendBack(sim: CallRun, call: Call, instance: Instance, row: number, byt
     return
   }
   call.pending++
-  sim.agenda.add(arrival, Act.settle, call.from, call, null, row, request)
+  sim.agenda.add(arrival, ActionCode.settle, call.from, call, null, row, request)
 }
 
 /** Event: the outcome reaches the caller. */
-export function onSettle(sim: CallRun, event: Event): boolean {
+export function onSettle(sim: RpcContext, event: ScheduledEvent): boolean {
   const call = event.subject as Call
   call.pending--
   if (event.value !== null) abandon(sim, call, brokenWhy)
@@ -113,7 +123,7 @@ export function onSettle(sim: CallRun, event: Event): boolean {
 }
 
 /** Event: the caller has waited long enough. */
-export function onTimeout(sim: CallRun, event: Event): boolean {
+export function onTimeout(sim: RpcContext, event: ScheduledEvent): boolean {
   const call = event.subject as Call
   call.pending--
   if (call.settled) {
@@ -129,7 +139,7 @@ export function onTimeout(sim: CallRun, event: Event): boolean {
 
 /** Tells the caller; true when that is code. */
 function settle(
-  sim: CallRun,
+  sim: RpcContext,
   call: Call,
   failure: CallFailure | null,
   result: unknown,
@@ -137,7 +147,7 @@ function settle(
 ): boolean {
   if (call.load !== null) return settleLoad(sim, call, failure, span, false)
   settled(sim, call)
-  const kind = failure === null ? Kind.resume : Kind.reject
+  const kind = failure === null ? EventKind.resume : EventKind.reject
   const to = call.to?.lane ?? 0
   sim.span = sim.record(kind, call.fromLane, to, call.name, 0, span, call.request, call.sentRow)
   sim.request = call.request
@@ -152,7 +162,7 @@ function settle(
 
 /** A request of the load is over. `inline`: no network between, the reply's row says it all. */
 function settleLoad(
-  sim: CallRun,
+  sim: RpcContext,
   call: Call,
   failure: CallFailure | null,
   span: number,
@@ -162,7 +172,7 @@ function settleLoad(
   const took = sim.now - call.sentAt
   let row = span
   if (!inline) {
-    const kind = failure === null ? Kind.resume : Kind.reject
+    const kind = failure === null ? EventKind.resume : EventKind.reject
     const to = call.to?.lane ?? 0
     row = sim.record(kind, call.fromLane, to, call.name, 0, span, call.request, call.sentRow)
     if (failure !== null) sim.payload({ code: failure.code, message: failure.message })

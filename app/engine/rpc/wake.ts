@@ -1,9 +1,9 @@
 /** How code that waits for the engine is told that it may go on. */
 import type { Call, Waiter } from '../instances/instance.ts'
-import type { Run } from '../simulation-context.ts'
+import type { SimulationContext } from '../simulation-context.ts'
 
 /** A run with coroutines. */
-export interface CoroutineRun extends Run {
+export interface CoroutineRun extends SimulationContext {
   /** The call whose handler runs, or ran last. */
   handled: Call | null
   /** The call whose handler goes on once the present event is over: no event wakes two. */

@@ -1,5 +1,5 @@
 /** Numbers of the things an event can do; the table behind them is `dispatch.ts`. */
-export const Act = {
+export const ActionCode = {
   boot: 0,
   arrival: 1,
   receive: 2,

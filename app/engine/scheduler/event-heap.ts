@@ -1,8 +1,8 @@
 /** Events in a binary heap: the first by time, and then by order, lies at its top. */
-import type { Event } from './event.ts'
+import type { ScheduledEvent } from './event.ts'
 
 /** Adds an event. */
-export function rise(heap: Event[], event: Event): void {
+export function rise(heap: ScheduledEvent[], event: ScheduledEvent): void {
   const { time, order } = event
   let at = heap.length
   heap.push(event)
@@ -17,7 +17,7 @@ export function rise(heap: Event[], event: Event): void {
 }
 
 /** Puts an event in place of the first. */
-export function sink(heap: Event[], event: Event): void {
+export function sink(heap: ScheduledEvent[], event: ScheduledEvent): void {
   const size = heap.length
   const { time, order } = event
   let at = 0

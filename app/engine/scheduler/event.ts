@@ -5,7 +5,7 @@
 import { Deque } from './deque.ts'
 
 /** A scheduled event. `action` says what it does; the rest is for the action. Pooled. */
-export class Event {
+export class ScheduledEvent {
   time = 0
   order = 0
   action = 0
@@ -17,18 +17,18 @@ export class Event {
   span = 0
   /** Request it is work for. */
   request = 0
-  next: Event | null = null
+  next: ScheduledEvent | null = null
   /** Those it was put off with; null for none. */
   delayed: Delayed | null = null
   /** The deadlines it waits among, and its neighbour there; null for none. */
   queue: EventQueue | null = null
-  previous: Event | null = null
+  previous: ScheduledEvent | null = null
   isWithdrawn = false
 }
 
 /** Events that were put off equally long. The agenda has the first; none is ever taken back. */
 export class Delayed {
-  readonly behind = new Deque<Event>()
+  readonly behind = new Deque<ScheduledEvent>()
   /** Time of the last; −1 while there is not even a first. */
   latest = -1
   taken = 0
@@ -46,7 +46,7 @@ export interface Held {
 /** What has a deadline, and may come before it. */
 export interface Awaited {
   /** The event that ends the wait; null for none, or where it cannot be withdrawn. */
-  deadline: Event | null
+  deadline: ScheduledEvent | null
   /** That event's `order`: events are used again. */
   deadlineOrder: number
 }
@@ -58,14 +58,14 @@ const mostQueues = 16
 export class EventQueue {
   /** Their length. */
   readonly us: number
-  first: Event | null = null
-  last: Event | null = null
+  first: ScheduledEvent | null = null
+  last: ScheduledEvent | null = null
 
   constructor(us: number) {
     this.us = us
   }
 
-  append(event: Event): void {
+  append(event: ScheduledEvent): void {
     event.queue = this
     event.previous = this.last
     event.next = null
@@ -74,7 +74,7 @@ export class EventQueue {
     this.last = event
   }
 
-  remove(event: Event): void {
+  remove(event: ScheduledEvent): void {
     const { previous, next } = event
     if (previous === null) this.first = next
     else previous.next = next

@@ -6,9 +6,9 @@
  */
 
 import type { Call, Instance, Replica } from '../instances/instance.ts'
-import { Act } from './action-codes.ts'
+import { ActionCode } from './action-codes.ts'
 import type { Deque } from './deque.ts'
-import type { Event } from './event.ts'
+import type { ScheduledEvent } from './event.ts'
 
 /** So many events are read ahead at once. */
 export const foreseen = 96
@@ -20,7 +20,7 @@ const read = new Int32Array(1)
  * Reads for the first events of a queue that has enough. Each loop goes one object further, over
  * things of one kind: the processor reads ahead only as far as it guesses every branch.
  */
-export function foresee(events: Deque<Event>): void {
+export function foresee(events: Deque<ScheduledEvent>): void {
   let sum = 0
   for (let i = 0; i < foreseen; i++) sum ^= events.at(i).action ^ +events.at(i).isWithdrawn
   const arriving: Call[] = []
@@ -28,9 +28,9 @@ export function foresee(events: Deque<Event>): void {
   const waking: unknown[] = []
   for (let i = 0; i < foreseen; i++) {
     const { action, subject } = events.at(i)
-    if (action === Act.receive) arriving.push(subject as Call)
-    else if (action === Act.settle) answered.push(subject as Call)
-    else if (action === Act.worked || action === Act.wake) waking.push(subject)
+    if (action === ActionCode.receive) arriving.push(subject as Call)
+    else if (action === ActionCode.settle) answered.push(subject as Call)
+    else if (action === ActionCode.worked || action === ActionCode.wake) waking.push(subject)
   }
   for (let i = 0; i < answered.length; i++) {
     sum ^= ofCall(answered[i]!)

@@ -1,6 +1,6 @@
 /** What happens next: events ordered by (time, order of scheduling). */
 import { Deque } from './deque.ts'
-import { type Awaited, Delayed, Event, type EventQueue, queueFor } from './event.ts'
+import { type Awaited, Delayed, type EventQueue, queueFor, ScheduledEvent } from './event.ts'
 import { rise, sink } from './event-heap.ts'
 import { foresee, foreseen } from './prefetch.ts'
 
@@ -16,9 +16,9 @@ const delayBits = 4
  * first: thousands of messages over links of one latency cost it no more than one.
  */
 export class Agenda {
-  #heap: Event[] = []
-  #instant = new Deque<Event>()
-  #free: Event | null = null
+  #heap: ScheduledEvent[] = []
+  #instant = new Deque<ScheduledEvent>()
+  #free: ScheduledEvent | null = null
   #order = 0
   readonly #deadlines: EventQueue[] = []
   readonly #delayed: (Delayed | undefined)[] = []
@@ -52,7 +52,7 @@ export class Agenda {
     else this.#addAmongMany(event)
   }
 
-  #addAmongMany(event: Event): void {
+  #addAmongMany(event: ScheduledEvent): void {
     const place = Math.imul(event.time - this.now, 0x9e3779b9) >>> (32 - delayBits)
     this.#delayed[place] ??= new Delayed()
     const delayed = this.#delayed[place]
@@ -118,9 +118,9 @@ export class Agenda {
     value: unknown,
     span: number,
     request: number,
-  ): Event {
+  ): ScheduledEvent {
     let event = this.#free
-    if (event === null) event = new Event()
+    if (event === null) event = new ScheduledEvent()
     else this.#free = event.next
     event.time = time
     event.order = this.#order++
@@ -134,7 +134,7 @@ export class Agenda {
   }
 
   /** Takes the next event, or null. The caller gives it back with {@link free}. */
-  take(): Event | null {
+  take(): ScheduledEvent | null {
     const heap = this.#heap
     while (heap.length !== 0 && (this.#instant.length === 0 || heap[0]!.time === this.now)) {
       const event = heap[0]!
@@ -154,7 +154,7 @@ export class Agenda {
     return this.#instant.shift() ?? null
   }
 
-  free(event: Event): void {
+  free(event: ScheduledEvent): void {
     event.owner = null
     event.subject = null
     event.value = null
@@ -164,7 +164,7 @@ export class Agenda {
 }
 
 /** Takes the first of a queue out of it, and answers the next; null for none. */
-function behind(event: Event): Event | null {
+function behind(event: ScheduledEvent): ScheduledEvent | null {
   const { queue, delayed } = event
   if (delayed === null) {
     queue!.remove(event)

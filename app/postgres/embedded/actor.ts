@@ -3,7 +3,7 @@
  * holds it until it ends, so others wait. The engine tells it what arrives and when; it tells the
  * engine what was executed, when that is finished and what became visible.
  */
-import type { Remark } from '../../protocol/run.ts'
+import type { RunWarning } from '../../protocol/run.ts'
 import type { TableShape } from '../../trace/format.ts'
 import { type ActorHost, drop, type Job, type Transaction } from '../job.ts'
 import { sessionCodes } from '../sql/session-sql.ts'
@@ -11,7 +11,7 @@ import { findWarnings, warnings } from '../sql/sql-warnings.ts'
 import { Queue } from '../statement-queue.ts'
 import { closesConnection, type Deadline } from '../timeouts.ts'
 import type { PostgresPort } from '../wire/port.ts'
-import { type DatabaseErrorFields, refusal } from '../wire/response-parser.ts'
+import { createPgError, type DatabaseErrorFields } from '../wire/response-parser.ts'
 import { History } from './change-log.ts'
 import { Connection, type ConnectionOptions, type ConnectionState } from './connection.ts'
 import { Execution, type ExecutionOptions } from './execution.ts'
@@ -126,7 +126,7 @@ export class DatabaseActor<J extends Job> {
   }
 
   /** What to tell of the run, which is over at this time. */
-  remarks(endUs: number): Remark[] {
+  remarks(endUs: number): RunWarning[] {
     return this.#remarks.list(this.#execution.holder, endUs)
   }
 
@@ -237,7 +237,7 @@ export class DatabaseActor<J extends Job> {
     if (because === null) throw new Error('a job was given up that does not wait')
     this.#waiting.replace(this.#waiting.list().filter((waiting) => waiting !== job))
     drop(job)
-    job.error = refusal(code, `the statement ${because}`)
+    job.error = createPgError(code, `the statement ${because}`)
     this.#host.answer(job)
   }
 

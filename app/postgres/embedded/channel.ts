@@ -2,7 +2,7 @@
 
 import { ended, explainParameterCount, mustSucceed } from '../sql/rejected-statements.ts'
 import type { DateClass, Times } from '../wire/decode-values.ts'
-import { type EncodedParams, Twofold } from '../wire/encode-params.ts'
+import { AmbiguousJsonParam, type EncodedParams } from '../wire/encode-params.ts'
 import { Wire } from '../wire/message-writer.ts'
 import type { PostgresPort } from '../wire/port.ts'
 import { Answer, type Description, Status, undescribed } from '../wire/response-parser.ts'
@@ -34,7 +34,7 @@ export class Line {
     const { answer, wire } = this
     const description = undescribed()
     // The text of a date or an array depends on whether the parameter has a JSON type.
-    if (params.some((param) => param instanceof Twofold)) {
+    if (params.some((param) => param instanceof AmbiguousJsonParam)) {
       wire.parse('', sql)
       wire.describe('')
       wire.sync()

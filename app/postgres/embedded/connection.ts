@@ -3,7 +3,7 @@
  * time; when they happen in virtual time is the actor's affair.
  */
 
-import type { Session } from '../job.ts'
+import type { DbSession } from '../job.ts'
 import { installHistorySql, planWithoutOwnTriggers } from '../sql/bootstrap-sql.ts'
 import {
   discardRefusal,
@@ -71,7 +71,7 @@ export class Connection {
    * transaction is the actor's: `isControl`.
    */
   execute(
-    session: Session,
+    session: DbSession,
     sql: string,
     params: EncodedParams,
     isControl = false,
@@ -82,7 +82,7 @@ export class Connection {
   }
 
   /** Executes several statements at once, as one transaction: tables and first rows. */
-  executeScript(session: Session, sql: string): void {
+  executeScript(session: DbSession, sql: string): void {
     const statements = statementWords(sql)
     const refused = refusalOfScript(sql, statements)
     if (refused !== null) {
@@ -121,7 +121,7 @@ export class Connection {
    * Asks between the statements of a session; {@link answer} stays what it was. Answers no rows
    * where nothing can be asked: in a transaction that has failed, or of a database that has ended.
    */
-  askAside(session: Session, sql: string): readonly unknown[] {
+  askAside(session: DbSession, sql: string): readonly unknown[] {
     let rows: readonly unknown[] = []
     if (this.fatal !== null || this.answer.status === Status.failed) return rows
     this.#aside(() => {
@@ -143,7 +143,12 @@ export class Connection {
   }
 
   /** Returns null if the statement was not sent; {@link answer} then holds the error. */
-  #run(session: Session, sql: string, params: EncodedParams, isControl: boolean): Statement | null {
+  #run(
+    session: DbSession,
+    sql: string,
+    params: EncodedParams,
+    isControl: boolean,
+  ): Statement | null {
     this.#setUp(session)
     if (this.fatal !== null) return null
     const statement = classifyStatement(sql)
@@ -195,7 +200,7 @@ export class Connection {
    * Has the connection be the session's, in messages of their own: within one with a statement, or
    * within a transaction, the change would be undone when that fails.
    */
-  #setUp(session: Session): void {
+  #setUp(session: DbSession): void {
     if (this.isIdle && this.fatal === null) this.sessions.enter(session)
   }
 }

@@ -1,6 +1,6 @@
 /** One job after another against the connection, and what it costs. */
 
-import type { Costs, HistoryRow, Job, Session, Transaction } from '../job.ts'
+import type { Costs, DbSession, HistoryRow, Job, Transaction } from '../job.ts'
 import { explained } from '../sql/error-hints.ts'
 import { sessionCodes } from '../sql/session-sql.ts'
 import { warnings } from '../sql/sql-warnings.ts'
@@ -14,7 +14,7 @@ import {
   needsAutocommit,
 } from '../timeouts.ts'
 import type { PostgresPort } from '../wire/port.ts'
-import { type DatabaseErrorFields, refusal } from '../wire/response-parser.ts'
+import { createPgError, type DatabaseErrorFields } from '../wire/response-parser.ts'
 import type { History } from './change-log.ts'
 import type { Connection } from './connection.ts'
 import { PageCount } from './page-counter.ts'
@@ -38,17 +38,20 @@ export interface JobContext {
 
 /** Why a job is refused that Postgres itself would take otherwise. */
 export const mistakes = {
-  over: refusal(
+  over: createPgError(
     '25P01',
     'this transaction has ended: its statements must be awaited inside its body',
   ),
-  rolledBack: refusal(
+  rolledBack: createPgError(
     '25P02',
     'a statement of this transaction had failed, so commit rolled it back',
   ),
-  endedInside: refusal('2D000', 'the transaction was ended by a statement inside its body'),
-  begunAlone: refusal('0A000', 'a transaction was begun by a statement: use db.transaction'),
-  leftOpen: refusal('0A000', 'db.migrate left a transaction open: leave out begin and commit'),
+  endedInside: createPgError('2D000', 'the transaction was ended by a statement inside its body'),
+  begunAlone: createPgError('0A000', 'a transaction was begun by a statement: use db.transaction'),
+  leftOpen: createPgError(
+    '0A000',
+    'db.migrate left a transaction open: leave out begin and commit',
+  ),
 } as const
 const writing = /^(INSERT|UPDATE|DELETE|MERGE|COPY|TRUNCATE)/
 
@@ -143,7 +146,7 @@ export class Execution {
   }
 
   /** Discards the state of a session whose connection a timeout has closed. */
-  resetSession(session: Session): void {
+  resetSession(session: DbSession): void {
     const { sessions, fatal } = this.#connection
     if (fatal === null) sessions.enter(null)
     sessions.end(session)

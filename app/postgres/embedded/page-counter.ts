@@ -1,6 +1,6 @@
 /** Pages of 8 kB that a statement touches, as Postgres counts them for every table and index. */
 
-import type { Session } from '../job.ts'
+import type { DbSession } from '../job.ts'
 import { Status } from '../wire/response-parser.ts'
 import type { Connection } from './connection.ts'
 
@@ -50,12 +50,12 @@ export class PageCount {
   }
 
   /** To be called before any statement. */
-  begin(session: Session): void {
+  begin(session: DbSession): void {
     this.#counters ??= this.#read(session)
   }
 
   /** Pages touched since the last time: none in a transaction that has failed. */
-  since(session: Session): number {
+  since(session: DbSession): number {
     const before = this.#counters
     const after = this.#read(session)
     if (after === null) return 0
@@ -73,7 +73,7 @@ export class PageCount {
    * distinct pages, so this returns an upper bound: no relation contributes more than its size, and
    * inserted rows contribute the pages by which the table grew instead of one access each.
    */
-  #estimateDistinctPages(session: Session, increases: readonly Counters[]): number {
+  #estimateDistinctPages(session: DbSession, increases: readonly Counters[]): number {
     const sql = sizesSql(increases.map(({ id }) => id))
     const rows = this.#connection.askAside(session, sql) as { id: number; size: number }[]
     const sizes = new Map(rows.map(({ id, size }) => [id, size]))
@@ -85,7 +85,7 @@ export class PageCount {
     return pages
   }
 
-  #read(session: Session): Map<number, Counters> | null {
+  #read(session: DbSession): Map<number, Counters> | null {
     if (this.#connection.answer.status === Status.failed) return null
     const rows = this.#connection.askAside(session, countersSql) as Counters[]
     return new Map(rows.map((row) => [row.id, row]))

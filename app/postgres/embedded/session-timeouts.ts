@@ -1,6 +1,6 @@
 /** The timeout settings of the sessions that share the embedded database's one connection. */
 
-import type { Job, Session } from '../job.ts'
+import type { DbSession, Job } from '../job.ts'
 import { shownTimeoutUs, type TimeoutName, Timeouts, UsedTimeouts } from '../timeouts.ts'
 import { Status } from '../wire/response-parser.ts'
 import type { Connection } from './connection.ts'
@@ -8,7 +8,7 @@ import type { Connection } from './connection.ts'
 export class SessionTimeouts {
   readonly #connection: Connection
   readonly #used = new UsedTimeouts()
-  readonly #bySession = new Map<Session, Timeouts>()
+  readonly #bySession = new Map<DbSession, Timeouts>()
 
   constructor(connection: Connection) {
     this.#connection = connection
@@ -26,7 +26,7 @@ export class SessionTimeouts {
     for (const sql of migrations) this.#used.addFromText(sql)
   }
 
-  get(session: Session): Timeouts | undefined {
+  get(session: DbSession): Timeouts | undefined {
     return this.#bySession.get(session)
   }
 
@@ -40,7 +40,7 @@ export class SessionTimeouts {
   }
 
   /** Reads the session's current values. Unlike a query, `SHOW` takes no snapshot. */
-  read(session: Session, nowUs: number): void {
+  read(session: DbSession, nowUs: number): void {
     const connection = this.#connection
     const timeouts = this.#bySession.get(session) ?? new Timeouts()
     this.#bySession.set(session, timeouts)
@@ -52,7 +52,7 @@ export class SessionTimeouts {
     timeouts.update(hasFailed ? null : values, !connection.isIdle, nowUs)
   }
 
-  forget(session: Session): void {
+  forget(session: DbSession): void {
     this.#bySession.delete(session)
   }
 }

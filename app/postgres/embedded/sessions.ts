@@ -4,7 +4,7 @@
  * comes, and put back for its own next one. Until a session has anything, nothing is done.
  */
 
-import type { Session } from '../job.ts'
+import type { DbSession } from '../job.ts'
 import { historySql } from '../sql/bootstrap-sql.ts'
 import { actAsSql, pathOf, roleOf } from '../sql/roles.ts'
 import type { Possessions, Thing } from '../sql/session-effects.ts'
@@ -47,13 +47,13 @@ const owner = ''
 export class Sessions {
   readonly #desk: Desk
   /** Whose things are in the connection; null for nobody's. */
-  #inside: Session | null = null
+  #inside: DbSession | null = null
   /** The service it acts for, or the database's owner; null when that is to be set up. */
   #acts: string | null = null
   /** What some session has or had. */
   readonly #settings = new Set<string>()
   readonly #things = new Set<Thing>()
-  readonly #outside = new Map<Session, Held>()
+  readonly #outside = new Map<DbSession, Held>()
   readonly #left = new Map<string, Held>()
   /** Temporary tables of sessions that are over. */
   #litter: string[] = []
@@ -65,7 +65,7 @@ export class Sessions {
   }
 
   /** Has the connection be this session's, or its owner's. To be called outside transactions. */
-  enter(session: Session | null): void {
+  enter(session: DbSession | null): void {
     const acts = session?.service ?? owner
     if (session === this.#inside && acts === this.#acts && !this.#isStale) return
     if (!this.#isPlain) this.#exchange(session)
@@ -106,7 +106,7 @@ export class Sessions {
   }
 
   /** A session is over: what it had is nobody's. */
-  end(session: Session): void {
+  end(session: DbSession): void {
     const held = this.#outside.get(session)
     if (held === undefined) return
     this.#outside.delete(session)
@@ -120,7 +120,7 @@ export class Sessions {
   }
 
   /** Who holds an advisory lock, of all but the present session. */
-  holderOf(lock: string): Session | null {
+  holderOf(lock: string): DbSession | null {
     for (const [session, { locks }] of this.#outside) {
       if (locks.some((held) => held.lock === lock)) return session
     }
@@ -152,7 +152,7 @@ export class Sessions {
     this.#desk.command(`reset role; ${historySql(history)}; ${actAsSql(service, isShared)}`)
   }
 
-  #exchange(session: Session | null): void {
+  #exchange(session: DbSession | null): void {
     const { history, isShared } = this.#desk
     const settings = ['search_path', ...this.#settings]
     if (this.#inside !== null) this.#leave(this.#inside, settings)
@@ -166,7 +166,7 @@ export class Sessions {
     this.#isStale = false
   }
 
-  #leave(session: Session, settings: readonly string[]): void {
+  #leave(session: DbSession, settings: readonly string[]): void {
     if (this.#acts === null) this.#actFor(session.service)
     const take = takeOutSql(settings, [...this.#things])
     const [row] = this.#desk.command(`reset role; ${take}`) as { held: Held }[]
@@ -178,7 +178,7 @@ export class Sessions {
     else this.#litter.push(...tables)
   }
 
-  #takeHeld(session: Session | null): Held | undefined {
+  #takeHeld(session: DbSession | null): Held | undefined {
     if (session === null) return undefined
     const held = this.#outside.get(session) ?? this.#left.get(session.service)
     this.#outside.delete(session)

@@ -1,5 +1,5 @@
 /** What one connection makes different from a real server, where a run's code was touched by it. */
-import type { Remark } from '../../protocol/run.ts'
+import type { RunWarning } from '../../protocol/run.ts'
 import type { Job, Transaction } from '../job.ts'
 
 /** A shorter wait than this is the database's own work, as anywhere, µs. */
@@ -19,8 +19,8 @@ interface Waits {
 export class Remarks {
   readonly #arrivedUs = new Map<Transaction, number>()
   readonly #waits = new Map<string, Waits>()
-  readonly #listening = new Map<string, Remark>()
-  readonly #warnings = new Map<string, Remark>()
+  readonly #listening = new Map<string, RunWarning>()
+  readonly #warnings = new Map<string, RunWarning>()
   #openedUs = 0
 
   /** A transaction's begin has reached the database. */
@@ -57,7 +57,7 @@ export class Remarks {
   }
 
   /** All there is to say, `open` being the transaction that has not ended. */
-  list(open: Transaction | null, nowUs: number): Remark[] {
+  list(open: Transaction | null, nowUs: number): RunWarning[] {
     const remarks = [...this.#listening.values(), ...[...this.#waits.values()].map(waitRemark)]
     remarks.push(...this.#warnings.values())
     const openUs = nowUs - this.#openedUs
@@ -75,7 +75,7 @@ export class Remarks {
   }
 }
 
-function waitRemark({ service, line, count, longestUs }: Waits): Remark {
+function waitRemark({ service, line, count, longestUs }: Waits): RunWarning {
   const who = count === 1 ? 'A transaction' : `${count} transactions`
   const long = `${count === 1 ? '' : 'up to '}${Math.round(longestUs / 1000)} ms`
   const message = `${who} opened here waited for others to end, ${long}: this database runs one at a time. In a real Postgres they overlap, and may lose each other’s updates.`
@@ -87,7 +87,7 @@ export function neverEnded(
   { session, line }: Transaction,
   openUs: number,
   waiting: number,
-): Remark {
+): RunWarning {
   const { service, instance } = session
   const seconds = (openUs / 1e6).toFixed(1)
   const others =

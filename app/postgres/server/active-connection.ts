@@ -7,11 +7,11 @@ import type { Deadline } from '../timeouts.ts'
 import type { DatabaseErrorFields } from '../wire/response-parser.ts'
 import { Connection, type Exchange } from './connection.ts'
 import { type Common, Execution } from './execution.ts'
-import type { LinePort, ServerPort } from './port.ts'
+import type { ConnectionPort, ServerPort } from './port.ts'
 
 /** One connection of an instance. */
-export class Seat<J extends Job> {
-  readonly line: LinePort
+export class ActiveConnection<J extends Job> {
+  readonly line: ConnectionPort
   /** `order#2`. */
   readonly instance: string
   readonly connection: Connection
@@ -40,7 +40,7 @@ export class Seat<J extends Job> {
   gone: J | null = null
 
   constructor(
-    line: LinePort,
+    line: ConnectionPort,
     instance: string,
     server: ServerPort,
     history: History | null,

@@ -4,18 +4,18 @@
  * or waits for a lock. Who waits is answered at the instant another lets go.
  */
 
-import type { Remark } from '../../protocol/run.ts'
+import type { RunWarning } from '../../protocol/run.ts'
 import type { ActorOptions, ActorState } from '../embedded/actor.ts'
 import { Connection as OwnerConnection } from '../embedded/connection.ts'
 import { mistakes } from '../embedded/execution.ts'
 import { type FinalTables, readFinalTables } from '../embedded/tables.ts'
 import { brokenOff } from '../health.ts'
-import { type ActorHost, drop, type Job, type Session } from '../job.ts'
+import { type ActorHost, type DbSession, drop, type Job } from '../job.ts'
 import { Queue } from '../statement-queue.ts'
 import { closesConnection } from '../timeouts.ts'
 import type { PostgresPort } from '../wire/port.ts'
 import type { DatabaseErrorFields } from '../wire/response-parser.ts'
-import type { Seat } from './active-connection.ts'
+import type { ActiveConnection } from './active-connection.ts'
 import { findExhaustion, type Pool } from './connection-pool.ts'
 import type { ServerPort } from './port.ts'
 import { Stepper } from './stepper.ts'
@@ -27,7 +27,7 @@ export class ServerActor<J extends Job> {
   readonly #host: ActorHost<J>
   readonly #options: ActorOptions
   readonly #owner: PostgresPort
-  readonly #pools = new Map<Session, Pool<J>>()
+  readonly #pools = new Map<DbSession, Pool<J>>()
   readonly #stepper: Stepper<J>
   readonly #remarks: Remarks<J>
   /** What jobs waited for when the run was over. */
@@ -110,7 +110,7 @@ export class ServerActor<J extends Job> {
   }
 
   /** Closes a connection because of a timeout. The pool opens a new one when it needs one. */
-  #terminate(seat: Seat<J>, job: J, error: DatabaseErrorFields): void {
+  #terminate(seat: ActiveConnection<J>, job: J, error: DatabaseErrorFields): void {
     const { transaction } = seat.connection
     if (transaction !== null) transaction.terminatedBy = error
     const pool = this.#poolOf(job.session)
@@ -130,7 +130,7 @@ export class ServerActor<J extends Job> {
     }
     const waiting = this.#stepper.seats.filter(({ waitsSinceUs }) => waitsSinceUs !== null)
     // Canceling a statement releases its locks, so the statements behind it are canceled first.
-    const isBlocking = ({ line }: Seat<J>) =>
+    const isBlocking = ({ line }: ActiveConnection<J>) =>
       waiting.some((other) => this.#server.blockersOf(other.line).includes(line))
     while (waiting.length > 0 && this.fatal === null) {
       const [seat] = waiting.splice(
@@ -160,7 +160,7 @@ export class ServerActor<J extends Job> {
     return `waits for the connection pool of ${job.session.instance}, which has no free connection (pool size ${connections})`
   }
 
-  #blockers({ line }: Seat<J>): string {
+  #blockers({ line }: ActiveConnection<J>): string {
     const names = this.#server.blockersOf(line).map((other) => {
       const seat = this.#stepper.seats.find((one) => one.line === other)
       const transaction = seat?.connection.transaction
@@ -172,7 +172,7 @@ export class ServerActor<J extends Job> {
   }
 
   /** What to tell of the run, which is over at this time. */
-  remarks(endUs: number): Remark[] {
+  remarks(endUs: number): RunWarning[] {
     const size = this.#server.connections
     const exhausted = [...this.#pools.values()].flatMap(
       (pool) => findExhaustion(pool, size, endUs) ?? [],
@@ -198,7 +198,7 @@ export class ServerActor<J extends Job> {
     return readFinalTables(connection, this.#stepper.placeOf, null)
   }
 
-  #poolOf(session: Session): Pool<J> {
+  #poolOf(session: DbSession): Pool<J> {
     let pool = this.#pools.get(session)
     if (pool === undefined) {
       pool = { session, seats: [], queue: new Queue() }
@@ -223,7 +223,7 @@ export class ServerActor<J extends Job> {
   }
 
   /** What comes next on a connection whose last job is over. */
-  #next(seat: Seat<J>): void {
+  #next(seat: ActiveConnection<J>): void {
     const { connection, inbox, gone, job } = seat
     if (job !== null) return
     const isOpen = connection.transaction !== null

@@ -1,14 +1,14 @@
 /** The connection pool of one instance, and the warning for a pool that is exhausted. */
 
-import type { Remark } from '../../protocol/run.ts'
-import type { Job, Session } from '../job.ts'
+import type { RunWarning } from '../../protocol/run.ts'
+import type { DbSession, Job } from '../job.ts'
 import type { Queue } from '../statement-queue.ts'
-import type { Seat } from './active-connection.ts'
+import type { ActiveConnection } from './active-connection.ts'
 
 /** The connections of one instance, and the jobs that wait for one of them to become free. */
 export interface Pool<J extends Job> {
-  readonly session: Session
-  readonly seats: Seat<J>[]
+  readonly session: DbSession
+  readonly seats: ActiveConnection<J>[]
   readonly queue: Queue<J>
 }
 
@@ -20,12 +20,13 @@ export function findExhaustion<J extends Job>(
   { session, seats, queue }: Pool<J>,
   size: number,
   nowUs: number,
-): { readonly remark: Remark; readonly seats: readonly Seat<J>[] } | null {
-  const isIdle = ({ job, connection }: Seat<J>) => job === null && connection.transaction !== null
+): { readonly remark: RunWarning; readonly seats: readonly ActiveConnection<J>[] } | null {
+  const isIdle = ({ job, connection }: ActiveConnection<J>) =>
+    job === null && connection.transaction !== null
   if (queue.length === 0 || seats.length < size || !seats.every(isIdle)) return null
   const waiting = queue.list()
   // Further transactions from the line that opened these ones are ordinary load, not nested use.
-  const nestedIn = ({ opener, connection }: Seat<J>) =>
+  const nestedIn = ({ opener, connection }: ActiveConnection<J>) =>
     waiting.find((job) => job.request === opener && job.line !== connection.transaction!.line)
   const isNested = seats.every(nestedIn)
   if (!isNested && seats.some(({ startedUs }) => nowUs - startedUs < stuckUs)) return null

@@ -12,10 +12,10 @@ import {
 import { statementWords } from '../sql/tokenizer.ts'
 import { flushWalSql, mentionsVacuum } from '../sql/vacuum.ts'
 import { abortSql, shownTimeoutUs, type TimeoutName, Timeouts } from '../timeouts.ts'
-import { type EncodedParams, Twofold } from '../wire/encode-params.ts'
+import { AmbiguousJsonParam, type EncodedParams } from '../wire/encode-params.ts'
 import { Wire } from '../wire/message-writer.ts'
 import { Answer, Status, undescribed } from '../wire/response-parser.ts'
-import type { LinePort } from './port.ts'
+import type { ConnectionPort } from './port.ts'
 import { needsProbe, probeSql } from './transaction-probe.ts'
 
 /** Goes on whenever what it has sent is answered; until then others have their turn. */
@@ -26,7 +26,7 @@ const isSpoiling = /^\s*(analyze|vacuum|cluster|reindex)\b/i
 
 /** Executes statements; {@link answer} holds what came of the last. */
 export class Connection {
-  readonly line: LinePort
+  readonly line: ConnectionPort
   readonly answer: Answer
   /** The transaction it is in; null between them. */
   transaction: Transaction | null = null
@@ -36,7 +36,7 @@ export class Connection {
   readonly #wire: Wire
   readonly #spoil: () => void
 
-  constructor(line: LinePort, spoil: () => void) {
+  constructor(line: ConnectionPort, spoil: () => void) {
     this.line = line
     this.answer = new Answer(line, Date)
     this.#wire = new Wire(line)
@@ -58,7 +58,7 @@ export class Connection {
     }
     if (this.isIdle && mentionsVacuum(sql)) yield* this.#besides(flushWalSql)
     // Only what is written in two ways has to know for what.
-    const isOpen = params.some((param) => param instanceof Twofold)
+    const isOpen = params.some((param) => param instanceof AmbiguousJsonParam)
     const types = isOpen ? yield* this.#typesOf(sql) : []
     if (this.answer.error !== null && isOpen) return null
     const wire = this.#wire

@@ -2,7 +2,7 @@
 
 import { type ActorState, DatabaseActor } from '../embedded/actor.ts'
 import { migrationKey } from '../embedded/execution.ts'
-import { type Control, type Job, Session } from '../job.ts'
+import { type Control, DbSession, type Job } from '../job.ts'
 import type { Migration } from '../prepared-database.ts'
 import { connectAsSql } from '../sql/roles.ts'
 import { migrationTimeUs, type PostgresPort } from '../wire/port.ts'
@@ -46,7 +46,7 @@ export function migrateServer(
   const reader = new DatabaseActor<Job>(maintenance, host, options)
   const actor = new ServerActor<Job>(server, maintenance, host, reader.state(), options)
 
-  const execute = (session: Session, control: Control, sql: string, line: number): Job => {
+  const execute = (session: DbSession, control: Control, sql: string, line: number): Job => {
     const outcome = { result: null, error: null, costUs: 0 }
     const job: Job = { session, transaction: null, control, sql, params: null, line, ...outcome }
     actor.arrive(job)
@@ -54,7 +54,7 @@ export function migrateServer(
     return job
   }
 
-  const sessions = new Map(services.map((name) => [name, new Session(name, name)]))
+  const sessions = new Map(services.map((name) => [name, new DbSession(name, name)]))
   const jobs: Job[] = []
   for (const migration of migrations) {
     const { service, sql, line } = migration

@@ -5,7 +5,7 @@
 import type { PostgresPort } from '../wire/port.ts'
 
 /** One connection. `exec` only sends; {@link ServerPort.settle} waits. */
-export interface LinePort extends PostgresPort {
+export interface ConnectionPort extends PostgresPort {
   /** Bytes of `answer` that came back last. */
   readonly answered: number
   /** Number of the server's process, as its errors name it. */
@@ -19,19 +19,19 @@ export interface ServerPort {
   /** Connections of an instance; statements beyond them queue at the instance. */
   readonly connections: number
   /** Opens a fresh session under the service's own login and runs `sql` in it. */
-  open(service: string, sql: string): LinePort
+  open(service: string, sql: string): ConnectionPort
   /** Gives up one that waits for nothing; what it had is let go, so {@link settle} comes next. */
-  leave(line: LinePort): void
+  leave(line: ConnectionPort): void
   /**
    * Waits until every connection has answered or waits for a lock; the ones that have answered
    * since the last time, in order. Of several that one commit sets free, the seed says who is
    * first. Throws when the server is gone.
    */
-  settle(): readonly LinePort[]
+  settle(): readonly ConnectionPort[]
   /** Gives up the statement a connection waits with; then {@link settle}. */
-  cancel(line: LinePort): void
+  cancel(line: ConnectionPort): void
   /** Whose locks a connection waits for. */
-  blockersOf(line: LinePort): readonly LinePort[]
+  blockersOf(line: ConnectionPort): readonly ConnectionPort[]
   /** Ends whatever is open on any connection, so that all tables can be read. */
   rest(): void
   /** What a statement did cannot be taken back by filling the tables again. */

@@ -5,15 +5,15 @@
 import type { ActorOptions } from '../embedded/actor.ts'
 import { type CommittedRows, History } from '../embedded/change-log.ts'
 import { type Place, placesOf, type TableState } from '../embedded/tables.ts'
-import type { ActorHost, HistoryRow, Job, Session } from '../job.ts'
+import type { ActorHost, DbSession, HistoryRow, Job } from '../job.ts'
 import { historySql } from '../sql/bootstrap-sql.ts'
 import { ended } from '../sql/rejected-statements.ts'
 import { connectAsSql } from '../sql/roles.ts'
 import { UsedTimeouts } from '../timeouts.ts'
-import { type DatabaseErrorFields, refusal } from '../wire/response-parser.ts'
-import { Seat } from './active-connection.ts'
+import { createPgError, type DatabaseErrorFields } from '../wire/response-parser.ts'
+import { ActiveConnection } from './active-connection.ts'
 import { type Common, deadlock } from './execution.ts'
-import type { LinePort, ServerPort } from './port.ts'
+import type { ConnectionPort, ServerPort } from './port.ts'
 import type { Remarks } from './warnings.ts'
 
 /** The connections of one database, at work. */
@@ -27,7 +27,7 @@ export class Stepper<J extends Job> {
   readonly #remarks: Remarks<J>
   readonly #committed: CommittedRows = new Map()
   readonly #common: Common
-  readonly #seats = new Map<LinePort, Seat<J>>()
+  readonly #seats = new Map<ConnectionPort, ActiveConnection<J>>()
 
   constructor(
     server: ServerPort,
@@ -60,42 +60,48 @@ export class Stepper<J extends Job> {
   }
 
   /** Every connection that is open. */
-  get seats(): Seat<J>[] {
+  get seats(): ActiveConnection<J>[] {
     return [...this.#seats.values()]
   }
 
   /** The connection that executes a job, or whose virtual time is passing for it. */
-  seatOf(job: J): Seat<J> | undefined {
+  seatOf(job: J): ActiveConnection<J> | undefined {
     return this.seats.find((seat) => seat.job === job)
   }
 
   /** Opens a connection of an instance; undefined when the server is gone. */
-  open({ service, instance }: Session): Seat<J> | undefined {
+  open({ service, instance }: DbSession): ActiveConnection<J> | undefined {
     const { history, isShared } = this.#options
     const acts = `${connectAsSql(service, isShared)}; ${historySql(history)}`
     const line = this.#attempt(() => this.#server.open(service, acts))
     if (line === undefined) return undefined
-    const seat = new Seat<J>(line, instance, this.#server, this.#history(), this.#common)
+    const seat = new ActiveConnection<J>(
+      line,
+      instance,
+      this.#server,
+      this.#history(),
+      this.#common,
+    )
     seat.connection.acts = acts
     this.#seats.set(line, seat)
     return seat
   }
 
   /** Closes a connection that is doing nothing. */
-  close(seat: Seat<J>): void {
+  close(seat: ActiveConnection<J>): void {
     this.#seats.delete(seat.line)
     this.#attempt(() => this.#server.leave(seat.line))
     this.#free(this.#settled() ?? [], 0)
   }
 
   /** Executes a job as far as it comes; the engine hears when that is all. */
-  run(seat: Seat<J>, job: J): void {
+  run(seat: ActiveConnection<J>, job: J): void {
     seat.begin(job, this.#host.nowUs())
     this.#advance(seat)
   }
 
   /** Cancels the statement with which a connection is waiting for a lock. */
-  cancel(seat: Seat<J>, error: DatabaseErrorFields): void {
+  cancel(seat: ActiveConnection<J>, error: DatabaseErrorFields): void {
     seat.givenUp = error
     this.#attempt(() => this.#server.cancel(seat.line))
     const settled = this.#settled()
@@ -113,8 +119,8 @@ export class Stepper<J extends Job> {
   }
 
   /** Goes on with a job whose last message is answered, until it is over or waits. */
-  #advance(seat: Seat<J>): void {
-    const free: Seat<J>[] = []
+  #advance(seat: ActiveConnection<J>): void {
+    const free: ActiveConnection<J>[] = []
     for (;;) {
       const step = this.#attempt(() => seat.work!.next())
       const settled = step?.done === false ? this.#settled() : []
@@ -135,7 +141,7 @@ export class Stepper<J extends Job> {
     this.#free(free, seat.work === null ? seat.job!.costUs : 0)
   }
 
-  #waits(seat: Seat<J>): void {
+  #waits(seat: ActiveConnection<J>): void {
     const nowUs = this.#host.nowUs()
     seat.wait(nowUs)
     this.#remarks.waits(seat.job!)
@@ -144,7 +150,7 @@ export class Stepper<J extends Job> {
   }
 
   /** Others go on, at the earliest when that is over by which they were set free. */
-  #free(seats: readonly Seat<J>[], heldUs: number): void {
+  #free(seats: readonly ActiveConnection<J>[], heldUs: number): void {
     for (const seat of seats) {
       seat.waitsSinceUs = null
       seat.deadline = null
@@ -154,12 +160,12 @@ export class Stepper<J extends Job> {
   }
 
   /** Connections that were answered; undefined when the server is gone. */
-  #settled(): Seat<J>[] | undefined {
+  #settled(): ActiveConnection<J>[] | undefined {
     const lines = this.#attempt(() => this.#server.settle())
     return lines?.flatMap((line) => this.#seats.get(line) ?? [])
   }
 
-  #executed(seat: Seat<J>, changes: readonly HistoryRow[]): void {
+  #executed(seat: ActiveConnection<J>, changes: readonly HistoryRow[]): void {
     const job = seat.job!
     seat.work = null
     job.costUs += seat.heldUs
@@ -170,7 +176,7 @@ export class Stepper<J extends Job> {
   }
 
   /** The server is gone: what was under way has failed with it. */
-  #broken(seat: Seat<J>): void {
+  #broken(seat: ActiveConnection<J>): void {
     seat.work = null
     this.refuse(seat.job!)
   }
@@ -196,6 +202,6 @@ export class Stepper<J extends Job> {
     const detail = error.detail
       .replaceAll(/process (\d+)/gi, (_, process: string) => nameOf(process))
       .replaceAll(/ on transaction \d+/g, ' on a transaction')
-    return { ...refusal(error.code, error.message), detail }
+    return { ...createPgError(error.code, error.message), detail }
   }
 }

@@ -1,10 +1,10 @@
 /** What a run on a server says of itself. */
 import { expect, test } from 'vitest'
-import { type Job, Session } from '../job.ts'
+import { DbSession, type Job } from '../job.ts'
 import { Remarks } from './warnings.ts'
 
 const job: Job = {
-  session: new Session('shop', 'shop#1'),
+  session: new DbSession('shop', 'shop#1'),
   transaction: null,
   control: 'none',
   sql: 'update t set v = 1',

@@ -1,10 +1,10 @@
 /** What to tell of a run on a real server: what never came to an end, and what may not repeat. */
 
-import type { Remark } from '../../protocol/run.ts'
+import type { RunWarning } from '../../protocol/run.ts'
 import { Remarks as Heard, neverEnded } from '../embedded/warnings.ts'
 import type { Job } from '../job.ts'
 import { findWarnings } from '../sql/sql-warnings.ts'
-import type { Seat } from './active-connection.ts'
+import type { ActiveConnection } from './active-connection.ts'
 
 /** What lasts this long at the end of a run is not just under way, µs. */
 const longUs = 1_000_000
@@ -37,7 +37,11 @@ export class Remarks<J extends Job> {
   }
 
   /** All there is to say; `because` ends a sentence about a job that waits. */
-  list(seats: readonly Seat<J>[], nowUs: number, because: (job: J) => string | null): Remark[] {
+  list(
+    seats: readonly ActiveConnection<J>[],
+    nowUs: number,
+    because: (job: J) => string | null,
+  ): RunWarning[] {
     const remarks = this.#heard.list(null, nowUs)
     const first = this.#firstWait
     if (!this.#isRepeatable && first !== null) {
@@ -56,11 +60,11 @@ export class Remarks<J extends Job> {
       }
     }
     // Several connections can be stuck at one line in the same way.
-    const keyOf = ({ file, line, message }: Remark) => `${file} ${line} ${message}`
+    const keyOf = ({ file, line, message }: RunWarning) => `${file} ${line} ${message}`
     return [...new Map(remarks.map((one) => [keyOf(one), one])).values()]
   }
 }
 
-function remark(message: string, { session: { service }, line }: Job): Remark {
+function remark(message: string, { session: { service }, line }: Job): RunWarning {
   return { message, file: `${service}.ts`, line, service }
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { refusal } from '../wire/response-parser.ts'
+import { createPgError } from '../wire/response-parser.ts'
 import { explained } from './error-hints.ts'
 
 const owners = new Map([
@@ -7,7 +7,7 @@ const owners = new Map([
   ['stock', 'warehouse'],
 ])
 const say = (code: string, message: string, service = 'order') =>
-  explained(refusal(code, message), service, owners).message
+  explained(createPgError(code, message), service, owners).message
 
 test('owners: another service’s table is named with its owner', () => {
   const because = 'table stock belongs to service warehouse: call one of its methods instead'

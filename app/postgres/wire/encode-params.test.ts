@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { encodeParams, Twofold } from './encode-params.ts'
+import { AmbiguousJsonParam, encodeParams } from './encode-params.ts'
 
 const one = (value: unknown) => {
   const result = encodeParams([value])
@@ -7,7 +7,7 @@ const one = (value: unknown) => {
 }
 const both = (value: unknown) => {
   const param = one(value)
-  return param instanceof Twofold ? [param.text, param.json] : param
+  return param instanceof AmbiguousJsonParam ? [param.text, param.json] : param
 }
 
 test.each([

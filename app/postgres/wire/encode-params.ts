@@ -6,7 +6,7 @@
 /**
  * A value whose text depends on whether its parameter turns out to be json; only Postgres knows.
  */
-export class Twofold {
+export class AmbiguousJsonParam {
   readonly text: string
   readonly json: string
 
@@ -17,7 +17,7 @@ export class Twofold {
 }
 
 /** Parameters ready to be sent; null is SQL's null. */
-export type EncodedParams = readonly (string | Twofold | null)[]
+export type EncodedParams = readonly (string | AmbiguousJsonParam | null)[]
 /** A parameter as Postgres takes it, or the sentence that says why it cannot be sent. */
 export type EncodeResult = { ok: true; params: EncodedParams } | { ok: false; message: string }
 
@@ -44,7 +44,7 @@ export function encodeParams(values: unknown): EncodeResult {
   if (values.length > maxParams) {
     return { ok: false, message: `${values.length} parameters are too many: at most ${maxParams}` }
   }
-  const params: (string | Twofold | null)[] = []
+  const params: (string | AmbiguousJsonParam | null)[] = []
   for (let i = 0; i < values.length; i++) {
     try {
       params.push(encoded(values[i]))
@@ -70,7 +70,7 @@ function reasonOf(error: unknown): string {
   return `cannot be turned into JSON: ${message}`
 }
 
-function encoded(value: unknown): string | Twofold | null {
+function encoded(value: unknown): string | AmbiguousJsonParam | null {
   switch (typeof value) {
     case 'string':
       return value
@@ -87,11 +87,11 @@ function encoded(value: unknown): string | Twofold | null {
   }
 }
 
-function encodedObject(value: object): string | Twofold {
-  if (value instanceof Date) return new Twofold(isoText(value), JSON.stringify(value))
+function encodedObject(value: object): string | AmbiguousJsonParam {
+  if (value instanceof Date) return new AmbiguousJsonParam(isoText(value), JSON.stringify(value))
   if (ArrayBuffer.isView(value)) return byteaText(value)
   const json = jsonText(value)
-  return Array.isArray(value) ? new Twofold(arrayText(value), json) : json
+  return Array.isArray(value) ? new AmbiguousJsonParam(arrayText(value), json) : json
 }
 
 function isoText(date: Date): string {
@@ -156,7 +156,7 @@ function arrayText(values: readonly unknown[]): string {
     const item = encoded(value)
     if (item === null) items.push('NULL')
     else {
-      const text = item instanceof Twofold ? item.text : item
+      const text = item instanceof AmbiguousJsonParam ? item.text : item
       items.push(typeof value === 'string' || typeof value === 'object' ? quoted(text) : text)
     }
   }

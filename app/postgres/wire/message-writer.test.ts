@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { Twofold } from './encode-params.ts'
+import { AmbiguousJsonParam } from './encode-params.ts'
 import { Wire } from './message-writer.ts'
 import type { PostgresPort } from './port.ts'
 
@@ -41,7 +41,7 @@ test('wire: messages, byte by byte', () => {
   wire.send()
   wire.bind(
     's1',
-    ['é', null, new Twofold('{1}', '[1]'), new Twofold('{1}', '[1]'), ''],
+    ['é', null, new AmbiguousJsonParam('{1}', '[1]'), new AmbiguousJsonParam('{1}', '[1]'), ''],
     [25, 23, 1007, 3802, 25],
   )
   wire.execute()

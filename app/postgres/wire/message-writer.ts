@@ -1,7 +1,7 @@
 /** Postgres' wire protocol, version 3: messages written straight into a port's buffer. */
 
 import type { EncodedParams } from './encode-params.ts'
-import { isJsonType, Twofold } from './encode-params.ts'
+import { AmbiguousJsonParam, isJsonType } from './encode-params.ts'
 import type { PostgresPort } from './port.ts'
 
 /** First byte of each message, as in the protocol's table. */
@@ -113,7 +113,8 @@ export class Wire {
       this.#int32(-1)
       return
     }
-    const text = param instanceof Twofold ? (isJsonType(type) ? param.json : param.text) : param
+    const text =
+      param instanceof AmbiguousJsonParam ? (isJsonType(type) ? param.json : param.text) : param
     this.#room(3 * text.length)
     const lengthAt = this.#at
     this.#at += 4

@@ -23,7 +23,7 @@ export interface DatabaseErrorFields {
 }
 
 /** An error of ours, in the form of Postgres' own. */
-export function refusal(code: string, text: string, hint?: string): DatabaseErrorFields {
+export function createPgError(code: string, text: string, hint?: string): DatabaseErrorFields {
   const fields = { severity: 'ERROR', code, message: text }
   return hint === undefined ? fields : { ...fields, hint }
 }

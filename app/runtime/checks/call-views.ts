@@ -1,6 +1,6 @@
 /** The calls of a finished run, as checks see them: whose they are, and how they ended. */
 import type { CallView } from '../../sdk/orrery.d.ts'
-import { Kind } from '../../trace/format.ts'
+import { EventKind } from '../../trace/format.ts'
 import { Handlers } from '../../trace/indexes/handlers.ts'
 import { isBefallen } from '../../trace/message-endpoints.ts'
 import type { TraceReader } from '../../trace/reader.ts'
@@ -60,7 +60,7 @@ class CallRecord implements CallView {
   }
   get parent(): CallView | undefined {
     // A load's own at the door is the first row of its own handler.
-    const isAtDoor = this.#reader.kind(this.event) === Kind.arrive
+    const isAtDoor = this.#reader.kind(this.event) === EventKind.arrive
     return isAtDoor ? undefined : this.#calls.around(this.event)
   }
   get payloadBytes(): number {
@@ -96,11 +96,11 @@ export class Calls {
     const handler = this.#handlers.of(row)
     if (handler === 0) return undefined
     switch (reader.kind(handler)) {
-      case Kind.arrive:
+      case EventKind.arrive:
         return this.#open[handler]
-      case Kind.receive:
+      case EventKind.receive:
         return this.#open[reader.parent(handler)]
-      case Kind.rejoin:
+      case EventKind.rejoin:
         return this.around(reader.value(handler))
       default:
         return undefined
@@ -111,22 +111,22 @@ export class Calls {
     const reader = this.#reader
     const kind = reader.kind(row)
     switch (kind) {
-      case Kind.send:
-      case Kind.arrive: {
+      case EventKind.send:
+      case EventKind.arrive: {
         const call = new CallRecord(reader, row, this)
         this.all.push(call)
         this.#open[row] = call
-        if (kind === Kind.arrive) call.startedMs = reader.time(row) / 1000
+        if (kind === EventKind.arrive) call.startedMs = reader.time(row) / 1000
         break
       }
-      case Kind.receive:
-      case Kind.start:
+      case EventKind.receive:
+      case EventKind.start:
         this.#follow(row)
         break
-      case Kind.resume:
-      case Kind.reject:
-      case Kind.reply:
-      case Kind.fail:
+      case EventKind.resume:
+      case EventKind.reject:
+      case EventKind.reply:
+      case EventKind.fail:
         this.#end(row, kind)
         break
     }
@@ -134,7 +134,7 @@ export class Calls {
 
   #follow(row: number): void {
     const reader = this.#reader
-    const sent = reader.kind(row) === Kind.receive ? reader.parent(row) : reader.value(row)
+    const sent = reader.kind(row) === EventKind.receive ? reader.parent(row) : reader.value(row)
     const call = this.#open[sent]
     if (call !== undefined) call.startedMs = reader.time(row) / 1000
   }
@@ -143,12 +143,12 @@ export class Calls {
     const reader = this.#reader
     const call = this.#open[reader.value(row)]
     if (call === undefined || call.outcome !== 'pending') return
-    if (kind === Kind.reply || kind === Kind.fail) {
+    if (kind === EventKind.reply || kind === EventKind.fail) {
       call.answered = row
       // Without a network between, the answer's row is the end, unless the answer is held up.
-      if (reader.kind(call.event) !== Kind.arrive || isBefallen(reader, row)) return
-      call.outcome = kind === Kind.reply ? 'ok' : 'failed'
-    } else if (kind === Kind.resume) call.outcome = 'ok'
+      if (reader.kind(call.event) !== EventKind.arrive || isBefallen(reader, row)) return
+      call.outcome = kind === EventKind.reply ? 'ok' : 'failed'
+    } else if (kind === EventKind.resume) call.outcome = 'ok'
     else call.outcome = (reader.payload(row) as { code: CallView['outcome'] }).code
     call.endEvent = row
   }

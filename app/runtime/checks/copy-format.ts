@@ -2,10 +2,10 @@
 
 import type { CheckResult, MetricTotal } from '../../protocol/run.ts'
 import type { CallView } from '../../sdk/orrery.d.ts'
-import { Kind } from '../../trace/format.ts'
+import { EventKind } from '../../trace/format.ts'
 import { Handlers } from '../../trace/indexes/handlers.ts'
 import { Outages } from '../../trace/indexes/outages.ts'
-import { callOf, departureOf, endsOf, isBefallen } from '../../trace/message-endpoints.ts'
+import { departureOf, endsOf, findRequestRow, isBefallen } from '../../trace/message-endpoints.ts'
 import type { TraceReader } from '../../trace/reader.ts'
 import { allSpans } from '../../trace/spans.ts'
 import { callsOf } from './call-views.ts'
@@ -119,20 +119,20 @@ function* events(reader: TraceReader): Generator<readonly Cell[]> {
 }
 
 const messageKinds = new Map<number, string>([
-  [Kind.send, 'call'],
-  [Kind.arrive, 'call'],
-  [Kind.reply, 'reply'],
-  [Kind.fail, 'error'],
-  [Kind.publish, 'publish'],
-  [Kind.deliver, 'delivery'],
+  [EventKind.send, 'call'],
+  [EventKind.arrive, 'call'],
+  [EventKind.reply, 'reply'],
+  [EventKind.fail, 'error'],
+  [EventKind.publish, 'publish'],
+  [EventKind.deliver, 'delivery'],
 ])
 /** One row tells of both ends. */
-const atOnce = new Set<number>([Kind.arrive, Kind.deliver])
+const atOnce = new Set<number>([EventKind.arrive, EventKind.deliver])
 
 /** What answers a load at its door is there at once, and no row tells of it. */
 function answersAtOnce(reader: TraceReader, row: number): boolean {
-  const call = callOf(reader, row)
-  return call > 0 && reader.kind(call) === Kind.arrive && !isBefallen(reader, row)
+  const call = findRequestRow(reader, row)
+  return call > 0 && reader.kind(call) === EventKind.arrive && !isBefallen(reader, row)
 }
 
 function* messages(reader: TraceReader): Generator<readonly Cell[]> {
@@ -141,7 +141,7 @@ function* messages(reader: TraceReader): Generator<readonly Cell[]> {
   for (let row = 1; row <= reader.count; row++) {
     const left = departureOf(reader, row)
     if (left === 0 || ended.has(left)) continue
-    ended.set(left, reader.kind(row) === Kind.drop ? -row : row)
+    ended.set(left, reader.kind(row) === EventKind.drop ? -row : row)
   }
   for (let row = 1; row <= reader.count; row++) {
     const kind = reader.kind(row)

@@ -3,13 +3,13 @@ import { expect, test } from 'vitest'
 import { LateRequests } from '../../engine/load/untraced-requests.ts'
 import type { always as Always, Run, sql as Sql } from '../../sdk/orrery.d.ts'
 import { TraceReader } from '../../trace/reader.ts'
-import { labWords } from '../sdk/lab-builders.ts'
+import { labBuilders } from '../sdk/lab-builders.ts'
 import { type JudgedRun, judge } from './evaluate-check.ts'
 import { viewRun } from './run-view.ts'
 
-const always = labWords.always as typeof Always
-const sometimes = labWords.sometimes as typeof Always
-const sql = labWords.sql as typeof Sql
+const always = labBuilders.always as typeof Always
+const sometimes = labBuilders.sometimes as typeof Always
+const sql = labBuilders.sql as typeof Sql
 
 const empty = { reader: new TraceReader(), tables: { shop: { orders: [{ id: 'o-1' }] } } }
 const view = viewRun({ ...empty, knobs: { rate: 5 }, scenario: 'calm', endMs: 1_000 })

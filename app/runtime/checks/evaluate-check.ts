@@ -3,7 +3,7 @@
 import type { CheckResult } from '../../protocol/run.ts'
 import type { Check, MissingRow, Run, Witness } from '../../sdk/orrery.d.ts'
 import type { TraceReader } from '../../trace/reader.ts'
-import { grouped, timeText } from '../../trace/text/format-value.ts'
+import { formatCount, formatTime } from '../../trace/text/format-value.ts'
 import { locate } from '../locate-error.ts'
 import { freshTurns } from '../loop-budget.ts'
 import { type AskSql, evaluateSql, readsTrace } from './sql-check.ts'
@@ -26,8 +26,8 @@ export interface JudgedRun {
 
 /** Until when a cut trace goes, in words. */
 export function traceEnd(reader: TraceReader, last: number, events: number): string {
-  const until = last === 0 ? '0' : timeText(reader.time(last))
-  return `${until} s, event ${grouped(last)} of ${grouped(events)}`
+  const until = last === 0 ? '0' : formatTime(reader.time(last))
+  return `${until} s, event ${formatCount(last)} of ${formatCount(events)}`
 }
 
 /** Evaluates one check; null where it does not apply to this run. */

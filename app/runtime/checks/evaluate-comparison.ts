@@ -2,7 +2,7 @@
 
 import type { ComparisonResult, MeasuredRun } from '../../protocol/sweep.ts'
 import type { ComparedRun, LabSpec, NamedComparison } from '../../sdk/orrery.d.ts'
-import { grouped } from '../../trace/text/format-value.ts'
+import { formatCount } from '../../trace/text/format-value.ts'
 import { freshTurns } from '../loop-budget.ts'
 import { faultOf } from './evaluate-check.ts'
 
@@ -20,7 +20,7 @@ export function judgeComparison(
   freshTurns()
   try {
     const held = holds(Object.fromEntries(runs.map((run) => [run.name, run.value]))) === true
-    const numbers = runs.map((run) => `${run.name} ${grouped(run.value)}`).join(', ')
+    const numbers = runs.map((run) => `${run.name} ${formatCount(run.value)}`).join(', ')
     const because = `${numbers} ${unit}`.trimEnd()
     return { ...result, judged: true, held, because, failed: held ? 0 : 1 }
   } catch (error) {

@@ -1,6 +1,6 @@
 /** Messages of a finished run, as checks see them: as the broker took them, and as they came. */
 import type { MessageView } from '../../sdk/orrery.d.ts'
-import { Kind } from '../../trace/format.ts'
+import { EventKind } from '../../trace/format.ts'
 import type { TraceReader } from '../../trace/reader.ts'
 
 /** Rows of one kind. */
@@ -47,7 +47,7 @@ class MessageRecord implements MessageView {
     this.name = reader.name(row)
     this.id = id
     this.payload = payload
-    this.attempt = reader.kind(row) === Kind.accept ? 0 : reader.value(row)
+    this.attempt = reader.kind(row) === EventKind.accept ? 0 : reader.value(row)
     this.request = reader.request(row)
     this.partition = partition
     this.offset = offset
@@ -56,7 +56,7 @@ class MessageRecord implements MessageView {
   get key(): string | undefined {
     const reader = this.#reader
     let row = this.event
-    while (row > 0 && reader.kind(row) !== Kind.accept) row = reader.parent(row)
+    while (row > 0 && reader.kind(row) !== EventKind.accept) row = reader.parent(row)
     return row === 0 ? undefined : (reader.payload(row) as Pick<MessageView, 'key'>).key
   }
 }

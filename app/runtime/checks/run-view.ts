@@ -9,7 +9,7 @@ import type {
   MetricView,
   Run,
 } from '../../sdk/orrery.d.ts'
-import { Kind, kindNames, type MetricSeries } from '../../trace/format.ts'
+import { EventKind, kindNames, type MetricSeries } from '../../trace/format.ts'
 import type { TraceReader } from '../../trace/reader.ts'
 import { serviceOf } from '../../trace/target-names.ts'
 import { Calls } from './call-views.ts'
@@ -99,11 +99,11 @@ function questions(reader: TraceReader, rest: Rest | null) {
     }),
     callsTo: remembered((service) => allCalls().filter((call) => call.service === service)),
     published: (name: string) => {
-      published ??= messagesOf(reader, Kind.accept)
+      published ??= messagesOf(reader, EventKind.accept)
       return published.get(name) ?? []
     },
     delivered: (name: string) => {
-      delivered ??= messagesOf(reader, Kind.deliver)
+      delivered ??= messagesOf(reader, EventKind.deliver)
       return delivered.get(name) ?? []
     },
     events: remembered((kind) => {

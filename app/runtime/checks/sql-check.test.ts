@@ -1,13 +1,13 @@
 /** What becomes of a check's query: witnesses, or why there are none. */
 import { expect, test } from 'vitest'
 import type { always as Always, Check, sql as Sql } from '../../sdk/orrery.d.ts'
-import { labWords } from '../sdk/lab-builders.ts'
+import { labBuilders } from '../sdk/lab-builders.ts'
 import { type AskSql, evaluateSql } from './sql-check.ts'
 
-const always = labWords.always as typeof Always
-const sometimes = labWords.sometimes as typeof Always
-const eventually = labWords.eventually as typeof Always
-const sql = labWords.sql as typeof Sql
+const always = labBuilders.always as typeof Always
+const sometimes = labBuilders.sometimes as typeof Always
+const eventually = labBuilders.eventually as typeof Always
+const sql = labBuilders.sql as typeof Sql
 
 const answering =
   (names: readonly string[], ...rows: (string | null)[][]): AskSql =>

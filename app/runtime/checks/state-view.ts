@@ -1,5 +1,5 @@
 /** The `state` of an instance as it was: what its service told, change by change, put together. */
-import { endsLife, Kind } from '../../trace/format.ts'
+import { EventKind, endsLife } from '../../trace/format.ts'
 import type { TraceReader } from '../../trace/reader.ts'
 
 type Members = Record<string, unknown>
@@ -9,7 +9,7 @@ export function stateRows(reader: TraceReader, lane: number): number[] {
   const rows: number[] = []
   for (let row = 1; row <= reader.count; row++) {
     const kind = reader.kind(row)
-    const isTold = kind === Kind.state || endsLife(kind)
+    const isTold = kind === EventKind.state || endsLife(kind)
     if (isTold && reader.instance(row) === lane) rows.push(row)
   }
   return rows
@@ -20,7 +20,7 @@ export function stateAt(reader: TraceReader, rows: readonly number[], last: numb
   let state: Members = {}
   for (const row of rows) {
     if (row > last) break
-    if (reader.kind(row) === Kind.state) change(state, reader, row)
+    if (reader.kind(row) === EventKind.state) change(state, reader, row)
     else state = {}
   }
   return state

@@ -1,6 +1,6 @@
 /** The virtual world: the realm's own clock, chance and language, in place of the machine's. */
 
-import { startTimer, usOf } from '../../engine/instances/timers.ts'
+import { msToUs, startTimer } from '../../engine/instances/timers.ts'
 import { Random } from '../../engine/random.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import { runEpochMs } from '../../protocol/run-epoch.ts'
@@ -83,7 +83,7 @@ function later(ms: number, task: () => void): void {
     { sim, instance: sim.current, name: 'AbortSignal.timeout', line: 0 },
     ms,
   )
-  startTimer(sim, sim.current, timer, usOf(delayMs), sim.current.line)
+  startTimer(sim, sim.current, timer, msToUs(delayMs), sim.current.line)
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Errors and warnings about one call of an SDK function, located at the line of service code. */
 
-import { placed } from '../../engine/error-location.ts'
+import { withSourceLocation } from '../../engine/error-location.ts'
 import type { Instance } from '../../engine/instances/instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import { locate } from '../locate-error.ts'
@@ -17,7 +17,11 @@ export interface CallSite {
 
 /** Creates a TypeError whose message starts with the function's name. */
 export function createArgumentError(site: CallSite, problem: string): TypeError {
-  return placed(new TypeError(`${site.name}(): ${problem}`), site.instance.program, site.line)
+  return withSourceLocation(
+    new TypeError(`${site.name}(): ${problem}`),
+    site.instance.program,
+    site.line,
+  )
 }
 
 /** Warns once per line and `subject`. `explain` runs only the first time. */

@@ -1,7 +1,7 @@
 /** The `console` of one life: everything it is asked to write becomes lines of the run's log. */
 import { consoleMethods } from '../../protocol/compiled-module.ts'
-import { shown, shownAll } from './format-log-value.ts'
-import { at0 } from './source-line.ts'
+import { formatLogArgs, shown } from './format-log-value.ts'
+import { withoutSourceLine } from './source-line.ts'
 
 type Write = (line: number, ...parts: unknown[]) => void
 type Methods = Record<(typeof consoleMethods)[number], Write>
@@ -20,7 +20,7 @@ export function consoleOf($log: Write, nowMs: () => number): Readonly<Record<str
   const passed: Write = (line, label = 'default', ...parts) => {
     const sinceMs = started.get(String(label))
     const took = sinceMs === undefined ? 'was not begun' : `${nowMs() - sinceMs} ms`
-    write(line, shownAll([`${label}:`, took, ...parts]))
+    write(line, formatLogArgs([`${label}:`, took, ...parts]))
   }
   const methods: Methods = {
     log: print,
@@ -29,7 +29,7 @@ export function consoleOf($log: Write, nowMs: () => number): Readonly<Record<str
     error: print,
     debug: print,
     trace: (line, ...parts) => print(line, 'Trace:', ...parts),
-    dir: (line, value) => write(line, shownAll([value])),
+    dir: (line, value) => write(line, formatLogArgs([value])),
     dirxml: print,
     table(line, data, columns) {
       for (const row of tableOf(data, columns)) write(line, row)
@@ -60,7 +60,7 @@ export function consoleOf($log: Write, nowMs: () => number): Readonly<Record<str
   }
   const all: Record<string, unknown> = {}
   for (const name of consoleMethods) {
-    all[name] = at0(methods[name])
+    all[name] = withoutSourceLine(methods[name])
     all[`$${name}`] = methods[name]
   }
   return Object.freeze(all)
@@ -69,26 +69,27 @@ export function consoleOf($log: Write, nowMs: () => number): Readonly<Record<str
 /** Puts values into a first text's `%s`, `%d`, …; what is left over follows it. */
 function formatted(parts: readonly unknown[]): string {
   const [text, ...values] = parts
-  if (typeof text !== 'string' || values.length === 0 || !text.includes('%')) return shownAll(parts)
+  if (typeof text !== 'string' || values.length === 0 || !text.includes('%'))
+    return formatLogArgs(parts)
   const filled = text.replace(/%([sdifjoOc%])/g, (place, kind: string) => {
     if (kind === '%') return '%'
     if (values.length === 0) return place
     const value = values.shift()
     if (kind === 'c') return ''
-    if (kind === 's') return shownAll([value])
+    if (kind === 's') return formatLogArgs([value])
     if (kind === 'd') return String(typeof value === 'object' ? Number.NaN : Number(value))
     if (kind === 'i') return String(Number.parseInt(String(value), 10))
     if (kind === 'f') return String(Number.parseFloat(String(value)))
     return shown(value)
   })
-  return shownAll([filled, ...values])
+  return formatLogArgs([filled, ...values])
 }
 
 const mostRows = 200
 
 /** Rows and their fields below one another; anything else as it is. */
 function tableOf(data: unknown, columns: unknown): string[] {
-  if (data === null || typeof data !== 'object') return [shownAll([data])]
+  if (data === null || typeof data !== 'object') return [formatLogArgs([data])]
   const entries: [unknown, unknown][] = data instanceof Map ? [...data] : Object.entries(data)
   const rows = data instanceof Set ? [...data].map((value, i) => [i, value] as const) : entries
   const names = new Set<string>(Array.isArray(columns) ? columns.map(String) : [])
@@ -96,7 +97,7 @@ function tableOf(data: unknown, columns: unknown): string[] {
     const isRecord = row !== null && typeof row === 'object'
     const fields = new Map(isRecord ? Object.entries(row) : [['value', row]])
     if (!Array.isArray(columns)) for (const name of fields.keys()) names.add(name)
-    return { index: shownAll([index]), fields }
+    return { index: formatLogArgs([index]), fields }
   })
   const head = ['', ...names]
   const lines = cells.map(({ index, fields }) => [

@@ -3,7 +3,7 @@
  * that takes the source line first; the plain word is the twin with line 0.
  */
 
-import { placed } from '../../engine/error-location.ts'
+import { withSourceLocation } from '../../engine/error-location.ts'
 import type { Instance } from '../../engine/instances/instance.ts'
 import { sleep, work } from '../../engine/instances/timers.ts'
 import type { CallFailure } from '../../engine/rpc/call-types.ts'
@@ -134,7 +134,7 @@ function metricWords(sim: Simulation, instance: Instance): Words {
 /** The way to the broker of this simulation. */
 function postOf(sim: Simulation, instance: Instance): Post {
   const refusing = (reject: typeof latest.reject, line: number) => (failure: CallFailure) =>
-    reject(placed(new CallError(failure), instance.program, line))
+    reject(withSourceLocation(new CallError(failure), instance.program, line))
   return {
     send(what) {
       const sent = promise()

@@ -1,6 +1,6 @@
 /** The words about the database, bound to one life of an instance. */
 
-import { placed } from '../../engine/error-location.ts'
+import { withSourceLocation } from '../../engine/error-location.ts'
 import type { Instance } from '../../engine/instances/instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import type { Transaction } from '../../postgres/job.ts'
@@ -10,7 +10,7 @@ import { encodeParams } from '../../postgres/wire/encode-params.ts'
 import type { DatabaseErrorFields, QueryResult } from '../../postgres/wire/response-parser.ts'
 import { describeValue, warn } from './call-site.ts'
 import { DatabaseError } from './errors.ts'
-import { never } from './source-line.ts'
+import { pendingForever } from './source-line.ts'
 import { checkArgument, rules } from './validate-arguments.ts'
 
 interface Tx {
@@ -33,7 +33,7 @@ export function databaseWords(sim: Simulation, instance: Instance): Record<strin
     given: unknown,
     transaction: Transaction | null,
   ): Promise<unknown> => {
-    if (!instance.alive) return never()
+    if (!instance.alive) return pendingForever()
     if (databases === null || instance.service.database === null) {
       throw new TypeError(`Service '${service}' has no database: give it one in lab.ts`)
     }
@@ -42,7 +42,7 @@ export function databaseWords(sim: Simulation, instance: Instance): Record<strin
     const encoded = encodeParams(given)
     if (!encoded.ok) throw new TypeError(`db.query: ${encoded.message}`)
     const side = sim.crashPoints.pass(instance, wordOf(control), sql, line)
-    if (side === 1) return never()
+    if (side === 1) return pendingForever()
     const { params } = encoded
     const what: Ask = { control, sql, params, shown: given, transaction, line }
     const promise = new Promise<QueryResult>((resolve, reject) => {
@@ -105,4 +105,4 @@ export function databaseWords(sim: Simulation, instance: Instance): Record<strin
 
 /** The error a service catches, with the line of its statement. */
 const errorAt = (fields: DatabaseErrorFields, service: string, line: number) =>
-  placed(new DatabaseError(fields), service, line)
+  withSourceLocation(new DatabaseError(fields), service, line)

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { shownAll } from './format-log-value.ts'
+import { formatLogArgs } from './format-log-value.ts'
 
 const ring: unknown[] = [1]
 ring.push(ring)
@@ -59,20 +59,20 @@ const values: [value: unknown, text: string][] = [
 ]
 test.each(values.map(([, text], at) => [text, at] as const))('log: %s', (text, at) => {
   const [value] = values[at]!
-  expect(shownAll([value])).toBe(text)
-  expect(shownAll(['it is', value, 1])).toBe(`it is ${text} 1`)
+  expect(formatLogArgs([value])).toBe(text)
+  expect(formatLogArgs(['it is', value, 1])).toBe(`it is ${text} 1`)
 })
 
 test('log: a long line ends at a value, and says how many more there are', () => {
   const many = Array.from({ length: 5_000 }, (_, i) => 100_000 + i)
-  const text = shownAll([many])
+  const text = formatLogArgs([many])
   expect(text).toMatch(/^\[100000,.*,101428,… 3571 more\]$/)
   expect(text.length).toBeLessThan(10_100)
-  expect(shownAll([{ many }, 'and', 'more'])).toMatch(/,… \d+ more\]\} … 2 more$/)
-  expect(shownAll(['x'.repeat(10_500)])).toBe(`${'x'.repeat(10_000)}… 500 more characters`)
+  expect(formatLogArgs([{ many }, 'and', 'more'])).toMatch(/,… \d+ more\]\} … 2 more$/)
+  expect(formatLogArgs(['x'.repeat(10_500)])).toBe(`${'x'.repeat(10_000)}… 500 more characters`)
   const numbers = `${'x '.repeat(4_998)}1234567.5 8`
-  expect(shownAll([numbers])).toBe(`${'x '.repeat(4_998)}… 11 more characters`)
-  expect(shownAll([['😀'.repeat(6_000)]])).toMatch(/^\["(😀)+… \d+ more characters",?.*\]$/u)
+  expect(formatLogArgs([numbers])).toBe(`${'x '.repeat(4_998)}… 11 more characters`)
+  expect(formatLogArgs([['😀'.repeat(6_000)]])).toMatch(/^\["(😀)+… \d+ more characters",?.*\]$/u)
 })
 
 test('log: fifty thousand values cost no more than those that are shown', () => {
@@ -83,6 +83,6 @@ test('log: fifty thousand values cost no more than those that are shown', () => 
       return 123_456_789
     },
   }))
-  shownAll([costly])
+  formatLogArgs([costly])
   expect(read).toBeLessThan(1_000)
 })

@@ -8,7 +8,7 @@ const mostCharacters = 10_000
 const mostDepth = 20
 
 /** Values beside one another, as a line of the log. */
-export function shownAll(parts: readonly unknown[]): string {
+export function formatLogArgs(parts: readonly unknown[]): string {
   const line = new Line()
   for (const [index, part] of parts.entries()) {
     if (line.isFull) {
@@ -36,7 +36,7 @@ function errorText(error: Error): string {
   const several = error instanceof AggregateError ? error.errors : []
   const parts = cause instanceof Error ? [...several, cause] : several
   if (parts.length === 0) return own
-  return `${own} (${parts.map((one) => shownAll([one])).join('; ')})`
+  return `${own} (${parts.map((one) => formatLogArgs([one])).join('; ')})`
 }
 
 /** Longer ones are no numbers. */

@@ -120,7 +120,7 @@ function during(rest: Record<string, unknown>) {
 }
 
 /** Everything a lab's own files may import from `orrery`. */
-export const labWords: Readonly<Record<string, unknown>> = Object.freeze({
+export const labBuilders: Readonly<Record<string, unknown>> = Object.freeze({
   lab: same<LabSpec>,
   scenario: same<ScenarioSpec>,
   exercise: same<Exercise>,

@@ -1,12 +1,12 @@
 /** The words with which a service tells about itself: its log and its own numbers. */
 import type { Instance } from '../../engine/instances/instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
-import { Kind } from '../../trace/format.ts'
+import { EventKind } from '../../trace/format.ts'
 import type { CallSite } from './call-site.ts'
 import { consoleOf } from './console.ts'
-import { shownAll } from './format-log-value.ts'
+import { formatLogArgs } from './format-log-value.ts'
 import { countOptions } from './option-schemas.ts'
-import { at0 } from './source-line.ts'
+import { withoutSourceLine } from './source-line.ts'
 import {
   checkArgument,
   checkOptions,
@@ -22,8 +22,8 @@ type Words = Record<string, unknown>
 function logger(sim: Simulation, instance: Instance) {
   return (line: number, ...parts: unknown[]): void => {
     if (!instance.alive) return
-    const text = shownAll(parts)
-    sim.record(Kind.log, instance.lane, 0, 0, line, sim.span, sim.request, 0)
+    const text = formatLogArgs(parts)
+    sim.record(EventKind.log, instance.lane, 0, 0, line, sim.span, sim.request, 0)
     sim.payload(text)
   }
 }
@@ -70,7 +70,7 @@ export function metricWord(sim: Simulation, instance: Instance, take: TakeNumber
       const atMs = checkOptions(site, countOptions, happened, 'happened')?.atMs
       if (atMs !== undefined) {
         const nameId = sim.recorder.nameOf(metric)
-        sim.record(Kind.count, instance.lane, 0, nameId, 0, sim.span, sim.request, amount)
+        sim.record(EventKind.count, instance.lane, 0, nameId, 0, sim.span, sim.request, amount)
         sim.payload({ atMs })
       }
       take('count', metric, amount)
@@ -94,7 +94,7 @@ export function metricWord(sim: Simulation, instance: Instance, take: TakeNumber
 /** `log` of one life. */
 export function logWords(sim: Simulation, instance: Instance): Words {
   const $log = logger(sim, instance)
-  return { $log, log: at0($log) }
+  return { $log, log: withoutSourceLine($log) }
 }
 
 /** `console` of one life. */

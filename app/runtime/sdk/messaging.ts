@@ -5,7 +5,7 @@ import type { ExchangeSpec } from '../../engine/broker/exchanges.ts'
 import type { Sending } from '../../engine/broker/outgoing-message.ts'
 import type { MessageInfo, Subscriber } from '../../engine/broker/subscriber.ts'
 import type { Instance } from '../../engine/instances/instance.ts'
-import { usOf } from '../../engine/instances/timers.ts'
+import { msToUs } from '../../engine/instances/timers.ts'
 import { copy, NotPlainDataError } from '../../engine/network/clone-payload.ts'
 import { Deque } from '../../engine/scheduler/deque.ts'
 import type { Simulation } from '../../engine/simulation.ts'
@@ -18,7 +18,7 @@ import {
   queueOptions,
   subscribeOptions,
 } from './option-schemas.ts'
-import { at0, never } from './source-line.ts'
+import { pendingForever, withoutSourceLine } from './source-line.ts'
 import {
   checkArgument,
   checkOptions,
@@ -113,13 +113,13 @@ export function messageWords(
   const sender =
     (word: 'publish' | 'enqueue') =>
     (line: number, to: string, payload?: unknown, settings?: PublishSettings) => {
-      if (!instance.alive) return never()
+      if (!instance.alive) return pendingForever()
       const site = siteOf(word, line)
       const isQueue = word === 'enqueue'
       const name = checkArgument(site, isQueue ? 'queue' : 'topic', rules.name, to)
       const options = checkOptions(site, publishOptions, settings)
       const side = sim.crashPoints.pass(instance, word, name, line)
-      if (side === 1) return never()
+      if (side === 1) return pendingForever()
       let sent: Promise<unknown>
       try {
         sent = post.send(sendingOf(name, isQueue, payload, line, options))
@@ -150,7 +150,7 @@ export function messageWords(
   const declarer =
     <Given extends unknown[]>(word: string, of: (site: CallSite, ...given: Given) => Declaration) =>
     (line: number, ...given: Given) => {
-      if (!instance.alive) return never()
+      if (!instance.alive) return pendingForever()
       const site = siteOf(word, line)
       return post.declare(of(site, ...given), line)
     }
@@ -179,21 +179,21 @@ export function messageWords(
   const $consume = taker('consume')
   return {
     $exchange,
-    exchange: at0($exchange),
+    exchange: withoutSourceLine($exchange),
     $queue,
-    queue: at0($queue),
+    queue: withoutSourceLine($queue),
     $bind,
-    bind: at0($bind),
+    bind: withoutSourceLine($bind),
     $unbind,
-    unbind: at0($unbind),
+    unbind: withoutSourceLine($unbind),
     $publish,
-    publish: at0($publish),
+    publish: withoutSourceLine($publish),
     $enqueue,
-    enqueue: at0($enqueue),
+    enqueue: withoutSourceLine($enqueue),
     $subscribe,
-    subscribe: at0($subscribe),
+    subscribe: withoutSourceLine($subscribe),
     $consume,
-    consume: at0($consume),
+    consume: withoutSourceLine($consume),
   }
 }
 
@@ -211,9 +211,9 @@ export function take(sim: Simulation, instance: Instance, what: Taking): void {
     atOnce: concurrency,
     working: 0,
     ahead: prefetch > concurrency ? new Deque() : null,
-    ackTimeoutUs: usOf(options.ackTimeoutMs ?? 30_000),
+    ackTimeoutUs: msToUs(options.ackTimeoutMs ?? 30_000),
     maxAttempts: options.maxAttempts ?? Number.POSITIVE_INFINITY,
-    retryDelayUs: usOf(options.retryDelayMs ?? 100),
+    retryDelayUs: msToUs(options.retryDelayMs ?? 100),
     fromStart: options.from === 'start',
   }
   const group = options.group ?? instance.service.name

@@ -1,14 +1,14 @@
 /** `platform` of one life: instances started and stopped, wherever the platform is. */
 
-import { placed } from '../../engine/error-location.ts'
+import { withSourceLocation } from '../../engine/error-location.ts'
 import type { Instance, Replica, Service } from '../../engine/instances/instance.ts'
 import { checkWish, launch, retire, type Wish } from '../../engine/instances/platform.ts'
-import { usOf } from '../../engine/instances/timers.ts'
+import { msToUs } from '../../engine/instances/timers.ts'
 import type { CallFailure } from '../../engine/rpc/call-types.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import { CallError } from './errors.ts'
 import { startOptions, stopOptions } from './option-schemas.ts'
-import { at0, never } from './source-line.ts'
+import { pendingForever, withoutSourceLine } from './source-line.ts'
 import { checkArgument, checkOptions, type Rule, rules } from './validate-arguments.ts'
 
 const instanceRule: Rule = { ...rules.string, expected: 'the name of an instance' }
@@ -23,13 +23,13 @@ export interface PlatformDesk {
 export function platformWords(sim: Simulation, instance: Instance, desk: PlatformDesk) {
   const passing = (word: string, whom: string, line: number, act: () => Promise<string>) => {
     const side = sim.crashPoints.pass(instance, word, whom, line)
-    if (side === 1) return never()
+    if (side === 1) return pendingForever()
     const done = act()
     if (side === 2) sim.crashPoints.die(instance)
     return done
   }
   const $start = (line: number, name: string, options?: Wish) => {
-    if (!instance.alive) return never()
+    if (!instance.alive) return pendingForever()
     const site = { sim, instance, name: 'platform.start', line }
     checkArgument(site, 'service', rules.serviceName, name)
     const { version, place } = checkOptions(site, startOptions, options) ?? {}
@@ -38,15 +38,22 @@ export function platformWords(sim: Simulation, instance: Instance, desk: Platfor
     return passing('start', name, line, () => desk.start(service, { version, place }, line))
   }
   const $stop = async (line: number, name: string, options?: { drainMs?: number }) => {
-    if (!instance.alive) return never()
+    if (!instance.alive) return pendingForever()
     const site = { sim, instance, name: 'platform.stop', line }
     checkArgument(site, 'instance', instanceRule, name)
     const replica = sim.deployment.replica(name)
     if (replica === undefined) throw new TypeError(`There is no instance '${name}' to stop`)
-    const drainUs = usOf(checkOptions(site, stopOptions, options)?.drainMs ?? 0)
+    const drainUs = msToUs(checkOptions(site, stopOptions, options)?.drainMs ?? 0)
     await passing('stop', name, line, () => desk.stop(replica, drainUs, line))
   }
-  return { platform: Object.freeze({ $start, start: at0($start), $stop, stop: at0($stop) }) }
+  return {
+    platform: Object.freeze({
+      $start,
+      start: withoutSourceLine($start),
+      $stop,
+      stop: withoutSourceLine($stop),
+    }),
+  }
 }
 
 /** The platform of an instance's own simulation. */
@@ -55,7 +62,7 @@ export function deskOf(sim: Simulation, instance: Instance): PlatformDesk {
     new Promise<string>((resolve, refuse) => {
       const { span, request } = sim
       const reject = (failure: CallFailure) =>
-        refuse(placed(new CallError(failure), instance.program, line))
+        refuse(withSourceLocation(new CallError(failure), instance.program, line))
       ask({ instance, line, span, request, row: 0, resolve, reject })
     })
   return {

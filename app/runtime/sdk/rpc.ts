@@ -1,17 +1,17 @@
 /** `call` and `handle`. */
 
-import { placed } from '../../engine/error-location.ts'
+import { withSourceLocation } from '../../engine/error-location.ts'
 import type { Call, Handler, Instance, Waiter } from '../../engine/instances/instance.ts'
-import { usOf } from '../../engine/instances/timers.ts'
+import { msToUs } from '../../engine/instances/timers.ts'
 import { copy } from '../../engine/network/clone-payload.ts'
 import type { CallFailure } from '../../engine/rpc/call-types.ts'
 import { send } from '../../engine/rpc/send-request.ts'
 import { Deque } from '../../engine/scheduler/deque.ts'
 import type { Simulation } from '../../engine/simulation.ts'
-import { Kind } from '../../trace/format.ts'
+import { EventKind } from '../../trace/format.ts'
 import { latest, promise } from './deferred.ts'
 import { CallError } from './errors.ts'
-import { at0 } from './source-line.ts'
+import { withoutSourceLine } from './source-line.ts'
 import { explainCopyError } from './validate-arguments.ts'
 import {
   type CallSettings,
@@ -26,7 +26,7 @@ const unlimited = 1_000_000_000
 
 /** What a failed call throws, with the line that sent it. */
 const callError = ({ from, line }: Call, failure: CallFailure) =>
-  placed(new CallError(failure), from!.program, line)
+  withSourceLocation(new CallError(failure), from!.program, line)
 
 /** Sends a call for whoever waits for its answer. */
 function ask(
@@ -66,7 +66,7 @@ function ask(
   call.sentAt = sim.now
   call.request = sim.request
   call.sentRow = sim.record(
-    Kind.send,
+    EventKind.send,
     instance.lane,
     to?.lane ?? 0,
     call.name,
@@ -80,7 +80,7 @@ function ask(
   call.reject = reject
   call.errorOf = callError
   call.line = line
-  send(sim, call, target, bytes, options?.timeoutMs === undefined ? -1 : usOf(options.timeoutMs))
+  send(sim, call, target, bytes, options?.timeoutMs === undefined ? -1 : msToUs(options.timeoutMs))
   if (side === 2) sim.crashPoints.die(instance)
 }
 
@@ -134,7 +134,13 @@ export function callWords(sim: Simulation, instance: Instance): Record<string, u
   }
   const $handle = register.bind(null, false)
   const $$handle = register.bind(null, true)
-  return { $call, call: at0($call), $$handle, $handle, handle: at0($handle) }
+  return {
+    $call,
+    call: withoutSourceLine($call),
+    $$handle,
+    $handle,
+    handle: withoutSourceLine($handle),
+  }
 }
 
 /**
@@ -150,5 +156,5 @@ export function tellSecond(
   if (first === undefined || instance.ready) return
   const { program } = instance
   const message = `'${first.method}' is handled twice: the handler of line ${line} takes the place of that of line ${first.line}, which is never called`
-  sim.uncaught(placed(new TypeError(message), program, line), instance)
+  sim.uncaught(withSourceLocation(new TypeError(message), program, line), instance)
 }

@@ -3,9 +3,11 @@
 const nothing = () => {}
 
 /** For dead code to wait on. A new one each time: a shared one would keep all its waiters. */
-export const never = () => new Promise<never>(nothing)
+export const pendingForever = () => new Promise<never>(nothing)
 
 /** The word without a line: what code that was not compiled here calls. */
-export function at0<Args extends unknown[], Result>(twin: (line: number, ...args: Args) => Result) {
+export function withoutSourceLine<Args extends unknown[], Result>(
+  twin: (line: number, ...args: Args) => Result,
+) {
   return (...args: Args) => twin(0, ...args)
 }

@@ -3,14 +3,14 @@
 import type { Instance } from '../../engine/instances/instance.ts'
 import { copy, NotPlainDataError } from '../../engine/network/clone-payload.ts'
 import type { Simulation } from '../../engine/simulation.ts'
-import { Kind } from '../../trace/format.ts'
+import { EventKind } from '../../trace/format.ts'
 
 /** An object whose every change, at any depth of plain objects and arrays, is recorded. */
 export function watchedState(sim: Simulation, instance: Instance): object {
   const note = (path: string, value: unknown) => {
     if (!instance.alive) return
     const name = sim.recorder.nameOf(path)
-    sim.record(Kind.state, instance.lane, 0, name, 0, sim.span, sim.request, 0)
+    sim.record(EventKind.state, instance.lane, 0, name, 0, sim.span, sim.request, 0)
     sim.payload(value)
   }
   const copyValue = (path: string, key: string | symbol, value: unknown) => {

@@ -1,12 +1,12 @@
 /** `sleep` and `work`. */
 
-import { placed } from '../../engine/error-location.ts'
+import { withSourceLocation } from '../../engine/error-location.ts'
 import type { Instance, Waiter } from '../../engine/instances/instance.ts'
 import { sleep } from '../../engine/instances/timers.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import { type CallSite, warn } from './call-site.ts'
 import { latest, promise } from './deferred.ts'
-import { at0 } from './source-line.ts'
+import { withoutSourceLine } from './source-line.ts'
 import { checkArgument, rules } from './validate-arguments.ts'
 
 type Word = 'sleep' | 'work'
@@ -58,7 +58,7 @@ function checkWait(site: CallSite, ms: number): number {
 /** An instance has one processor: nothing else ever gets it. */
 function tellEndless(sim: Simulation, instance: Instance, line: number): void {
   const message = `work(Infinity) never ends: ${instance.name} works on nothing else from here on`
-  sim.uncaught(placed(new RangeError(message), instance.program, line), instance)
+  sim.uncaught(withSourceLocation(new RangeError(message), instance.program, line), instance)
 }
 
 /** One of these words as all coroutines of a run have it. */
@@ -83,5 +83,5 @@ export function timeWords(
   }
   const $sleep = promised('sleep', sleep)
   const $work = promised('work', work)
-  return { $sleep, sleep: at0($sleep), $work, work: at0($work) }
+  return { $sleep, sleep: withoutSourceLine($sleep), $work, work: withoutSourceLine($work) }
 }

@@ -1,9 +1,9 @@
 /** The SDK's `every` and the timers of Node.js, for one life of an instance. */
 import type { Instance } from '../../engine/instances/instance.ts'
-import { startTimer, type Timer, usOf } from '../../engine/instances/timers.ts'
+import { msToUs, startTimer, type Timer } from '../../engine/instances/timers.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import { type CallSite, createArgumentError, describeValue, warn } from './call-site.ts'
-import { at0 } from './source-line.ts'
+import { withoutSourceLine } from './source-line.ts'
 import { toTimerDelay } from './timer-delay.ts'
 import { checkArgument, numberRule, rules } from './validate-arguments.ts'
 
@@ -117,7 +117,7 @@ export function timerWords(sim: Simulation, instance: Instance): Record<string, 
     (line: number, callback: Task, delay?: unknown, ...args: unknown[]): Timeout => {
       const site = siteOf(name, line)
       checkCallback(site, callback)
-      const us = usOf(toTimerDelay(site, delay))
+      const us = msToUs(toTimerDelay(site, delay))
       const task = () => Reflect.apply(callback, handle, args)
       const handle: Timeout = new Timeout({
         isImmediate: false,
@@ -167,8 +167,8 @@ export function timerWords(sim: Simulation, instance: Instance): Record<string, 
     checkArgument(site, 'task', rules.function, task)
     const ms = checkArgument(site, 'ms', periodRule, period)
     // A period of 0 would stop the clock.
-    const everyUs = ms < 0 ? 0 : Math.max(1, usOf(ms))
-    const timer = start(line, usOf(Math.max(0.001, ms)), task, everyUs, true)
+    const everyUs = ms < 0 ? 0 : Math.max(1, msToUs(ms))
+    const timer = start(line, msToUs(Math.max(0.001, ms)), task, everyUs, true)
     return {
       stop: () => {
         timer.stopped = true
@@ -180,13 +180,13 @@ export function timerWords(sim: Simulation, instance: Instance): Record<string, 
   const $setInterval = setter('setInterval')
   return {
     $every,
-    every: at0($every),
+    every: withoutSourceLine($every),
     $setTimeout,
-    setTimeout: at0($setTimeout),
+    setTimeout: withoutSourceLine($setTimeout),
     $setInterval,
-    setInterval: at0($setInterval),
+    setInterval: withoutSourceLine($setInterval),
     $setImmediate,
-    setImmediate: at0($setImmediate),
+    setImmediate: withoutSourceLine($setImmediate),
     clearTimeout: clearer('clearTimeout'),
     clearInterval: clearer('clearInterval'),
     clearImmediate: clearer('clearImmediate'),

@@ -1,9 +1,9 @@
 /** `traceContext` and `resumeTrace` of one life: what lets stored work stay its request's. */
 import type { Instance } from '../../engine/instances/instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
-import { Kind } from '../../trace/format.ts'
+import { EventKind } from '../../trace/format.ts'
 import { contextOf, contextText } from '../../trace/traceparent.ts'
-import { at0 } from './source-line.ts'
+import { withoutSourceLine } from './source-line.ts'
 import { checkArgument, type Rule, rules } from './validate-arguments.ts'
 
 const contextRule: Rule = {
@@ -27,7 +27,7 @@ export function contextWords(sim: Simulation, instance: Instance): Record<string
     if (!isOfThisRun || context.request === 0 || !instance.alive) return body()
     const { lane } = instance
     sim.request = context.request
-    sim.span = sim.record(Kind.rejoin, lane, 0, 0, line, span, context.request, context.row)
+    sim.span = sim.record(EventKind.rejoin, lane, 0, 0, line, span, context.request, context.row)
     try {
       return body()
     } finally {
@@ -35,5 +35,5 @@ export function contextWords(sim: Simulation, instance: Instance): Record<string
       sim.span = span
     }
   }
-  return { traceContext, $resumeTrace, resumeTrace: at0($resumeTrace) }
+  return { traceContext, $resumeTrace, resumeTrace: withoutSourceLine($resumeTrace) }
 }

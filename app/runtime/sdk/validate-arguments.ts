@@ -4,7 +4,7 @@
  */
 
 import { copy, NotPlainDataError } from '../../engine/network/clone-payload.ts'
-import { listed, nearest } from '../../lab/suggestions.ts'
+import { formatList, nearest } from '../../lab/suggestions.ts'
 import { toText } from '../../trace/text/safe-to-string.ts'
 import { type CallSite, createArgumentError, describeValue, warn } from './call-site.ts'
 
@@ -86,7 +86,7 @@ function explainUnknownOption(name: string, known: OptionRules): string {
 }
 
 function listOptions({ rules }: OptionRules): string {
-  const names = listed([...rules.keys()].map((name) => `'${name}'`))
+  const names = formatList([...rules.keys()].map((name) => `'${name}'`))
   return rules.size === 1 ? `The only option is ${names}.` : `The options are ${names}.`
 }
 
@@ -139,7 +139,7 @@ export function choiceRule(
   synonyms: ReadonlyMap<unknown, string> = new Map(),
 ): Rule {
   return {
-    expected: listed(choices.map((choice) => `'${choice}'`)).replace(' and ', ' or '),
+    expected: formatList(choices.map((choice) => `'${choice}'`)).replace(' and ', ' or '),
     accepts: (value) => choices.includes(value as string),
     recover: (value) => (isRecord(value) ? toText(value) : value),
     advise: (value) => {

@@ -1,6 +1,6 @@
 /** Exchanges, and what is bound to them: what instances had the broker make. */
 
-import { Kind } from '../format.ts'
+import { EventKind } from '../format.ts'
 import type { TraceReader } from '../reader.ts'
 import { type Declared, wanted } from '../text/describe-broker-event.ts'
 
@@ -28,7 +28,7 @@ export class Bindings {
   extend(to: number): void {
     const trace = this.#trace
     for (let row = this.seen + 1; row <= to; row++) {
-      if (trace.kind(row) === Kind.declare) this.#look(trace.name(row), trace.payload(row))
+      if (trace.kind(row) === EventKind.declare) this.#look(trace.name(row), trace.payload(row))
     }
     this.seen = Math.max(this.seen, to)
   }

@@ -1,7 +1,7 @@
 /** What services counted for the time at which it happened, by metric, at any row of a run. */
-import { Kind } from '../format.ts'
+import { EventKind } from '../format.ts'
 import type { TraceReader } from '../reader.ts'
-import { Numbers } from '../uint32-list.ts'
+import { Uint32List } from '../uint32-list.ts'
 
 /** One number: told in `row`, at `toldUs`, of what happened at `atMs`. */
 export interface Happening {
@@ -15,10 +15,10 @@ export interface Happening {
 export class Happenings {
   seen = 0
   /** All rows that told of any. */
-  readonly rows = new Numbers()
+  readonly rows = new Uint32List()
   readonly #trace: TraceReader
   /** The same by metric. */
-  readonly #byMetric = new Map<number, Numbers>()
+  readonly #byMetric = new Map<number, Uint32List>()
   /** By metric, as far as they were read. */
   readonly #read = new Map<string, Happening[]>()
 
@@ -30,9 +30,9 @@ export class Happenings {
   extend(to: number): void {
     const trace = this.#trace
     for (let row = this.seen + 1; row <= to; row++) {
-      if (trace.kind(row) !== Kind.count) continue
+      if (trace.kind(row) !== EventKind.count) continue
       const metric = trace.nameIndex(row)
-      const rows = this.#byMetric.get(metric) ?? new Numbers()
+      const rows = this.#byMetric.get(metric) ?? new Uint32List()
       rows.push(row)
       this.#byMetric.set(metric, rows)
       this.rows.push(row)

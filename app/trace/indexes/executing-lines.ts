@@ -1,8 +1,8 @@
 /** Which line of each service is being executed (or awaited) at a row of the run. */
-import { endsLife, Kind } from '../format.ts'
+import { EventKind, endsLife } from '../format.ts'
 import type { TraceReader } from '../reader.ts'
 import { firstVersion, programOf } from '../target-names.ts'
-import { Numbers } from '../uint32-list.ts'
+import { Uint32List } from '../uint32-list.ts'
 
 /** A place in a service's source at an instant. */
 export interface Executing {
@@ -22,11 +22,11 @@ export class ExecutingLines {
   seen = 0
   readonly #trace: TraceReader
   /** By lane: rows that name a line, ascending. */
-  readonly #located: Numbers[] = []
+  readonly #located: Uint32List[] = []
   /** By lane: crashes, after which no line is executing until the next one is named. */
-  readonly #crashes: Numbers[] = []
+  readonly #crashes: Uint32List[] = []
   /** By lane: when the platform began to start it. */
-  readonly #launched: Numbers[] = []
+  readonly #launched: Uint32List[] = []
 
   constructor(trace: TraceReader) {
     this.#trace = trace
@@ -36,13 +36,13 @@ export class ExecutingLines {
   extend(to: number): void {
     const trace = this.#trace
     while (this.#located.length < trace.lanes.length) {
-      this.#located.push(new Numbers())
-      this.#crashes.push(new Numbers())
-      this.#launched.push(new Numbers())
+      this.#located.push(new Uint32List())
+      this.#crashes.push(new Uint32List())
+      this.#launched.push(new Uint32List())
     }
     for (let row = this.seen + 1; row <= to; row++) {
       const kind = trace.kind(row)
-      if (kind === Kind.launch) this.#launched[trace.peer(row)]?.push(row)
+      if (kind === EventKind.launch) this.#launched[trace.peer(row)]?.push(row)
       if (endsLife(kind)) this.#crashes[trace.instance(row)]?.push(row)
       else if (trace.line(row) !== 0) this.#located[trace.instance(row)]?.push(row)
     }

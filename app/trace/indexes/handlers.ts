@@ -6,13 +6,19 @@
  *                      └ 3 receive ─ 4 reply ──┘                       handler of 4: 3
  */
 
-import { Kind } from '../format.ts'
-import { callOf, isBefallen } from '../message-endpoints.ts'
+import { EventKind } from '../format.ts'
+import { findRequestRow, isBefallen } from '../message-endpoints.ts'
 import type { TraceReader } from '../reader.ts'
-import { Numbers } from '../uint32-list.ts'
+import { Uint32List } from '../uint32-list.ts'
 
-const roots = new Set<number>([Kind.arrive, Kind.receive, Kind.deliver, Kind.fire, Kind.rejoin])
-const answers = new Set<number>([Kind.reply, Kind.fail, Kind.ack, Kind.nack])
+const roots = new Set<number>([
+  EventKind.arrive,
+  EventKind.receive,
+  EventKind.deliver,
+  EventKind.fire,
+  EventKind.rejoin,
+])
+const answers = new Set<number>([EventKind.reply, EventKind.fail, EventKind.ack, EventKind.nack])
 
 /** One number for a request at a lane. */
 const placeOf = (request: number, lane: number) => request * 2 ** 20 + lane
@@ -21,7 +27,7 @@ const placeOf = (request: number, lane: number) => request * 2 ** 20 + lane
 export class Handlers {
   readonly #trace: TraceReader
   /** By row - 1. */
-  readonly #handlers = new Numbers()
+  readonly #handlers = new Uint32List()
   /** Calls not answered yet → where they arrived. */
   readonly #received = new Map<number, number>()
   /** By request and lane, the handler that is not over; null until somebody needs it. */
@@ -51,29 +57,29 @@ export class Handlers {
   /** The lane a handler runs on. */
   laneOf(handler: number): number {
     const trace = this.#trace
-    return trace.kind(handler) === Kind.arrive ? trace.peer(handler) : trace.instance(handler)
+    return trace.kind(handler) === EventKind.arrive ? trace.peer(handler) : trace.instance(handler)
   }
 
   #find(row: number): number {
     const trace = this.#trace
     const kind = trace.kind(row)
-    if (kind === Kind.receive) this.#receive(trace.parent(row), row)
+    if (kind === EventKind.receive) this.#receive(trace.parent(row), row)
     if (roots.has(kind)) return row
     // A load has no handler: what comes back to it ends there.
     if (trace.lane(trace.instance(row)).kind === 'load') return 0
-    const call = callOf(trace, row)
-    if (kind === Kind.ack || kind === Kind.nack) return call
-    if (kind === Kind.reply || kind === Kind.fail) return this.#answering(row, call)
-    const before = this.of(call !== 0 && kind !== Kind.start ? call : trace.parent(row))
+    const call = findRequestRow(trace, row)
+    if (kind === EventKind.ack || kind === EventKind.nack) return call
+    if (kind === EventKind.reply || kind === EventKind.fail) return this.#answering(row, call)
+    const before = this.of(call !== 0 && kind !== EventKind.start ? call : trace.parent(row))
     const handler = this.#outside(row, before)
     // What befalls an instance is of no request, whoever caused it.
-    const isItsOwn = kind >= Kind.ready || this.#requestOf(handler) === trace.request(row)
+    const isItsOwn = kind >= EventKind.ready || this.#requestOf(handler) === trace.request(row)
     return isItsOwn ? handler : this.#waiting(row, handler)
   }
 
   #requestOf(handler: number): number {
     if (handler === 0) return 0
-    return this.#trace.kind(handler) === Kind.arrive ? handler : this.#trace.request(handler)
+    return this.#trace.kind(handler) === EventKind.arrive ? handler : this.#trace.request(handler)
   }
 
   /**
@@ -99,13 +105,13 @@ export class Handlers {
     const place = placeOf(this.#requestOf(handler), this.laneOf(handler))
     if (handler !== row) {
       if (open.get(place) === handler) open.delete(place)
-    } else if (kind !== Kind.fire || !open.has(place)) open.set(place, row)
+    } else if (kind !== EventKind.fire || !open.has(place)) open.set(place, row)
   }
 
   /** Work that was taken up again ends where its code goes back to what it did before. */
   #outside(row: number, handler: number): number {
     const trace = this.#trace
-    if (handler === 0 || trace.kind(handler) !== Kind.rejoin) return handler
+    if (handler === 0 || trace.kind(handler) !== EventKind.rejoin) return handler
     if (trace.request(handler) === trace.request(row)) return handler
     return this.#outside(row, this.of(trace.parent(handler)))
   }
@@ -118,7 +124,7 @@ export class Handlers {
   /** The handler whose answer a row is: the call's own, whatever woke its code last. */
   #answering(row: number, call: number): number {
     const trace = this.#trace
-    if (call !== 0 && trace.kind(call) === Kind.arrive) return call
+    if (call !== 0 && trace.kind(call) === EventKind.arrive) return call
     const received = this.#received.get(call)
     this.#received.delete(call)
     // A second copy of a call is answered after the first: only its code tells.
@@ -133,6 +139,6 @@ export class Handlers {
     const trace = this.#trace
     if (trace.lane(trace.peer(row)).kind !== 'load') return false
     const handler = this.of(row)
-    return handler !== 0 && trace.kind(handler) === Kind.arrive && !isBefallen(trace, row)
+    return handler !== 0 && trace.kind(handler) === EventKind.arrive && !isBefallen(trace, row)
   }
 }

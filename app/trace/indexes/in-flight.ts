@@ -6,8 +6,8 @@
  *   interval  └─ in flight ─┘     └─ waiting ─┘└────── working ───────┘└ in flight ┘
  */
 
-import { Kind } from '../format.ts'
-import { callOf, departureOf, endsOf, rejectCode } from '../message-endpoints.ts'
+import { EventKind } from '../format.ts'
+import { departureOf, endsOf, findRequestRow, rejectCode } from '../message-endpoints.ts'
 import type { TraceReader } from '../reader.ts'
 import type { Handlers } from './handlers.ts'
 import { Flights, type Tally, tallyOf } from './interval-counts.ts'
@@ -128,53 +128,53 @@ export class Queues {
     const kind = trace.kind(row)
     if (this.#arrived.size > 0) this.#begin(row)
     switch (kind) {
-      case Kind.send:
-      case Kind.publish:
+      case EventKind.send:
+      case EventKind.publish:
         this.#leave(row)
         break
-      case Kind.reply:
-      case Kind.fail:
+      case EventKind.reply:
+      case EventKind.fail:
         this.#finish(row)
         this.#leave(row)
         break
-      case Kind.ack:
-      case Kind.nack:
+      case EventKind.ack:
+      case EventKind.nack:
         this.#finish(row)
         break
-      case Kind.reject:
+      case EventKind.reject:
         this.#give(row)
         break
-      case Kind.resume:
-      case Kind.drop:
+      case EventKind.resume:
+      case EventKind.drop:
         this.#land(row)
         break
-      case Kind.receive:
+      case EventKind.receive:
         this.#land(row)
         this.#arrive(row)
         break
-      case Kind.accept:
+      case EventKind.accept:
         this.#land(row)
         this.#store(trace.name(row), row, trace.value(row))
         break
-      case Kind.arrive:
+      case EventKind.arrive:
         this.#pass(row)
         this.#arrive(row)
         break
-      case Kind.deliver:
+      case EventKind.deliver:
         this.#take(row)
         break
-      case Kind.route:
+      case EventKind.route:
         // A log keeps its records: `partitions.ts` knows who has read them.
         if (!trace.name(row).endsWith(']')) this.#store(trace.name(row), row, 1)
         break
-      case Kind.requeue:
+      case EventKind.requeue:
         this.#store(trace.name(row), row, 1)
         break
-      case Kind.deadLetter:
+      case EventKind.deadLetter:
         this.#store(`${trace.name(row)}.dead`, row, 1)
         break
-      case Kind.crash:
-      case Kind.stop:
+      case EventKind.crash:
+      case EventKind.stop:
         this.#lose(this.#arrived, this.#waiting, row)
         this.#lose(this.#begun, this.#working, row)
         break
@@ -219,8 +219,8 @@ export class Queues {
   /** Nobody waits for the answer any more, or it is there at once: nothing tells of its arrival. */
   #isUnheard(row: number): boolean {
     const kind = this.#trace.kind(row)
-    if (kind !== Kind.reply && kind !== Kind.fail) return false
-    const call = callOf(this.#trace, row)
+    if (kind !== EventKind.reply && kind !== EventKind.fail) return false
+    const call = findRequestRow(this.#trace, row)
     const twin = this.#twins.delete(this.#handlers.of(row))
     return twin || this.#ended.delete(call) || this.#handlers.answersAtOnce(row)
   }
@@ -235,7 +235,7 @@ export class Queues {
   #land(row: number, departure = departureOf(this.#trace, row)): void {
     const flight = this.#underWay.get(departure)
     if (flight === undefined) {
-      if (this.#trace.kind(row) === Kind.receive) this.#twins.add(row)
+      if (this.#trace.kind(row) === EventKind.receive) this.#twins.add(row)
       return
     }
     this.#underWay.delete(departure)
@@ -250,7 +250,7 @@ export class Queues {
       this.#land(row, departure)
       return
     }
-    const call = callOf(this.#trace, row)
+    const call = findRequestRow(this.#trace, row)
     const code = rejectCode(this.#trace, row)
     if (code === 'refused') this.#land(row, call)
     else if (code === 'timeout') this.#ended.add(call)

@@ -18,7 +18,7 @@ import { Traffics } from './traffic.ts'
 const slice = 1_024
 
 /** A trace and its indexes. */
-export class Readings {
+export class IndexedTrace {
   readonly trace: TraceReader
   readonly handlers: Handlers
   readonly outages: Outages

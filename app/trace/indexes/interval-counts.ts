@@ -1,10 +1,10 @@
 /** Counting how many of something are under way at a row, by where each began and ended. */
-import { Numbers } from '../uint32-list.ts'
+import { Uint32List } from '../uint32-list.ts'
 
 /** Intervals of one kind at one place; `[opened, closed)` of each holds while it is counted. */
 export class Tally {
-  readonly opened = new Numbers()
-  readonly closed = new Numbers()
+  readonly opened = new Uint32List()
+  readonly closed = new Uint32List()
 
   countAt(row: number): number {
     return this.opened.countUpTo(row) - this.closed.countUpTo(row)
@@ -14,7 +14,7 @@ export class Tally {
 /** Messages of one link, and where each landed. */
 export class Flights extends Tally {
   /** By place in {@link opened}: the row where it arrived or was lost; 0 while it is on its way. */
-  readonly landings = new Numbers()
+  readonly landings = new Uint32List()
 }
 
 /** The tally of a place, made when first used. */

@@ -1,5 +1,5 @@
 /** In which order lanes stand side by side: loads first, then as messages first reach them. */
-import { Kind } from '../format.ts'
+import { EventKind } from '../format.ts'
 import type { TraceReader } from '../reader.ts'
 
 /** The lanes of a trace that is still growing. */
@@ -24,7 +24,7 @@ export class LaneOrder {
     for (let row = this.seen + 1; row <= to; row++) {
       const lane = trace.instance(row)
       this.#first[lane] ??= row
-      if (trace.kind(row) >= Kind.query) continue
+      if (trace.kind(row) >= EventKind.query) continue
       this.#meet(lane)
       this.#meet(trace.peer(row))
     }

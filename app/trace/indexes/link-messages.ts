@@ -1,9 +1,9 @@
 /** Which message of which link an event sent, received or lost: what a fault is bound to. */
 
-import { Kind } from '../format.ts'
+import { EventKind } from '../format.ts'
 import { fates } from '../message-endpoints.ts'
 import type { TraceReader } from '../reader.ts'
-import { isNamed } from '../target-names.ts'
+import { matchesTarget } from '../target-names.ts'
 
 /**
  * Numbers a message takes in a log: the row it was sent by, its lanes (from × 2¹⁶ + to), its number
@@ -27,21 +27,21 @@ export interface SentMessage extends LinkMessage {
 }
 
 const departures = new Set<number>([
-  Kind.send,
-  Kind.arrive,
-  Kind.reply,
-  Kind.fail,
-  Kind.publish,
-  Kind.ack,
-  Kind.nack,
+  EventKind.send,
+  EventKind.arrive,
+  EventKind.reply,
+  EventKind.fail,
+  EventKind.publish,
+  EventKind.ack,
+  EventKind.nack,
 ])
 const arrivals = new Set<number>([
-  Kind.receive,
-  Kind.resume,
-  Kind.reject,
-  Kind.accept,
-  Kind.confirm,
-  Kind.deliver,
+  EventKind.receive,
+  EventKind.resume,
+  EventKind.reject,
+  EventKind.accept,
+  EventKind.confirm,
+  EventKind.deliver,
 ])
 
 /** The messages of a finished run. */
@@ -88,7 +88,7 @@ export class Messages {
     if (departures.has(kind)) return this.#find(row, own, peer, Number.POSITIVE_INFINITY, false)
     if (fates.has(kind)) return this.#find(parent, own, peer, row, null)
     if (!arrivals.has(kind) || parent === 0) return null
-    return this.#find(parent, peer, own, row, kind === Kind.confirm)
+    return this.#find(parent, peer, own, row, kind === EventKind.confirm)
   }
 
   /**
@@ -120,7 +120,7 @@ export class Messages {
   onLink(from: string, to: string): { nth: number; row: number }[] {
     const log = this.#log
     const trace = this.#trace
-    const means = (name: string) => trace.lanes.map((lane) => isNamed(name, lane))
+    const means = (name: string) => trace.lanes.map((lane) => matchesTarget(name, lane))
     const [sends, receives] = [means(from), means(to)]
     const found: { nth: number; row: number }[] = []
     for (let at = 0; at < log.length; at += messageFields) {

@@ -1,5 +1,5 @@
 /** When an instance was down, frozen or slow, and which links were cut: spans of trace rows. */
-import { Kind } from '../format.ts'
+import { EventKind } from '../format.ts'
 import type { TraceReader } from '../reader.ts'
 
 /**
@@ -19,26 +19,26 @@ export interface Outage {
 }
 
 const begins = new Map<number, OutageKind>([
-  [Kind.crash, 'crash'],
-  [Kind.pause, 'pause'],
-  [Kind.slow, 'slow'],
-  [Kind.partition, 'partition'],
-  [Kind.launch, 'starting'],
-  [Kind.drain, 'draining'],
-  [Kind.stop, 'gone'],
+  [EventKind.crash, 'crash'],
+  [EventKind.pause, 'pause'],
+  [EventKind.slow, 'slow'],
+  [EventKind.partition, 'partition'],
+  [EventKind.launch, 'starting'],
+  [EventKind.drain, 'draining'],
+  [EventKind.stop, 'gone'],
 ])
 /** A new process is not frozen, and who dies finishes nothing. */
 const ends = new Map<number, readonly OutageKind[]>([
-  [Kind.restart, ['crash', 'gone', 'starting']],
-  [Kind.launch, ['gone', 'crash']],
-  [Kind.unpause, ['pause']],
-  [Kind.unslow, ['slow']],
-  [Kind.heal, ['partition']],
-  [Kind.crash, ['pause', 'draining']],
-  [Kind.stop, ['pause', 'slow', 'draining', 'starting', 'crash']],
+  [EventKind.restart, ['crash', 'gone', 'starting']],
+  [EventKind.launch, ['gone', 'crash']],
+  [EventKind.unpause, ['pause']],
+  [EventKind.unslow, ['slow']],
+  [EventKind.heal, ['partition']],
+  [EventKind.crash, ['pause', 'draining']],
+  [EventKind.stop, ['pause', 'slow', 'draining', 'starting', 'crash']],
 ])
 /** Asked of the platform: it is about the other one. */
-const isAsked = (kind: number) => kind === Kind.launch || kind === Kind.drain
+const isAsked = (kind: number) => kind === EventKind.launch || kind === EventKind.drain
 
 /** Is an instance down because of this? */
 export const isDown = (kind: OutageKind): boolean => kind === 'crash' || kind === 'gone'
@@ -59,7 +59,7 @@ export class Outages {
     const trace = this.#trace
     for (let row = this.seen + 1; row <= to; row++) {
       const code = trace.kind(row)
-      if (code < Kind.ready) continue
+      if (code < EventKind.ready) continue
       for (const kind of ends.get(code) ?? []) this.#end(kind, row)
       const kind = begins.get(code)
       if (kind !== undefined) this.#begin(kind, row)

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { run } from '../../../tests/engine/harness.ts'
 import { pause } from '../../../tests/engine/lab-words.ts'
-import { Readings } from './indexed-trace.ts'
+import { IndexedTrace } from './indexed-trace.ts'
 
 const writing = { shape: 'constant' as const, to: 'bank', method: 'move', rate: 100 }
 
@@ -16,7 +16,7 @@ test('partitions: how far a log goes and how far it is read, at any row', async 
     faults: [pause('reader#2').from(25).until(200)],
     endMs: 100,
   })
-  const readings = new Readings(trace)
+  const readings = new IndexedTrace(trace)
   readings.fold(() => false)
   const { partitions } = readings
   expect(partitions.countOf('moves')).toBe(2)
@@ -43,7 +43,7 @@ test('bindings: which exchange a queue is bound to, and by what', async () => {
       },
     },
   })
-  const readings = new Readings(trace)
+  const readings = new IndexedTrace(trace)
   readings.fold(() => false)
   expect(readings.bindings.types.get('events')).toBe('topic')
   expect(readings.bindings.of('invoices')).toBe('order.created, order.paid')

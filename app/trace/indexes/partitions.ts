@@ -1,12 +1,12 @@
 /** Topics that are logs: how far each partition goes, and how far each group has read it. */
-import { Kind } from '../format.ts'
+import { EventKind } from '../format.ts'
 import type { TraceReader } from '../reader.ts'
-import { Numbers } from '../uint32-list.ts'
+import { Uint32List } from '../uint32-list.ts'
 
 /** A place in a partition that moves, as the rows of a trace tell it. */
 class Position {
-  readonly #rows = new Numbers()
-  readonly #offsets = new Numbers()
+  readonly #rows = new Uint32List()
+  readonly #offsets = new Uint32List()
 
   move(row: number, offset: number): void {
     this.#rows.push(row)
@@ -59,7 +59,8 @@ export class Partitions {
     const trace = this.#trace
     for (let row = this.seen + 1; row <= to; row++) {
       const kind = trace.kind(row)
-      if (kind === Kind.route || kind === Kind.offset || kind === Kind.assign) this.#look(row)
+      if (kind === EventKind.route || kind === EventKind.offset || kind === EventKind.assign)
+        this.#look(row)
     }
     this.seen = Math.max(this.seen, to)
   }
@@ -70,7 +71,7 @@ export class Partitions {
     if (topic === undefined) return
     const { first, end, readers } = this.#partition(topic, Number(number))
     const value = trace.value(row)
-    if (trace.kind(row) === Kind.route) end.move(row, value + 1)
+    if (trace.kind(row) === EventKind.route) end.move(row, value + 1)
     else if (group === undefined) first.move(row, value)
     else {
       const reader = readers.get(group) ?? new Position()

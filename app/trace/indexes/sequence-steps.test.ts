@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { drawn } from '../../../tests/fixtures/trace.ts'
 import type { TraceReader } from '../reader.ts'
 import { Handlers } from './handlers.ts'
-import { Shape, Show, type StepFilter, Steps, usualShow } from './sequence-steps.ts'
+import { Shape, type StepFilter, StepFilterFlag, Steps, usualShow } from './sequence-steps.ts'
 
 const shapeNames = Object.keys(Shape)
 
@@ -54,7 +54,7 @@ test('steps: what is hidden does not part a message', () => {
     15  c  log      'meanwhile'
     20  b  receive  →a  hello <1
   `)
-  const filter = { show: Show.messages, request: 0 }
+  const filter = { show: StepFilterFlag.messages, request: 0 }
   expect(listed(stepsOf(trace, filter))).toEqual(['message 1–3'])
 })
 

@@ -6,10 +6,10 @@
  *   steps  └─ message ──┘   └──── statement ──────┘  └─ message ──┘
  */
 
-import { Kind, kindNames } from '../format.ts'
-import { callOf, departureOf, rejectCode } from '../message-endpoints.ts'
+import { EventKind, kindNames } from '../format.ts'
+import { departureOf, findRequestRow, rejectCode } from '../message-endpoints.ts'
 import type { TraceReader } from '../reader.ts'
-import { Numbers } from '../uint32-list.ts'
+import { Uint32List } from '../uint32-list.ts'
 import type { Handlers } from './handlers.ts'
 
 /** How a step is drawn. */
@@ -29,36 +29,84 @@ export const Shape = {
 export type ShapeCode = (typeof Shape)[keyof typeof Shape]
 
 /** What a reader may show or hide, as bits of a mask. */
-export const Show = { messages: 1, statements: 2, logs: 4, state: 8, time: 16, faults: 32 } as const
+export const StepFilterFlag = {
+  messages: 1,
+  statements: 2,
+  logs: 4,
+  state: 8,
+  time: 16,
+  faults: 32,
+} as const
 
 /** What is shown unless the reader chooses otherwise. */
-export const usualShow = Show.messages | Show.statements | Show.logs | Show.faults
+export const usualShow =
+  StepFilterFlag.messages | StepFilterFlag.statements | StepFilterFlag.logs | StepFilterFlag.faults
 
 const showOfKind: readonly number[] = (() => {
   const shows = new Array<number>(kindNames.length).fill(0)
   const all = (show: number, kinds: readonly number[]) => {
     for (const kind of kinds) shows[kind] = show
   }
-  const { send, arrive, receive, start, reply, fail, resume, reject } = Kind
-  all(Show.messages, [send, arrive, receive, start, reply, fail, resume, reject])
-  all(Show.messages, [Kind.publish, Kind.accept, Kind.deliver, Kind.nack])
-  all(Show.messages, [Kind.requeue, Kind.deadLetter, Kind.route, Kind.assign])
-  all(Show.statements, [Kind.execute, Kind.refuse])
-  all(Show.logs, [Kind.log])
-  all(Show.state, [Kind.state, Kind.count])
-  all(Show.time, [Kind.sleep, Kind.wake, Kind.work, Kind.worked, Kind.fire, Kind.ready])
-  all(Show.time, [Kind.rejoin, Kind.offset, Kind.declare])
-  all(Show.faults, [Kind.crash, Kind.restart, Kind.drop, Kind.duplicate, Kind.delay])
-  all(Show.faults, [Kind.partition, Kind.heal, Kind.pause, Kind.unpause, Kind.slow, Kind.unslow])
-  all(Show.faults, [Kind.launch, Kind.drain, Kind.stop, Kind.obeyed])
-  all(Show.faults, [Kind.uncaught, Kind.limit, Kind.disconnect, Kind.connect])
+  const { send, arrive, receive, start, reply, fail, resume, reject } = EventKind
+  all(StepFilterFlag.messages, [send, arrive, receive, start, reply, fail, resume, reject])
+  all(StepFilterFlag.messages, [
+    EventKind.publish,
+    EventKind.accept,
+    EventKind.deliver,
+    EventKind.nack,
+  ])
+  all(StepFilterFlag.messages, [
+    EventKind.requeue,
+    EventKind.deadLetter,
+    EventKind.route,
+    EventKind.assign,
+  ])
+  all(StepFilterFlag.statements, [EventKind.execute, EventKind.refuse])
+  all(StepFilterFlag.logs, [EventKind.log])
+  all(StepFilterFlag.state, [EventKind.state, EventKind.count])
+  all(StepFilterFlag.time, [
+    EventKind.sleep,
+    EventKind.wake,
+    EventKind.work,
+    EventKind.worked,
+    EventKind.fire,
+    EventKind.ready,
+  ])
+  all(StepFilterFlag.time, [EventKind.rejoin, EventKind.offset, EventKind.declare])
+  all(StepFilterFlag.faults, [
+    EventKind.crash,
+    EventKind.restart,
+    EventKind.drop,
+    EventKind.duplicate,
+    EventKind.delay,
+  ])
+  all(StepFilterFlag.faults, [
+    EventKind.partition,
+    EventKind.heal,
+    EventKind.pause,
+    EventKind.unpause,
+    EventKind.slow,
+    EventKind.unslow,
+  ])
+  all(StepFilterFlag.faults, [EventKind.launch, EventKind.drain, EventKind.stop, EventKind.obeyed])
+  all(StepFilterFlag.faults, [
+    EventKind.uncaught,
+    EventKind.limit,
+    EventKind.disconnect,
+    EventKind.connect,
+  ])
   return shows
 })()
 
-const leaves = new Set<number>([Kind.send, Kind.reply, Kind.fail, Kind.publish])
-const arrives = new Set<number>([Kind.receive, Kind.resume, Kind.reject, Kind.accept])
+const leaves = new Set<number>([EventKind.send, EventKind.reply, EventKind.fail, EventKind.publish])
+const arrives = new Set<number>([
+  EventKind.receive,
+  EventKind.resume,
+  EventKind.reject,
+  EventKind.accept,
+])
 /** One row tells of both ends. */
-const whole = new Set<number>([Kind.arrive, Kind.deliver])
+const whole = new Set<number>([EventKind.arrive, EventKind.deliver])
 
 /** One visible step. Rows are trace rows. */
 export interface Step {
@@ -89,12 +137,12 @@ export class Steps {
   seen = 0
   readonly #trace: TraceReader
   readonly #handlers: Handlers
-  readonly #rows = new Numbers()
-  readonly #firsts = new Numbers()
-  readonly #departures = new Numbers()
-  readonly #shapes = new Numbers()
+  readonly #rows = new Uint32List()
+  readonly #firsts = new Uint32List()
+  readonly #departures = new Uint32List()
+  readonly #shapes = new Uint32List()
   /** Step number + 1. */
-  readonly #partners = new Numbers()
+  readonly #partners = new Uint32List()
 
   /** `handlers` must have seen the rows that {@link extend} is given. */
   constructor(trace: TraceReader, handlers: Handlers, filter: StepFilter = everything) {
@@ -150,7 +198,7 @@ export class Steps {
     // Faults stay: what befell the request is often not of it.
     if (
       request !== 0 &&
-      show !== Show.faults &&
+      show !== StepFilterFlag.faults &&
       trace.request(row) !== request &&
       row !== request
     ) {
@@ -159,8 +207,8 @@ export class Steps {
     if (leaves.has(kind)) this.#departure(row)
     else if (arrives.has(kind)) this.#arrival(kind, row)
     else if (whole.has(kind)) this.#add(Shape.message, row, row, 0)
-    else if (kind === Kind.drop) this.#loss(row)
-    else if (kind === Kind.execute || kind === Kind.refuse) this.#statement(kind, row)
+    else if (kind === EventKind.drop) this.#loss(row)
+    else if (kind === EventKind.execute || kind === EventKind.refuse) this.#statement(kind, row)
     else this.#add(Shape.mark, row, row, 0)
   }
 
@@ -179,13 +227,13 @@ export class Steps {
 
   #arrival(kind: number, row: number): void {
     const departure = departureOf(this.#trace, row)
-    if (kind === Kind.reject && departure === 0) this.#rejection(row)
+    if (kind === EventKind.reject && departure === 0) this.#rejection(row)
     else if (!this.#joins(Shape.message, row, departure)) this.#part(Shape.arrives, row, departure)
   }
 
   /** Nobody answered: the call never got there, or the caller no longer waits for it. */
   #rejection(row: number): void {
-    const call = rejectCode(this.#trace, row) === 'refused' ? callOf(this.#trace, row) : 0
+    const call = rejectCode(this.#trace, row) === 'refused' ? findRequestRow(this.#trace, row) : 0
     if (call === 0) this.#add(Shape.mark, row, row, 0)
     else if (!this.#joins(Shape.lost, row, call)) this.#part(Shape.lost, row, call)
   }
@@ -217,9 +265,9 @@ export class Steps {
   #statement(kind: number, row: number): void {
     const trace = this.#trace
     const parent = trace.parent(row)
-    const asked = parent !== 0 && trace.kind(parent) === Kind.query ? parent : 0
+    const asked = parent !== 0 && trace.kind(parent) === EventKind.query ? parent : 0
     // An error that the database gave is told where it gave it.
-    if (kind === Kind.refuse && asked === 0) return
+    if (kind === EventKind.refuse && asked === 0) return
     if ((asked === 0 ? trace.name(row) : trace.name(asked)) === 'begin') return
     this.#add(Shape.statement, row, row, asked)
   }

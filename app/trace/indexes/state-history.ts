@@ -1,7 +1,7 @@
 /** What services told of their `state`, at any row of a run. */
-import { endsLife, Kind } from '../format.ts'
+import { EventKind, endsLife } from '../format.ts'
 import type { TraceReader } from '../reader.ts'
-import { Numbers } from '../uint32-list.ts'
+import { Uint32List } from '../uint32-list.ts'
 
 /** A value as it was last set. */
 export interface StateValue {
@@ -17,9 +17,9 @@ export class StateValues {
   seen = 0
   readonly #trace: TraceReader
   /** By lane and name: the rows that set it, in the order in which names first came. */
-  readonly #set: Map<number, Numbers>[] = []
+  readonly #set: Map<number, Uint32List>[] = []
   /** By lane: crashes, which take all values with them. */
-  readonly #crashes: Numbers[] = []
+  readonly #crashes: Uint32List[] = []
 
   constructor(trace: TraceReader) {
     this.#trace = trace
@@ -30,12 +30,12 @@ export class StateValues {
     const trace = this.#trace
     while (this.#set.length < trace.lanes.length) {
       this.#set.push(new Map())
-      this.#crashes.push(new Numbers())
+      this.#crashes.push(new Uint32List())
     }
     for (let row = this.seen + 1; row <= to; row++) {
       const kind = trace.kind(row)
       if (endsLife(kind)) this.#crashes[trace.instance(row)]!.push(row)
-      else if (kind === Kind.state) this.#keep(row)
+      else if (kind === EventKind.state) this.#keep(row)
     }
     this.seen = Math.max(this.seen, to)
   }
@@ -43,7 +43,7 @@ export class StateValues {
   #keep(row: number): void {
     const rows = this.#set[this.#trace.instance(row)]!
     const name = this.#trace.nameIndex(row)
-    const all = rows.get(name) ?? new Numbers()
+    const all = rows.get(name) ?? new Uint32List()
     all.push(row)
     rows.set(name, all)
   }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { RowChange, TableShape } from '../format.ts'
-import { type Cells, RowsAt } from './table-history.ts'
+import { type Cells, TableHistory } from './table-history.ts'
 
 const orders: TableShape = {
   service: 'order',
@@ -23,14 +23,14 @@ const change = (
   after,
 })
 
-function made(shapes: TableShape[], changes: RowChange[]): RowsAt {
-  const rows = new RowsAt(shapes, changes)
+function made(shapes: TableShape[], changes: RowChange[]): TableHistory {
+  const rows = new TableHistory(shapes, changes)
   while (rows.left > 0) rows.extend(100)
   return rows
 }
 
 /** The rows there are, as `o-1 pending`. */
-function shown(rows: RowsAt, event: number): string[] {
+function shown(rows: TableHistory, event: number): string[] {
   const [table] = rows.seek(event)
   return table!.slots.filter((cells) => cells !== null).map((cells) => cells.join(' '))
 }

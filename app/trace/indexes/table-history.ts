@@ -184,7 +184,7 @@ class Table {
 }
 
 /** All tables of a run. */
-export class RowsAt {
+export class TableHistory {
   readonly #tables = new Map<string, Table>()
   readonly #pending: readonly RowChange[]
   #added = 0

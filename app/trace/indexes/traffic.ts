@@ -1,6 +1,6 @@
 /** Who sends whom anything in a run: what a map of its system is drawn from. */
 
-import { Kind } from '../format.ts'
+import { EventKind } from '../format.ts'
 import { endsOf } from '../message-endpoints.ts'
 import type { TraceReader } from '../reader.ts'
 
@@ -67,14 +67,14 @@ export class Traffics {
     const trace = this.#trace
     for (let row = this.seen + 1; row <= to; row++) {
       const kind = trace.kind(row)
-      if (kind === Kind.send || kind === Kind.arrive) {
+      if (kind === EventKind.send || kind === EventKind.arrive) {
         const { from, to } = endsOf(trace, row)
         this.#add(from * room + to, row, from, to)
         if (trace.lane(from).kind === 'load') this.#request(from, row)
-      } else if (kind === Kind.publish) {
+      } else if (kind === EventKind.publish) {
         const from = trace.instance(row)
         this.#add(room * room + from * room + trace.nameIndex(row), row, from, 0)
-      } else if (kind === Kind.deliver) {
+      } else if (kind === EventKind.deliver) {
         const { to } = endsOf(trace, row)
         this.#add(2 * room * room + to * room + trace.nameIndex(row), row, 0, to)
       }

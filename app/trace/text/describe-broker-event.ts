@@ -1,7 +1,7 @@
 /** What the broker does by its rules, in words: copies, places in a log, declarations. */
-import { Kind } from '../format.ts'
+import { EventKind } from '../format.ts'
 import type { TraceReader } from '../reader.ts'
-import { literal } from './format-value.ts'
+import { formatValue } from './format-value.ts'
 
 /** Payload of such a row. */
 export interface Declared {
@@ -18,13 +18,13 @@ export function ofBroker(trace: TraceReader, row: number): string | undefined {
   const value = trace.value(row)
   const name = trace.name(row)
   switch (trace.kind(row)) {
-    case Kind.route:
+    case EventKind.route:
       return name.endsWith(']') ? `has it as record ${value}` : 'gets a copy'
-    case Kind.offset:
+    case EventKind.offset:
       return name.includes('/') ? `goes on at record ${value}` : `begins at record ${value} now`
-    case Kind.assign:
+    case EventKind.assign:
       return `reads on from record ${value}`
-    case Kind.declare:
+    case EventKind.declare:
       return declared((trace.payload(row) ?? {}) as Declared)
     default:
       return undefined
@@ -44,5 +44,5 @@ function declared({ exchange, queue, bind, unbind, by, refused }: Declared): str
 /** What a binding lets through. */
 export function wanted({ key, headers }: NonNullable<Declared['by']> = {}): string {
   if (key !== undefined) return `'${key}'`
-  return headers === undefined ? 'all' : literal(headers)
+  return headers === undefined ? 'all' : formatValue(headers)
 }

@@ -2,33 +2,33 @@
  * What a row of the trace says, in words: short beside the drawing, whole in the log and the CLI.
  */
 
-import { Kind } from '../format.ts'
-import { callOf } from '../message-endpoints.ts'
+import { EventKind } from '../format.ts'
+import { findRequestRow } from '../message-endpoints.ts'
 import type { TraceReader } from '../reader.ts'
 import { ofBroker } from './describe-broker-event.ts'
-import { counted, durationText, literal, statement } from './format-value.ts'
+import { formatDuration, formatValue, pluralize, statement } from './format-value.ts'
 
 const departures = new Set<number>([
-  Kind.send,
-  Kind.arrive,
-  Kind.reply,
-  Kind.fail,
-  Kind.publish,
-  Kind.ack,
-  Kind.nack,
-  Kind.drop,
-  Kind.duplicate,
-  Kind.delay,
-  Kind.partition,
-  Kind.heal,
+  EventKind.send,
+  EventKind.arrive,
+  EventKind.reply,
+  EventKind.fail,
+  EventKind.publish,
+  EventKind.ack,
+  EventKind.nack,
+  EventKind.drop,
+  EventKind.duplicate,
+  EventKind.delay,
+  EventKind.partition,
+  EventKind.heal,
 ])
 const arrivals = new Set<number>([
-  Kind.receive,
-  Kind.resume,
-  Kind.reject,
-  Kind.accept,
-  Kind.confirm,
-  Kind.deliver,
+  EventKind.receive,
+  EventKind.resume,
+  EventKind.reject,
+  EventKind.accept,
+  EventKind.confirm,
+  EventKind.deliver,
 ])
 
 /**
@@ -40,7 +40,7 @@ export function partnersOf(trace: TraceReader, row: number): string {
   const name = trace.name(row)
   const peer = trace.lane(trace.peer(row)).name
   // Statements are told by `whatHappened`, with their parameters in place.
-  if (kind >= Kind.query && kind <= Kind.refuse) return ''
+  if (kind >= EventKind.query && kind <= EventKind.refuse) return ''
   if (peer === '') return name
   const arrow = departures.has(kind) ? '→' : arrivals.has(kind) ? '←' : '·'
   return name === '' ? `${arrow} ${peer}` : `${arrow} ${peer} ${name}`
@@ -49,39 +49,40 @@ export function partnersOf(trace: TraceReader, row: number): string {
 /**
  * What a row tells beyond who and whom: its payload, statement, reason or duration. May be empty.
  */
-export function whatHappened(trace: TraceReader, row: number, room = 200): string {
+export function describeEventDetail(trace: TraceReader, row: number, room = 200): string {
   const kind = trace.kind(row)
   const ownDoing = ofBroker(trace, row)
   if (ownDoing !== undefined) return ownDoing
-  if (kind < Kind.publish) return ofCall(trace, row, room)
-  if (kind < Kind.query) return ofMessage(trace, row, room)
-  if (kind < Kind.sleep) return ofStatement(trace, row, room)
-  if (kind < Kind.ready) return ofCode(trace, row, room)
+  if (kind < EventKind.publish) return ofCall(trace, row, room)
+  if (kind < EventKind.query) return ofMessage(trace, row, room)
+  if (kind < EventKind.sleep) return ofStatement(trace, row, room)
+  if (kind < EventKind.ready) return ofCode(trace, row, room)
   return ofFault(trace, row, room)
 }
 
 function ofCall(trace: TraceReader, row: number, room: number): string {
   switch (trace.kind(row)) {
-    case Kind.send:
-    case Kind.arrive:
-    case Kind.receive:
-    case Kind.reply:
+    case EventKind.send:
+    case EventKind.arrive:
+    case EventKind.receive:
+    case EventKind.reply:
       return given(trace, payloadRow(trace, row), room)
-    case Kind.start: {
+    case EventKind.start: {
       const waited = sinceText(trace, trace.parent(row), row)
       return waited === '' ? 'begins' : `begins, waited ${waited}`
     }
-    case Kind.resume: {
+    case EventKind.resume: {
       const result = given(trace, payloadRow(trace, row), room)
-      const took = sinceText(trace, callOf(trace, row), row)
+      const took = sinceText(trace, findRequestRow(trace, row), row)
       if (took === '') return result || 'answered'
       return result === '' ? `answered after ${took}` : `${result} after ${took}`
     }
-    case Kind.reject: {
+    case EventKind.reject: {
       const error = trace.payload(row) as { code?: string } | null
       const text = errorText(error, room)
       // A time-out says itself how long it took.
-      const took = error?.code === 'timeout' ? '' : sinceText(trace, callOf(trace, row), row)
+      const took =
+        error?.code === 'timeout' ? '' : sinceText(trace, findRequestRow(trace, row), row)
       return took === '' ? text : `${text} after ${took}`
     }
     default:
@@ -92,29 +93,29 @@ function ofCall(trace: TraceReader, row: number, room: number): string {
 /** How long after `from` a row came; '' for at once, or if there is no `from`. */
 function sinceText(trace: TraceReader, from: number, row: number): string {
   const us = from === 0 ? 0 : trace.time(row) - trace.time(from)
-  return us > 0 ? durationText(us) : ''
+  return us > 0 ? formatDuration(us) : ''
 }
 
 function ofMessage(trace: TraceReader, row: number, room: number): string {
   const value = trace.value(row)
   switch (trace.kind(row)) {
-    case Kind.publish:
+    case EventKind.publish:
       return given(trace, row, room)
-    case Kind.accept:
+    case EventKind.accept:
       return accepted(trace, row, room)
-    case Kind.confirm:
+    case EventKind.confirm:
       return 'the broker has it'
-    case Kind.deliver: {
+    case EventKind.deliver: {
       const text = given(trace, payloadRow(trace, row), room)
       return value > 1 ? `attempt ${value}${text === '' ? '' : `, ${text}`}` : text
     }
-    case Kind.ack:
+    case EventKind.ack:
       return whyOf(trace, row) || 'acknowledged'
-    case Kind.nack: {
+    case EventKind.nack: {
       const text = errorText(trace.payload(row), room)
       return text === '' ? 'refused, comes again' : `${text}, comes again`
     }
-    case Kind.requeue:
+    case EventKind.requeue:
       return `taken back: ${whyOf(trace, row) || 'it was not acknowledged'}`
     default:
       return `put aside: ${whyOf(trace, row) || 'delivered too often'}`
@@ -126,7 +127,7 @@ function accepted(trace: TraceReader, row: number, room: number): string {
   const text = given(trace, payloadRow(trace, row), room)
   const message = trace.payload(row)
   const key = isMessage(message) && message.key !== undefined ? `key ${message.key}` : ''
-  const copies = queues > 1 ? `for ${counted(queues, 'queue')}` : ''
+  const copies = queues > 1 ? `for ${pluralize(queues, 'queue')}` : ''
   return [text, key, copies].filter((part) => part !== '').join(', ')
 }
 
@@ -144,19 +145,19 @@ function whyOf(trace: TraceReader, row: number): string {
 }
 
 function ofStatement(trace: TraceReader, row: number, room: number): string {
-  const asked = trace.kind(row) === Kind.query ? row : statementRow(trace, row)
+  const asked = trace.kind(row) === EventKind.query ? row : statementRow(trace, row)
   const sql =
     asked === 0 ? trace.name(row) : statement(trace.name(asked), trace.payload(asked), room)
   switch (trace.kind(row)) {
-    case Kind.query:
+    case EventKind.query:
       return sql
-    case Kind.execute: {
+    case EventKind.execute: {
       const payload = trace.payload(row)
       if (payload === undefined || payload === null) return sql
       const { pages } = payload as { pages?: number }
-      return `${sql}: ${pages ? counted(pages, 'page') : errorText(payload, room)}`
+      return `${sql}: ${pages ? pluralize(pages, 'page') : errorText(payload, room)}`
     }
-    case Kind.rows:
+    case EventKind.rows:
       return rowsText(trace, row, room)
     default:
       return errorText(trace.payload(row), room)
@@ -164,55 +165,55 @@ function ofStatement(trace: TraceReader, row: number, room: number): string {
 }
 
 function rowsText(trace: TraceReader, row: number, room: number): string {
-  const count = counted(trace.value(row), 'row')
+  const count = pluralize(trace.value(row), 'row')
   const rows = trace.payload(row)
-  return Array.isArray(rows) && rows.length > 0 ? `${count} ${literal(rows, room)}` : count
+  return Array.isArray(rows) && rows.length > 0 ? `${count} ${formatValue(rows, room)}` : count
 }
 
 function ofCode(trace: TraceReader, row: number, room: number): string {
   const value = trace.value(row)
   switch (trace.kind(row)) {
-    case Kind.log: {
+    case EventKind.log: {
       const text = trace.payload(row)
-      return typeof text === 'string' ? text.slice(0, room) : literal(text, room)
+      return typeof text === 'string' ? text.slice(0, room) : formatValue(text, room)
     }
-    case Kind.state:
-      return `= ${literal(trace.payload(row), room)}`
-    case Kind.count: {
+    case EventKind.state:
+      return `= ${formatValue(trace.payload(row), room)}`
+    case EventKind.count: {
       const { atMs } = trace.payload(row) as { atMs: number }
-      return `${value < 0 ? '' : '+'}${value}, happened at ${durationText(atMs * 1_000)}`
+      return `${value < 0 ? '' : '+'}${value}, happened at ${formatDuration(atMs * 1_000)}`
     }
-    case Kind.rejoin:
+    case EventKind.rejoin:
       return `request #${trace.request(row)}, stored ${sinceText(trace, value, row) || '0 ms'} before`
     default:
-      return value > 0 ? durationText(value) : ''
+      return value > 0 ? formatDuration(value) : ''
   }
 }
 
 function ofFault(trace: TraceReader, row: number, room: number): string {
   switch (trace.kind(row)) {
-    case Kind.ready:
+    case EventKind.ready:
       return 'code loaded'
-    case Kind.restart:
+    case EventKind.restart:
       return reason(trace, row, comesBack(trace, row))
-    case Kind.uncaught:
+    case EventKind.uncaught:
       return errorText(trace.payload(row), room)
-    case Kind.connect:
+    case EventKind.connect:
       return 'connected'
-    case Kind.launch:
+    case EventKind.launch:
       return ofLaunch(trace, row)
-    case Kind.drain: {
+    case EventKind.drain: {
       const us = trace.value(row)
-      return us > 0 ? `has ${durationText(us)} to finish` : 'at once'
+      return us > 0 ? `has ${formatDuration(us)} to finish` : 'at once'
     }
-    case Kind.obeyed: {
+    case EventKind.obeyed: {
       const asked = trace.value(row)
-      const isStart = asked > 0 && trace.kind(asked) === Kind.launch
+      const isStart = asked > 0 && trace.kind(asked) === EventKind.launch
       return reason(trace, row, isStart ? 'is ready' : 'is gone')
     }
     default: {
       const value = trace.value(row)
-      return reason(trace, row, value > 0 ? durationText(value) : '')
+      return reason(trace, row, value > 0 ? formatDuration(value) : '')
     }
   }
 }
@@ -229,7 +230,7 @@ function ofLaunch(trace: TraceReader, row: number): string {
   const { version = '', place } = (trace.payload(row) ?? {}) as { version?: string; place?: string }
   const us = trace.value(row)
   const which = [version, place === undefined ? '' : `in ${place}`].filter((part) => part !== '')
-  return [which.join(' '), us > 0 ? `takes ${durationText(us)}` : '']
+  return [which.join(' '), us > 0 ? `takes ${formatDuration(us)}` : '']
     .filter((part) => part !== '')
     .join(', ')
 }
@@ -237,16 +238,16 @@ function ofLaunch(trace: TraceReader, row: number): string {
 function reason(trace: TraceReader, row: number, otherwise: string): string {
   const payload = trace.payload(row)
   if (payload === undefined || payload === null) return otherwise
-  return typeof payload === 'string' ? payload : literal(payload)
+  return typeof payload === 'string' ? payload : formatValue(payload)
 }
 
 function given(trace: TraceReader, row: number, room: number): string {
   if (row === 0 || !trace.hasPayload(row)) return ''
   const payload = trace.payload(row)
   const kind = trace.kind(row)
-  const brokers = kind === Kind.accept || kind === Kind.deliver
+  const brokers = kind === EventKind.accept || kind === EventKind.deliver
   const own = brokers && isMessage(payload) ? payload.payload : payload
-  return own === undefined ? '' : literal(own, room)
+  return own === undefined ? '' : formatValue(own, room)
 }
 
 /** `TypeError: x is not a function`, `23505: duplicate key …`, whatever of it there is. */
@@ -255,7 +256,7 @@ function errorText(payload: unknown, room: number): string {
   if (typeof payload !== 'object' || payload === null) return ''
   const { name, code, message } = payload as { name?: unknown; code?: unknown; message?: unknown }
   const head = code ?? name
-  if (head === undefined && message === undefined) return literal(payload, room)
+  if (head === undefined && message === undefined) return formatValue(payload, room)
   return [head, message].filter((part) => part !== undefined && part !== '').join(': ')
 }
 
@@ -265,7 +266,7 @@ function isFirstLife(trace: TraceReader, row: number): boolean {
   const broker = trace.lanes.findIndex(({ kind }) => kind === 'broker')
   if (broker < 0 || lane < broker) return false
   for (let at = row - 1; at > 0; at--) {
-    if (trace.instance(at) === lane) return trace.kind(at) === Kind.stop
+    if (trace.instance(at) === lane) return trace.kind(at) === EventKind.stop
   }
   return true
 }
@@ -275,7 +276,7 @@ export function payloadRow(trace: TraceReader, row: number): number {
   for (let at = row, hops = 0; at !== 0 && hops < 4; at = trace.parent(at), hops++) {
     if (trace.hasPayload(at)) return at
     const kind = trace.kind(at)
-    if (kind === Kind.send || kind === Kind.publish || kind === Kind.arrive) return 0
+    if (kind === EventKind.send || kind === EventKind.publish || kind === EventKind.arrive) return 0
   }
   return 0
 }
@@ -283,7 +284,7 @@ export function payloadRow(trace: TraceReader, row: number): number {
 /** The `query` row behind an `execute`, `rows` or `refuse`; 0 if it is not in the trace. */
 export function statementRow(trace: TraceReader, row: number): number {
   for (let at = row, hops = 0; at !== 0 && hops < 4; at = trace.parent(at), hops++) {
-    if (trace.kind(at) === Kind.query) return at
+    if (trace.kind(at) === EventKind.query) return at
   }
   return 0
 }
@@ -291,7 +292,7 @@ export function statementRow(trace: TraceReader, row: number): number {
 /** Everything a row says in one line: kind, partners and what happened. */
 export function sentence(trace: TraceReader, row: number, room = 200): string {
   const partners = partnersOf(trace, row)
-  const what = whatHappened(trace, row, room)
+  const what = describeEventDetail(trace, row, room)
   return [trace.lane(trace.instance(row)).name, trace.kindName(row), partners, what]
     .filter((part) => part !== '')
     .join(' ')

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { drawn } from '../../../tests/fixtures/trace.ts'
 import { sentence } from './describe-event.ts'
 import { rowText, traceText } from './format-trace.ts'
-import { durationText, literal, statement, timeText } from './format-value.ts'
+import { formatDuration, formatTime, formatValue, statement } from './format-value.ts'
 
 test('text: an order that is committed and never announced', () => {
   // The order is durable at 10 118 and the process is gone in the same microsecond.
@@ -84,17 +84,17 @@ test('text: lanes with long names widen the column for all', () => {
 })
 
 test('literal: values as code, on one line, cut where the room ends', () => {
-  expect(literal({ id: 'o-1', 'two words': [1, null, true] })).toBe(
+  expect(formatValue({ id: 'o-1', 'two words': [1, null, true] })).toBe(
     "{ id: 'o-1', 'two words': [1, null, true] }",
   )
-  expect(literal("it's\na tab\t")).toBe("'it\\'s\\na tab\\t'")
-  expect(literal([])).toBe('[]')
-  expect(literal({})).toBe('{}')
-  expect(literal(12n)).toBe('12n')
-  expect(literal(-0)).toBe('-0')
-  expect(literal(new Date(0))).toBe('1970-01-01 00:00:00.000')
-  expect(literal('x'.repeat(50), 10)).toBe("'xxxxxxxx…")
-  const long = literal(new Array(1_000_000).fill(7), 20)
+  expect(formatValue("it's\na tab\t")).toBe("'it\\'s\\na tab\\t'")
+  expect(formatValue([])).toBe('[]')
+  expect(formatValue({})).toBe('{}')
+  expect(formatValue(12n)).toBe('12n')
+  expect(formatValue(-0)).toBe('-0')
+  expect(formatValue(new Date(0))).toBe('1970-01-01 00:00:00.000')
+  expect(formatValue('x'.repeat(50), 10)).toBe("'xxxxxxxx…")
+  const long = formatValue(new Array(1_000_000).fill(7), 20)
   expect(long).toBe('[7, 7, 7, 7, 7, 7, …')
 })
 
@@ -107,10 +107,10 @@ test('statement: parameters stand where their numbers did', () => {
 })
 
 test('times: seconds with grouped micros; durations in the unit that suits', () => {
-  expect(timeText(1_210_118)).toBe('1.210 118')
-  expect(timeText(0)).toBe('0.000 000')
-  expect(timeText(61_000_007)).toBe('61.000 007')
-  expect([412, 3_200, 14_260, 118_000, 1_500_000].map(durationText)).toEqual([
+  expect(formatTime(1_210_118)).toBe('1.210 118')
+  expect(formatTime(0)).toBe('0.000 000')
+  expect(formatTime(61_000_007)).toBe('61.000 007')
+  expect([412, 3_200, 14_260, 118_000, 1_500_000].map(formatDuration)).toEqual([
     '412 µs',
     '3.2 ms',
     '14.3 ms',

@@ -6,8 +6,8 @@
  */
 
 import type { TraceReader } from '../reader.ts'
-import { partnersOf, whatHappened } from './describe-event.ts'
-import { timeText } from './format-value.ts'
+import { describeEventDetail, partnersOf } from './describe-event.ts'
+import { formatTime } from './format-value.ts'
 
 const timeWidth = 12
 const kindWidth = 8
@@ -26,10 +26,10 @@ export function rowText(
   laneWidth = laneWidthOf(trace),
   room = 160,
 ): string {
-  const time = `${timeText(trace.time(row)).padStart(timeWidth)} s`
+  const time = `${formatTime(trace.time(row)).padStart(timeWidth)} s`
   const lane = trace.lane(trace.instance(row)).name.padEnd(laneWidth)
   const kind = trace.kindName(row).padEnd(kindWidth)
-  const rest = [partnersOf(trace, row), whatHappened(trace, row, room)].filter(
+  const rest = [partnersOf(trace, row), describeEventDetail(trace, row, room)].filter(
     (part) => part !== '',
   )
   return `${time}  ${lane}  ${kind} ${rest.join(' ')}`.trimEnd()

@@ -5,7 +5,7 @@
 const plainKey = /^[A-Za-z_$][\w$]*$/
 
 /** A value as code would write it, on one line, cut with `…` after about `room` characters. */
-export function literal(value: unknown, room = 200): string {
+export function formatValue(value: unknown, room = 200): string {
   const text = written(value, room)
   return text.length <= room ? text : `${text.slice(0, Math.max(1, room - 1))}…`
 }
@@ -87,11 +87,11 @@ function sqlLiteral(value: unknown, room: number): string {
     return `'${text.replaceAll("'", "''")}'`
   }
   if (typeof value === 'bigint') return String(value)
-  return typeof value === 'object' ? `'${literal(value, room)}'` : String(value)
+  return typeof value === 'object' ? `'${formatValue(value, room)}'` : String(value)
 }
 
 /** Virtual time in seconds with thin-grouped microseconds: `1.210 118`. */
-export function timeText(timeUs: number): string {
+export function formatTime(timeUs: number): string {
   const whole = Math.floor(timeUs)
   const seconds = Math.floor(whole / 1_000_000)
   const micros = String(whole - seconds * 1_000_000).padStart(6, '0')
@@ -99,7 +99,7 @@ export function timeText(timeUs: number): string {
 }
 
 /** A span of time in the unit that suits it, three digits: `412 µs`, `3.2 ms`, `1.5 s`. */
-export function durationText(us: number): string {
+export function formatDuration(us: number): string {
   if (us < 1_000) return `${trimmed(us)} µs`
   if (us < 1_000_000) return `${trimmed(us / 1_000)} ms`
   return `${trimmed(us / 1_000_000)} s`
@@ -113,11 +113,11 @@ function trimmed(value: number): string {
 const grouping = new Intl.NumberFormat('en-US')
 
 /** A whole number with its thousands apart: `13,308`. */
-export function grouped(count: number): string {
+export function formatCount(count: number): string {
   return grouping.format(count)
 }
 
 /** `1 row`, `2 rows`; a plural other than with `s` is given. */
-export function counted(count: number, one: string, many = `${one}s`): string {
-  return `${grouped(count)} ${count === 1 ? one : many}`
+export function pluralize(count: number, one: string, many = `${one}s`): string {
+  return `${formatCount(count)} ${count === 1 ? one : many}`
 }

@@ -1,7 +1,7 @@
 /** Boxes of the page as SVG: their ground, hatching, borders, and the shadows used as marks. */
 import { colourFrom, painted } from './colour.ts'
 import { element } from './markup.ts'
-import type { Sheet } from './svg-document.ts'
+import type { SvgDocument } from './svg-document.ts'
 
 /** A rectangle on the sheet, px. */
 export interface Box {
@@ -12,7 +12,12 @@ export interface Box {
 }
 
 /** Draws a box as its style says; `scale` is that of the page there. */
-export function drawBox(sheet: Sheet, box: Box, style: CSSStyleDeclaration, scale: number): void {
+export function drawBox(
+  sheet: SvgDocument,
+  box: Box,
+  style: CSSStyleDeclaration,
+  scale: number,
+): void {
   if (box.width <= 0 || box.height <= 0) return
   const radius = Math.min(length(style.borderTopLeftRadius) * scale, box.width / 2, box.height / 2)
   const shape = { ...box, ...(radius > 0 ? { rx: radius } : {}) }
@@ -34,7 +39,7 @@ export function drawBox(sheet: Sheet, box: Box, style: CSSStyleDeclaration, scal
 const sides = ['Top', 'Right', 'Bottom', 'Left'] as const
 
 function drawBorder(
-  sheet: Sheet,
+  sheet: SvgDocument,
   box: Box,
   radius: number,
   style: CSSStyleDeclaration,
@@ -88,7 +93,7 @@ function shrunk({ x, y, width, height }: Box, by: number): Box {
 }
 
 /** Inset shadows to one side are marks at an edge: the cursor's row, a failed span. */
-function drawMarks(sheet: Sheet, box: Box, shadow: string, scale: number): void {
+function drawMarks(sheet: SvgDocument, box: Box, shadow: string, scale: number): void {
   const found = /^(\w+\([^)]*\)|#\w+|\w+) (-?[\d.]+)px 0px 0px 0px inset$/.exec(shadow)
   if (found === null) return
   const across = Number(found[2]) * scale
@@ -98,7 +103,7 @@ function drawMarks(sheet: Sheet, box: Box, shadow: string, scale: number): void 
 }
 
 /** `repeating-linear-gradient(angle, colour 0px a px, transparent a px b px)` as a pattern. */
-function hatchingOf(sheet: Sheet, image: string, box: Box, scale: number): string {
+function hatchingOf(sheet: SvgDocument, image: string, box: Box, scale: number): string {
   if (!image.startsWith('repeating-linear-gradient(')) return ''
   const angle = Number(/([\d.]+)deg/.exec(image)?.[1] ?? 180)
   const colour = /\(\s*[\d.]+deg, (.+?\)|#\w+) 0px/.exec(image)?.[1]

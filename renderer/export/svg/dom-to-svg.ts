@@ -2,7 +2,7 @@
 import { drawBox, length } from './boxes.ts'
 import { clipTo, drawDrawing } from './inline-svg.ts'
 import { element, opening } from './markup.ts'
-import type { Sheet } from './svg-document.ts'
+import type { SvgDocument } from './svg-document.ts'
 import { drawText } from './text.ts'
 
 /** What an element hands to those within it. */
@@ -18,11 +18,16 @@ const none: Inherited = { scale: 1, cutAt: Number.POSITIVE_INFINITY, decoration:
  * Draws an element and all within it that is seen. Controls say `data-picture="none"` of themselves
  * and stay out; an element drawn by itself is drawn to its full length though it scrolls.
  */
-export function drawPage(sheet: Sheet, root: HTMLElement): void {
+export function drawPage(sheet: SvgDocument, root: HTMLElement): void {
   drawElement(sheet, root, none, true)
 }
 
-function drawElement(sheet: Sheet, drawn: Element, inherited: Inherited, isRoot = false): void {
+function drawElement(
+  sheet: SvgDocument,
+  drawn: Element,
+  inherited: Inherited,
+  isRoot = false,
+): void {
   if (drawn instanceof SVGSVGElement) {
     if (isSeen(drawn, getComputedStyle(drawn))) drawDrawing(sheet, drawn)
     return
@@ -54,7 +59,7 @@ function isSeen(drawn: Element, style: CSSStyleDeclaration): boolean {
   return drawn.localName !== 'script' && drawn.localName !== 'style'
 }
 
-function boxOf(sheet: Sheet, drawn: Element) {
+function boxOf(sheet: SvgDocument, drawn: Element) {
   const { left, top, width, height } = drawn.getBoundingClientRect()
   return { x: left - sheet.left, y: top - sheet.top, width, height }
 }
@@ -91,7 +96,7 @@ function inOrder(drawn: HTMLElement): Node[] {
 }
 
 /** A line that a style sheet puts into a positioned element. */
-function drawPseudo(sheet: Sheet, drawn: HTMLElement, scale: number): void {
+function drawPseudo(sheet: SvgDocument, drawn: HTMLElement, scale: number): void {
   const style = getComputedStyle(drawn, '::before')
   if (style.content === 'none' || style.content === 'normal') return
   if (style.position !== 'absolute') return

@@ -1,7 +1,7 @@
 /** Drawings that are SVG already, with what style sheets say of them written into each element. */
 import { painted } from './colour.ts'
 import { element, escaped, px } from './markup.ts'
-import type { Sheet } from './svg-document.ts'
+import type { SvgDocument } from './svg-document.ts'
 import { letters } from './text.ts'
 
 /** Attributes that say where something is, as they are written in the page. */
@@ -23,7 +23,7 @@ const texts = new Set(['text', 'tspan'])
 const leftOut = new Set(['script', 'style', 'foreignObject', 'title', 'desc', 'metadata'])
 
 /** Draws an `svg` of the page. */
-export function drawDrawing(sheet: Sheet, svg: SVGSVGElement): void {
+export function drawDrawing(sheet: SvgDocument, svg: SVGSVGElement): void {
   const matrix = svg.getScreenCTM()
   if (matrix === null) return
   const { a, b, c, d, e, f } = matrix
@@ -39,7 +39,7 @@ export function drawDrawing(sheet: Sheet, svg: SVGSVGElement): void {
 }
 
 /** A clip to an element's box; for `clip-path`. */
-export function clipTo(sheet: Sheet, clipped: Element): string {
+export function clipTo(sheet: SvgDocument, clipped: Element): string {
   const { left, top, width, height } = clipped.getBoundingClientRect()
   const id = sheet.id()
   const box = { x: left - sheet.left, y: top - sheet.top, width, height }
@@ -48,12 +48,12 @@ export function clipTo(sheet: Sheet, clipped: Element): string {
 }
 
 class Copier {
-  readonly #sheet: Sheet
+  readonly #sheet: SvgDocument
   readonly #svg: SVGSVGElement
   /** Ids of the page → those of the sheet. */
   readonly #ids = new Map<string, string>()
 
-  constructor(sheet: Sheet, svg: SVGSVGElement) {
+  constructor(sheet: SvgDocument, svg: SVGSVGElement) {
     this.#sheet = sheet
     this.#svg = svg
   }

@@ -4,7 +4,7 @@ import { colourFrom } from './colour.ts'
 import { drawPage, ground } from './dom-to-svg.ts'
 import { letterRules } from './fonts.ts'
 import { element, escaped } from './markup.ts'
-import { Sheet } from './svg-document.ts'
+import { SvgDocument } from './svg-document.ts'
 import { widthOf } from './text.ts'
 
 /** A picture; its true size in px. */
@@ -78,7 +78,7 @@ function read(pictured: HTMLElement, caption: Caption, light: boolean) {
   try {
     const { left, top } = pictured.getBoundingClientRect()
     const scrolled = scrolls(pictured)
-    const sheet = new Sheet(
+    const sheet = new SvgDocument(
       left - (scrolled ? pictured.scrollLeft : 0),
       top - (scrolled ? pictured.scrollTop : 0),
     )

@@ -1,7 +1,7 @@
 /** What a picture is gathered on while panes are read: markup, definitions, letters used. */
 
 /** A sheet; places are px from the top left of what is pictured. */
-export class Sheet {
+export class SvgDocument {
   readonly left: number
   readonly top: number
   readonly body: string[] = []

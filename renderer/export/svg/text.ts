@@ -2,7 +2,7 @@
 import { length } from './boxes.ts'
 import { painted } from './colour.ts'
 import { element, escaped, px } from './markup.ts'
-import type { Sheet } from './svg-document.ts'
+import type { SvgDocument } from './svg-document.ts'
 
 /** What of a text's surroundings decides how it is drawn. */
 export interface Surroundings {
@@ -21,14 +21,14 @@ interface Line {
 }
 
 /** Draws a text node. */
-export function drawText(sheet: Sheet, node: Text, around: Surroundings): void {
+export function drawText(sheet: SvgDocument, node: Text, around: Surroundings): void {
   for (const line of linesOf(node, around.style.whiteSpace.startsWith('pre'))) {
     const text = cut(node, line, around)
     if (text !== '') drawLine(sheet, text, line.rect, around)
   }
 }
 
-function drawLine(sheet: Sheet, text: string, rect: DOMRect, around: Surroundings): void {
+function drawLine(sheet: SvgDocument, text: string, rect: DOMRect, around: Surroundings): void {
   const { style, scale, decoration } = around
   const shown = style.textTransform === 'uppercase' ? text.toUpperCase() : text
   const { ascent, descent } = metricsOf(style)
@@ -51,7 +51,7 @@ function drawLine(sheet: Sheet, text: string, rect: DOMRect, around: Surrounding
 }
 
 /** Attributes for the letters of a style; the sheet is told which they are. */
-export function letters(sheet: Sheet, style: CSSStyleDeclaration, scale = 1) {
+export function letters(sheet: SvgDocument, style: CSSStyleDeclaration, scale = 1) {
   const family = style.fontFamily.split(',')[0]!.replaceAll('"', '').trim()
   const leans = style.fontStyle === 'italic'
   sheet.letters.add(leans ? `${family} italic` : family)

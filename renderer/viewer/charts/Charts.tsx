@@ -1,7 +1,7 @@
 import type { ComponentType } from 'react'
 import { memo, useDeferredValue, useEffect, useMemo, useRef, useState } from 'react'
 import { servicesOf } from '../../../app/trace/indexes/lane-order.ts'
-import { keysOf } from '../../commands/command-registry.ts'
+import { formatShortcut } from '../../commands/command-registry.ts'
 import { namesOf } from '../../compare/run-labels.ts'
 import { useCompared } from '../../compare/use-compared.ts'
 import { Button } from '../../controls/Button.tsx'
@@ -58,7 +58,7 @@ export function Charts({ SaveMenu }: { SaveMenu: ComponentType<{ title: string }
         <p>
           {phase === 'running' || phase === 'starting'
             ? t('charts.itIsRunningThey')
-            : t('instrument.pressRun', { keys: keysOf('run') ?? '' })}
+            : t('instrument.pressRun', { keys: formatShortcut('run') ?? '' })}
         </p>
       </Empty>
     )

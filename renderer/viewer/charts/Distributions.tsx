@@ -1,5 +1,5 @@
 import { memo, useMemo } from 'react'
-import { durationText } from '../../../app/trace/text/format-value.ts'
+import { formatDuration } from '../../../app/trace/text/format-value.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import { type Distribution, distributionsOf, histogramOf, quantile } from './distribution.ts'
@@ -13,7 +13,7 @@ const named = [0.5, 0.95, 0.99] as const
 /** Room a percentile's name needs. */
 const labelPx = 24
 
-const took = (ms: number) => durationText(ms * 1_000)
+const took = (ms: number) => formatDuration(ms * 1_000)
 
 /** How many requests took how long, and which share of them was done by when. */
 export const Distributions = memo(function Distributions() {

@@ -1,5 +1,5 @@
 import { memo, useMemo } from 'react'
-import { durationText } from '../../../app/trace/text/format-value.ts'
+import { formatDuration } from '../../../app/trace/text/format-value.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import { endUsOf } from '../timeline/use-time-window.ts'
@@ -26,7 +26,7 @@ export const States = memo(function States() {
     <figure className="chart states">
       <figcaption>
         <b>{t('charts.states')}</b>
-        <span className="dim">{t('charts.over', { lasting: durationText(endMs * 1_000) })}</span>
+        <span className="dim">{t('charts.over', { lasting: formatDuration(endMs * 1_000) })}</span>
       </figcaption>
       {lines.map(({ label, service, stays }) => {
         const words = [...new Set(stays.map(({ value }) => value))]
@@ -39,8 +39,8 @@ export const States = memo(function States() {
                   key={fromMs}
                   title={t('charts.fromTo', {
                     value,
-                    fromMs: durationText(fromMs * 1_000),
-                    toMs: durationText(toMs * 1_000),
+                    fromMs: formatDuration(fromMs * 1_000),
+                    toMs: formatDuration(toMs * 1_000),
                   })}
                   style={{
                     left: `${(fromMs / endMs) * 100}%`,

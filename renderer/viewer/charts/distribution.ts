@@ -1,8 +1,8 @@
 /** How long requests took, all of them: what a median and a mean do not tell. */
 
-import { Kind } from '../../../app/trace/format.ts'
-import type { Readings } from '../../../app/trace/indexes/indexed-trace.ts'
-import { callOf } from '../../../app/trace/message-endpoints.ts'
+import { EventKind } from '../../../app/trace/format.ts'
+import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
+import { findRequestRow } from '../../../app/trace/message-endpoints.ts'
 
 /** Answered requests of one kind, by how long they took. */
 export interface Distribution {
@@ -16,16 +16,16 @@ const mostShown = 2
 const fewest = 20
 
 /** Requests from outside that were answered, the most frequent kinds first. */
-export function distributionsOf({ trace }: Readings): Distribution[] {
+export function distributionsOf({ trace }: IndexedTrace): Distribution[] {
   const took = new Map<string, number[]>()
   for (let row = 1; row <= trace.count; row++) {
     const kind = trace.kind(row)
-    if (kind !== Kind.reply && kind !== Kind.resume) continue
-    const call = callOf(trace, row)
+    if (kind !== EventKind.reply && kind !== EventKind.resume) continue
+    const call = findRequestRow(trace, row)
     if (call === 0) continue
-    const isAtDoor = trace.kind(call) === Kind.arrive
+    const isAtDoor = trace.kind(call) === EventKind.arrive
     // At the door the answer is there as it leaves, else when it has come back.
-    if (isAtDoor !== (kind === Kind.reply)) continue
+    if (isAtDoor !== (kind === EventKind.reply)) continue
     const lanes = [trace.lane(trace.instance(call)), trace.lane(trace.peer(call))]
     const load = lanes.find((lane) => lane.kind === 'load')
     if (load === undefined) continue

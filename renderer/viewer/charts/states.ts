@@ -1,5 +1,5 @@
 /** Values of `state` that are one of a few words, over time: a breaker, a leader, who is up. */
-import type { Readings } from '../../../app/trace/indexes/indexed-trace.ts'
+import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 
 /** A stretch in which a value stayed the same. */
 export interface Stay {
@@ -20,7 +20,7 @@ const mostLines = 12
 const mostTold = 2_000
 
 /** The lines worth drawing: words that change, and not too many different ones. */
-export function stateLines({ trace, values, lanes }: Readings, endMs: number): StateLine[] {
+export function stateLines({ trace, values, lanes }: IndexedTrace, endMs: number): StateLine[] {
   const lines: StateLine[] = []
   for (const lane of lanes.shown) {
     const { name: instance, service, kind } = trace.lane(lane)

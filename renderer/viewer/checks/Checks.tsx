@@ -1,5 +1,5 @@
 import { type CheckResult, isViolated, verdictWord } from '../../../app/protocol/run.ts'
-import { keysOf } from '../../commands/command-registry.ts'
+import { formatShortcut } from '../../commands/command-registry.ts'
 import { Empty } from '../../controls/Empty.tsx'
 import { Icon } from '../../controls/Icon.tsx'
 import { signOf, verdictOf } from '../../current-run/check-labels.ts'
@@ -23,7 +23,9 @@ export function Checks({ onMakeCard }: { onMakeCard: (check: CheckResult) => voi
         ) : (
           <p>{t('checks.whatThisLabPromises')}</p>
         )}
-        {phase === 'idle' && <p>{t('instrument.pressRun', { keys: keysOf('run') ?? '' })}</p>}
+        {phase === 'idle' && (
+          <p>{t('instrument.pressRun', { keys: formatShortcut('run') ?? '' })}</p>
+        )}
       </Empty>
     )
   }

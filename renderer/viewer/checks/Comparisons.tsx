@@ -1,6 +1,6 @@
 import type { Params } from '../../../app/contract/api.ts'
 import type { ComparisonResult, MeasuredRun } from '../../../app/protocol/sweep.ts'
-import { grouped } from '../../../app/trace/text/format-value.ts'
+import { formatCount } from '../../../app/trace/text/format-value.ts'
 import { Icon } from '../../controls/Icon.tsx'
 import { useStore } from '../../create-store.ts'
 import { t } from '../../i18n/translate.ts'
@@ -73,7 +73,7 @@ function Claim(props: {
 function Measured({ run, of }: { run: MeasuredRun; of: Params<'startRun'> }) {
   return (
     <>
-      {run.name} <b className="num">{grouped(run.value)}</b>{' '}
+      {run.name} <b className="num">{formatCount(run.value)}</b>{' '}
       <button type="button" className="link" onClick={() => showRun(specOf(of, run), 0)}>
         {t('checks.open')}
         <Icon name="jump" size={12} />

@@ -5,7 +5,7 @@ import { failureOf } from '../../../app/contract/errors.ts'
 import type { ComparisonResult, MeasuredRun } from '../../../app/protocol/sweep.ts'
 import { createStore } from '../../create-store.ts'
 import { client } from '../../store/client.ts'
-import { mine, pattern } from '../../store/variant-files.ts'
+import { pattern, userVariant } from '../../store/variant-files.ts'
 
 type Spec = Params<'startRun'>
 
@@ -60,8 +60,8 @@ export function specOf(of: Spec, { variant, scenario, seed, knobs }: MeasuredRun
   const settings = { scenario, seed, knobs: { ...knobs }, faults: [], history: true }
   const own = { lab, ...settings, ...(definition === undefined ? {} : { definition }) }
   // The reader's files lie over the variant they were made of.
-  const isMine = of.variant === mine && variant === (base ?? pattern)
+  const isMine = of.variant === userVariant && variant === (base ?? pattern)
   if (!isMine) return { ...own, variant }
   const made = { ...(base === undefined ? {} : { base }), ...(code === undefined ? {} : { code }) }
-  return { ...own, variant: mine, ...made }
+  return { ...own, variant: userVariant, ...made }
 }

@@ -1,7 +1,7 @@
 import { useDeferredValue, useEffect, useMemo, useState } from 'react'
 import type { TraceReader } from '../../../app/trace/reader.ts'
-import { partnersOf, whatHappened } from '../../../app/trace/text/describe-event.ts'
-import { timeText } from '../../../app/trace/text/format-value.ts'
+import { describeEventDetail, partnersOf } from '../../../app/trace/text/describe-event.ts'
+import { formatTime } from '../../../app/trace/text/format-value.ts'
 import { Empty } from '../../controls/Empty.tsx'
 import { Segments } from '../../controls/Segments.tsx'
 import { LongList } from '../../controls/VirtualList.tsx'
@@ -126,14 +126,14 @@ function Lines({ log }: { log: LogRows }) {
 function Line({ trace, row, colour }: { trace: TraceReader; row: number; colour: string }) {
   return (
     <>
-      <span className="step-time">{timeText(trace.time(row))}</span>
+      <span className="step-time">{formatTime(trace.time(row))}</span>
       <span className="log-lane">
         <i className="swatch" style={{ background: colour }} />
         {trace.lane(trace.instance(row)).name}
       </span>
       <span className="log-kind">{trace.kindName(row)}</span>
       <span className="log-text cut">
-        {partnersOf(trace, row)} {whatHappened(trace, row)}
+        {partnersOf(trace, row)} {describeEventDetail(trace, row)}
       </span>
     </>
   )

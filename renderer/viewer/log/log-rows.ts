@@ -1,9 +1,9 @@
 /** Which rows a log shows, found a slice at a time: searching a long run must not hold up a key. */
 
-import { Kind } from '../../../app/trace/format.ts'
+import { EventKind } from '../../../app/trace/format.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
 import { sentence } from '../../../app/trace/text/describe-event.ts'
-import { Numbers } from '../../../app/trace/uint32-list.ts'
+import { Uint32List } from '../../../app/trace/uint32-list.ts'
 
 /** What is listed: what services and faults have to say, or every event. */
 export type LogScope = 'said' | 'all'
@@ -18,30 +18,30 @@ export interface LogQuery {
 }
 
 const saying = new Set<number>([
-  Kind.log,
-  Kind.uncaught,
-  Kind.limit,
-  Kind.crash,
-  Kind.restart,
-  Kind.launch,
-  Kind.drain,
-  Kind.stop,
-  Kind.fail,
-  Kind.reject,
-  Kind.refuse,
-  Kind.nack,
-  Kind.deadLetter,
-  Kind.drop,
-  Kind.duplicate,
-  Kind.delay,
-  Kind.partition,
-  Kind.heal,
-  Kind.pause,
-  Kind.unpause,
-  Kind.slow,
-  Kind.unslow,
-  Kind.disconnect,
-  Kind.connect,
+  EventKind.log,
+  EventKind.uncaught,
+  EventKind.limit,
+  EventKind.crash,
+  EventKind.restart,
+  EventKind.launch,
+  EventKind.drain,
+  EventKind.stop,
+  EventKind.fail,
+  EventKind.reject,
+  EventKind.refuse,
+  EventKind.nack,
+  EventKind.deadLetter,
+  EventKind.drop,
+  EventKind.duplicate,
+  EventKind.delay,
+  EventKind.partition,
+  EventKind.heal,
+  EventKind.pause,
+  EventKind.unpause,
+  EventKind.slow,
+  EventKind.unslow,
+  EventKind.disconnect,
+  EventKind.connect,
 ])
 const slice = 256
 const searchedRoom = 400
@@ -49,7 +49,7 @@ const searchedRoom = 400
 /** The rows found so far in a trace that is still growing. */
 export class LogRows {
   readonly query: LogQuery
-  readonly found = new Numbers()
+  readonly found = new Uint32List()
   seen = 0
   readonly #trace: TraceReader
   readonly #words: readonly string[]

@@ -1,4 +1,4 @@
-import { grouped } from '../../../app/trace/text/format-value.ts'
+import { formatCount } from '../../../app/trace/text/format-value.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import { placeOf } from './card-position.ts'
@@ -50,7 +50,7 @@ function Inside({ name, waiting }: { name: string; waiting: number }) {
     <>
       {by !== '' && <span className="cut map-key">{by}</span>}
       <Waiting count={waiting} />
-      <b className="num">{grouped(waiting)}</b>
+      <b className="num">{formatCount(waiting)}</b>
       <span className="hidden-text"> {t('map.waiting')}</span>
     </>
   )
@@ -78,7 +78,7 @@ function Topics(props: { card: CardProps['card']; waits: ReadonlyMap<string, num
       {shown.map((id) => (
         <span key={id} className="map-fact">
           <span className="cut">{id.slice(queueId('').length)}</span>
-          <b className="num">{grouped(waits.get(id) ?? 0)}</b>
+          <b className="num">{formatCount(waits.get(id) ?? 0)}</b>
         </span>
       ))}
       {shown.length < sorted.length && (

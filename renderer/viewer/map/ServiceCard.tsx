@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import type { StateValue } from '../../../app/trace/indexes/state-history.ts'
 import { firstVersion } from '../../../app/trace/target-names.ts'
-import { literal } from '../../../app/trace/text/format-value.ts'
+import { formatValue } from '../../../app/trace/text/format-value.ts'
 import { Icon } from '../../controls/Icon.tsx'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
@@ -143,7 +143,7 @@ function WaitsFor({ lanes }: { lanes: readonly number[] }) {
 }
 
 function Fact({ value, isNew }: { value: StateValue; isNew: boolean }) {
-  const text = typeof value.value === 'string' ? value.value : literal(value.value, 24)
+  const text = typeof value.value === 'string' ? value.value : formatValue(value.value, 24)
   return (
     <span className={isNew ? 'map-fact new' : 'map-fact'}>
       <span className="cut">{value.name}</span>

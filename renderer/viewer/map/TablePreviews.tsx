@@ -1,7 +1,7 @@
 import type { CSSProperties, ReactNode } from 'react'
 import { servicesOf } from '../../../app/trace/indexes/lane-order.ts'
 import { serviceOf } from '../../../app/trace/target-names.ts'
-import { grouped } from '../../../app/trace/text/format-value.ts'
+import { formatCount } from '../../../app/trace/text/format-value.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import { colourOf } from '../../theme/colours.ts'
@@ -82,7 +82,7 @@ function TrayLine({ tray, lines, ails }: { tray: Tray; lines: number; ails: Reac
         <span className="cut">{table}</span>
         {ails}
         {lines === 0 && !ails && <span className="map-tokens">{cells}</span>}
-        <b className="num">{grouped(count)}</b>
+        <b className="num">{formatCount(count)}</b>
       </span>
       {lines > 0 && (
         <span className="map-tokens" style={{ height: lines * px.line }}>

@@ -6,7 +6,7 @@ import { useStore } from '../../create-store.ts'
 import type { RunState } from '../../current-run/run-state.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { labStore } from '../../store/lab.ts'
-import { mine, pattern } from '../../store/variant-files.ts'
+import { pattern, userVariant } from '../../store/variant-files.ts'
 
 /** Code by file, where it is not that of the open lab. */
 export const CodeContext = createContext<Readonly<Record<string, string>> | null>(null)
@@ -17,8 +17,8 @@ function sourceOf(
   file: string,
 ): string | undefined {
   if (spec === null || contents?.summary.id !== spec.lab) return undefined
-  const own = spec.variant === mine ? spec.code?.[file] : undefined
-  return own ?? contents.variants[spec.variant === mine ? pattern : spec.variant]?.[file]
+  const own = spec.variant === userVariant ? spec.code?.[file] : undefined
+  return own ?? contents.variants[spec.variant === userVariant ? pattern : spec.variant]?.[file]
 }
 
 /** Reads the line an instance is at, without its indent; '' where there is no text of it. */

@@ -1,6 +1,6 @@
 /** Where tables lie: beneath the card of who has a database alone, or on a card of their own. */
-import type { Readings } from '../../../app/trace/indexes/indexed-trace.ts'
-import type { Link, Party } from './layout/system.ts'
+import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
+import type { Link, MapNode } from './layout/system.ts'
 import { spareLines, type Tables } from './table-preview-lines.ts'
 
 const mostRows = 6
@@ -24,7 +24,7 @@ export const databaseOn = (party: string): string | undefined =>
 
 /** Databases with tables that several services use, or a few replicas of one. */
 export function sharedDisks(
-  readings: Readings,
+  readings: IndexedTrace,
   lanes: ReadonlyMap<string, readonly number[]>,
   { shapes, changes }: Tables,
 ): SharedDisk[] {
@@ -56,11 +56,11 @@ export const linksTo = ({ id, users }: SharedDisk): Link[] =>
   }))
 
 /** Services and instances whose tables may lie on a shared disk. */
-export const keepersOn = ({ trace }: Readings, database: string): ReadonlySet<string> =>
+export const keepersOn = ({ trace }: IndexedTrace, database: string): ReadonlySet<string> =>
   new Set(trace.lanes.flatMap((lane) => (lane.database === database ? [lane.service] : [])))
 
 /** Its card has a name, and the tables of all who use it. */
-export const diskParty = ({ id, name, tables }: SharedDisk): Party => ({
+export const diskParty = ({ id, name, tables }: SharedDisk): MapNode => ({
   id,
   name,
   kind: 'disk',
@@ -68,13 +68,13 @@ export const diskParty = ({ id, name, tables }: SharedDisk): Party => ({
 })
 
 /** Rows that the disk beneath an instance's card would like to have. */
-export function ownRows({ trace }: Readings, lane: number, { shapes, changes }: Tables): Rows {
+export function ownRows({ trace }: IndexedTrace, lane: number, { shapes, changes }: Tables): Rows {
   const { name, service } = trace.lane(lane)
   const keeper = shapes.some((shape) => shape.service === name) ? name : service
   return rowsFor({ shapes: shapes.filter((shape) => shape.service === keeper), changes })
 }
 
-type Rows = Pick<Party, 'disk' | 'spare'>
+type Rows = Pick<MapNode, 'disk' | 'spare'>
 
 /** One for a table's name and one for its tokens; more only where all have those. */
 function rowsFor(tables: Tables): Rows {

@@ -1,9 +1,9 @@
 /** Which system a run is of: who has a card on the map, and who sends whom anything. */
 import type { Lane } from '../../../app/trace/format.ts'
-import type { Readings } from '../../../app/trace/indexes/indexed-trace.ts'
+import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 import { diskParty, linksTo, ownRows, sharedDisks } from './disks.ts'
 import type { End } from './layout/message-path.ts'
-import type { Link, Party, System } from './layout/system.ts'
+import type { Link, MapNode, System } from './layout/system.ts'
 import type { Tables } from './table-preview-lines.ts'
 
 /** Values a card would like to show, besides the line that runs. */
@@ -23,7 +23,7 @@ export const queueId = (name: string): string => `queue:${name}`
 const dead = '.dead'
 
 /** Lanes of each service, its replicas in the order of their numbers; loads too. */
-export function lanesOf(readings: Readings): Lanes {
+export function lanesOf(readings: IndexedTrace): Lanes {
   const groups = new Map<string, number[]>()
   for (const number of readings.lanes.shown) {
     const lane = readings.trace.lane(number)
@@ -35,21 +35,21 @@ export function lanesOf(readings: Readings): Lanes {
 }
 
 /** Services that nothing came to or went from in a whole run: its variant does without them. */
-export function apartIn(readings: Readings): ReadonlySet<string> {
+export function apartIn(readings: IndexedTrace): ReadonlySet<string> {
   const ends = readings.traffic.all.flatMap(({ from, to }) => [from, to])
   const met = new Set(ends.map((lane) => idOf(readings.trace.lane(lane))))
   return new Set([...lanesOf(readings).keys()].filter((id) => !met.has(id)))
 }
 
 /** The system as far as the run has shown it. `tables` are those its services made. */
-export function systemOf(readings: Readings, tables: Tables): System {
+export function systemOf(readings: IndexedTrace, tables: Tables): System {
   const lanes = lanesOf(readings)
   const messages = linksOf(readings, lanes)
   const queues = [...new Set(messages.flatMap(({ from, to }) => [from, to]))].filter(
     (id) => !lanes.has(id),
   )
   const disks = sharedDisks(readings, lanes, tables)
-  const parties = new Map<string, Party>()
+  const parties = new Map<string, MapNode>()
   for (const [id, own] of lanes) {
     const { service, kind, place } = readings.trace.lane(own[0]!)
     const name = place === undefined || place === service ? service : `${service} ${place}`
@@ -69,9 +69,9 @@ export function systemOf(readings: Readings, tables: Tables): System {
 }
 
 /** The card of a log has a line for each partition, that of a bound queue one for its bindings. */
-function queueParty({ partitions, bindings }: Readings, id: string): Party {
+function queueParty({ partitions, bindings }: IndexedTrace, id: string): MapNode {
   const name = id.slice('queue:'.length)
-  const party: Party = { id, name, kind: 'queue' }
+  const party: MapNode = { id, name, kind: 'queue' }
   const lines = Math.min(mostPartitions, partitions.countOf(name))
   if (lines > 0) return { ...party, size: { w: 150, h: 28 + 16 * lines } }
   const type = bindings.types.get(name)
@@ -81,7 +81,7 @@ function queueParty({ partitions, bindings }: Readings, id: string): Party {
   return { ...party, size: { w: Math.min(170, Math.round(by.length * 6.3 + 14)), h: 74 } }
 }
 
-function linksOf(readings: Readings, lanes: Lanes): Link[] {
+function linksOf(readings: IndexedTrace, lanes: Lanes): Link[] {
   const links = new Map<string, { from: string; to: string; between: [number, number][] }>()
   const add = (from: End, to: End) => {
     const key = `${from.party} ${to.party}`
@@ -107,7 +107,7 @@ function linksOf(readings: Readings, lanes: Lanes): Link[] {
 }
 
 /** The place of a lane on the map; the broker's is that of the topic or queue. */
-export function endOf(readings: Readings, lanes: Lanes, lane: number, name: string): End {
+export function endOf(readings: IndexedTrace, lanes: Lanes, lane: number, name: string): End {
   const found = readings.trace.lane(lane)
   if (lane === 0 || found.kind === 'broker') return { party: queueId(name), replica: 1 }
   const party = idOf(found)
@@ -115,7 +115,7 @@ export function endOf(readings: Readings, lanes: Lanes, lane: number, name: stri
 }
 
 /** Requests by load. */
-function busiest({ traffic, trace }: Readings): ReadonlyMap<string, number> {
+function busiest({ traffic, trace }: IndexedTrace): ReadonlyMap<string, number> {
   const sent = new Map<string, number>()
   for (const { from, count } of traffic.all) {
     const id = idOf(trace.lane(from))
@@ -126,10 +126,10 @@ function busiest({ traffic, trace }: Readings): ReadonlyMap<string, number> {
 
 /** In the order in which messages first reach them: along the links, the busiest load first. */
 function inFlow(
-  parties: readonly Party[],
+  parties: readonly MapNode[],
   links: readonly Link[],
   sent: ReadonlyMap<string, number>,
-): Party[] {
+): MapNode[] {
   const order = parties
     .filter(({ kind }) => kind === 'load')
     .map(({ id }) => id)

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { Readings } from '../../../app/trace/indexes/indexed-trace.ts'
-import { RowsAt } from '../../../app/trace/indexes/table-history.ts'
+import { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
+import { TableHistory } from '../../../app/trace/indexes/table-history.ts'
 import { drawnBy } from '../../../tests/fixtures/trace.ts'
 import { lanesOf, systemOf } from './nodes.ts'
 import {
@@ -14,8 +14,8 @@ import {
 } from './scene.ts'
 import { trayOf } from './table-previews.ts'
 
-function readingsOf(text: string): Readings {
-  const readings = new Readings()
+function readingsOf(text: string): IndexedTrace {
+  const readings = new IndexedTrace()
   for (const part of drawnBy(text).parts()) readings.trace.append(part)
   readings.fold(() => false)
   return readings
@@ -205,7 +205,7 @@ test('disk: the last rows, or those around the one that changes; older ones are 
     before: row(3),
     after: row(3, 1),
   }
-  const tables = new RowsAt([shape], [...changes, update])
+  const tables = new TableHistory([shape], [...changes, update])
   tables.extend(100)
   const at = (event: number) =>
     trayOf(
@@ -256,7 +256,7 @@ test('map: who joins after the covered part of a run is not there yet', () => {
     100  shop   arrive  →order place
     500  stock  ready
   `)
-  const covered = new Readings(whole.trace, 2)
+  const covered = new IndexedTrace(whole.trace, 2)
   covered.fold(() => false)
   const states = [2, 3].map((lane) => instanceAt(covered, lane, 1, whole).state)
   expect(states).toEqual(['idle', 'absent'])

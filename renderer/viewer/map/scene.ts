@@ -1,8 +1,8 @@
 /** The map at one instant: who is up and what they do, what waits, what is on its way. */
 
-import { Kind } from '../../../app/trace/format.ts'
+import { EventKind } from '../../../app/trace/format.ts'
 import type { Executing } from '../../../app/trace/indexes/executing-lines.ts'
-import type { Readings } from '../../../app/trace/indexes/indexed-trace.ts'
+import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 import type { Outage } from '../../../app/trace/indexes/outages.ts'
 import type { StateValue } from '../../../app/trace/indexes/state-history.ts'
 import { databasePrefix } from '../../../app/trace/target-names.ts'
@@ -36,7 +36,7 @@ export interface InstanceAt {
 
 /** An instance when `row` has happened; `whole` knows who is still to come in a covered run. */
 export function instanceAt(
-  readings: Readings,
+  readings: IndexedTrace,
   lane: number,
   row: number,
   whole = readings,
@@ -54,7 +54,7 @@ export type Ailment = 'crashed' | 'frozen' | 'slow'
 
 /** What ails a database; undefined while it is well. */
 export function databaseStateAt(
-  { trace, outages }: Readings,
+  { trace, outages }: IndexedTrace,
   database: string,
   row: number,
 ): Ailment | undefined {
@@ -74,7 +74,7 @@ function stateOf(outages: readonly Outage[], lane: number): InstanceState | unde
 }
 
 /** All instances that are deployed from the start load their code at time 0; others join later. */
-function hasJoined(readings: Readings, lane: number, row: number): boolean {
+function hasJoined(readings: IndexedTrace, lane: number, row: number): boolean {
   const first = readings.lanes.firstRow(lane)
   return first === 0 || first <= row || readings.trace.time(first) === 0
 }
@@ -87,7 +87,7 @@ export interface Inside {
 
 /** What an instance shows of itself; who has nothing to do stands at no line. */
 export function insideOf(
-  readings: Readings,
+  readings: IndexedTrace,
   { lane, state }: InstanceAt,
   row: number,
   most: number,
@@ -103,7 +103,7 @@ export function insideOf(
 const byNumber = new Intl.Collator('en', { numeric: true })
 
 /** Pairs of parties between which the network is cut, both ways. */
-export function cutsAt(readings: Readings, lanes: Lanes, row: number): ReadonlySet<string> {
+export function cutsAt(readings: IndexedTrace, lanes: Lanes, row: number): ReadonlySet<string> {
   const cuts = new Set<string>()
   for (const { kind, lane, peer } of readings.outages.at(row)) {
     if (kind !== 'partition') continue
@@ -128,7 +128,7 @@ export interface Travelling {
 
 /** Messages on their way at a row, each as far as the playhead says. */
 export function travellingAt(
-  readings: Readings,
+  readings: IndexedTrace,
   lanes: Lanes,
   row: number,
   nowUs: number,
@@ -146,7 +146,7 @@ export function travellingAt(
       from: endOf(readings, lanes, from, trace.name(left)),
       to: endOf(readings, lanes, to, trace.name(left)),
       share: Math.max(0, Math.min(1, share)),
-      lost: kind === Kind.drop || kind === Kind.reject,
+      lost: kind === EventKind.drop || kind === EventKind.reject,
     }
   })
 }
@@ -180,12 +180,12 @@ const sending = /\b(publish|enqueue|call)\s*(?:<[^>]*>)?\(\s*['"`]([\w.-]+)['"`]
 
 /** Undefined unless the instance died right before it sent something. `line` is where it died. */
 export function neverSent(
-  readings: Readings,
+  readings: IndexedTrace,
   { executing }: Inside,
   line: string,
 ): NeverSent | undefined {
   const { trace } = readings
-  if (executing === null || trace.kind(executing.row) !== Kind.crash) return undefined
+  if (executing === null || trace.kind(executing.row) !== EventKind.crash) return undefined
   const why = trace.payload(executing.row)
   if (typeof why !== 'string' || !/^before (publish|call)\b/.test(why)) return undefined
   const name = sending.exec(line)?.[2]

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { RowChange, TableShape } from '../../../app/trace/format.ts'
-import { RowsAt } from '../../../app/trace/indexes/table-history.ts'
+import { TableHistory } from '../../../app/trace/indexes/table-history.ts'
 import { sharedLines, spareLines } from './table-preview-lines.ts'
 import { type Look, trayOf } from './table-previews.ts'
 
@@ -29,7 +29,7 @@ test('trays: a table wishes for the lines it fills at its fullest, and they are 
 
 /** Of 30 rows in the end, on three lines of 150 px. */
 function trayAtTheEnd(prefix: string, sought: Look['sought'] = []) {
-  const tables = new RowsAt([shapeOf('orders')], inserts('orders', 30, prefix))
+  const tables = new TableHistory([shapeOf('orders')], inserts('orders', 30, prefix))
   tables.extend(100)
   const look = { row: 99, follows: () => false, isEnd: true, sought }
   return trayOf(tables.seek(99)[0]!, shapeOf('orders'), { widthPx: 150, lines: 3 }, look).tokens

@@ -1,6 +1,6 @@
 /** The map of the run that is looked at. */
 import { useEffect, useMemo, useState } from 'react'
-import type { Readings } from '../../../app/trace/indexes/indexed-trace.ts'
+import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 import type { RunState } from '../../current-run/run-state.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import type { MapLayout } from './layout/layout-types.ts'
@@ -9,7 +9,7 @@ import { knownLayout, layOut, roundedStage } from './layout-cache.ts'
 import { lanesOf, systemOf } from './nodes.ts'
 
 /** Grows with each link, binding and partition. */
-const linksIn = ({ traffic, bindings, partitions }: Readings): number =>
+const linksIn = ({ traffic, bindings, partitions }: IndexedTrace): number =>
   traffic.count + bindings.all.length + partitions.count
 
 /** By lab and variant: the system as its last finished run showed it. */

@@ -1,8 +1,12 @@
 import { causesOf } from '../../../app/trace/causes.ts'
-import { Kind } from '../../../app/trace/format.ts'
+import { EventKind } from '../../../app/trace/format.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
-import { partnersOf, payloadRow, whatHappened } from '../../../app/trace/text/describe-event.ts'
-import { durationText, grouped, timeText } from '../../../app/trace/text/format-value.ts'
+import {
+  describeEventDetail,
+  partnersOf,
+  payloadRow,
+} from '../../../app/trace/text/describe-event.ts'
+import { formatCount, formatDuration, formatTime } from '../../../app/trace/text/format-value.ts'
 import { Button } from '../../controls/Button.tsx'
 import { Empty } from '../../controls/Empty.tsx'
 import { runStore } from '../../current-run/run-store.ts'
@@ -33,7 +37,7 @@ export function Detail() {
       <dl>
         <dt>{t('sequence.at')}</dt>
         <dd className="num">
-          {t('sequence.sEvent', { seconds: timeText(trace.time(row)), event: grouped(row) })}
+          {t('sequence.sEvent', { seconds: formatTime(trace.time(row)), event: formatCount(row) })}
         </dd>
         <dt>{t('sequence.on')}</dt>
         <dd>
@@ -47,7 +51,7 @@ export function Detail() {
               <span className="num">
                 {t('sequence.requestIn', {
                   request,
-                  into: durationText(trace.time(row) - trace.time(request)),
+                  into: formatDuration(trace.time(row) - trace.time(request)),
                 })}
               </span>
             </dd>
@@ -88,11 +92,14 @@ function placeOf(trace: TraceReader, row: number): string {
 
 function Payload({ trace, row }: { trace: TraceReader; row: number }) {
   const kind = trace.kind(row)
-  const sql = kind === Kind.query || kind === Kind.execute ? whatHappened(trace, row, 4_000) : ''
+  const sql =
+    kind === EventKind.query || kind === EventKind.execute
+      ? describeEventDetail(trace, row, 4_000)
+      : ''
   if (sql !== '') return <pre className="payload">{sql}</pre>
   const holder = payloadRow(trace, row)
   if (holder === 0) {
-    const words = whatHappened(trace, row, 4_000)
+    const words = describeEventDetail(trace, row, 4_000)
     return words === '' ? null : <p>{words}</p>
   }
   return <pre className="payload">{prettyPayload(trace.payload(holder))}</pre>
@@ -119,10 +126,10 @@ function Why({ trace, row }: { trace: TraceReader; row: number }) {
               }}
             >
               <i className="swatch" style={{ background: colours(trace.instance(cause)) }} />
-              <span className="num dim">{timeText(trace.time(cause))}</span>
+              <span className="num dim">{formatTime(trace.time(cause))}</span>
               <span className="cut">
                 {trace.lane(trace.instance(cause)).name} {trace.kindName(cause)}{' '}
-                {partnersOf(trace, cause) || whatHappened(trace, cause, 60)}
+                {partnersOf(trace, cause) || describeEventDetail(trace, cause, 60)}
               </span>
             </button>
           </li>

@@ -1,5 +1,5 @@
 import { memo } from 'react'
-import type { Readings } from '../../../app/trace/indexes/indexed-trace.ts'
+import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 import { Shape, type Step } from '../../../app/trace/indexes/sequence-steps.ts'
 import { Hatch } from '../timeline/Hatch.tsx'
 import type { ShownLane } from '../use-lanes.ts'
@@ -9,7 +9,7 @@ import { MarkDrawing, StatementDrawing } from './LaneMark.tsx'
 import { lanesOf } from './marks.ts'
 
 interface DrawingProps {
-  readings: Readings
+  readings: IndexedTrace
   lanes: readonly ShownLane[]
   columns: Columns
   /** First step in sight, how many, and px of it above the pane. */
@@ -104,7 +104,7 @@ function Outages({ readings, lanes, columns, top, count }: DrawingProps) {
 
 const StepMark = memo(
   function StepMark(props: {
-    readings: Readings
+    readings: IndexedTrace
     step: Step
     lanes: readonly ShownLane[]
     columns: Columns

@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useId, useMemo } from 'react'
-import { keysOf } from '../../commands/command-registry.ts'
+import { formatShortcut } from '../../commands/command-registry.ts'
 import { Empty } from '../../controls/Empty.tsx'
 import { useWindow } from '../../controls/use-virtual-list.ts'
 import type { RunStore } from '../../current-run/run-store.ts'
@@ -31,7 +31,7 @@ export function Sequence() {
     return (
       <Empty>
         <p>{t('sequence.eachMessageStatementAnd')}</p>
-        <p>{t('sequence.pressRunThen', { keys: keysOf('run') ?? '' })}</p>
+        <p>{t('sequence.pressRunThen', { keys: formatShortcut('run') ?? '' })}</p>
       </Empty>
     )
   }

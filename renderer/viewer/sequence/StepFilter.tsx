@@ -1,5 +1,5 @@
-import { Show } from '../../../app/trace/indexes/sequence-steps.ts'
-import { act, keysOf } from '../../commands/command-registry.ts'
+import { StepFilterFlag } from '../../../app/trace/indexes/sequence-steps.ts'
+import { formatShortcut, runCommand } from '../../commands/command-registry.ts'
 import { Button, IconButton } from '../../controls/Button.tsx'
 import { Menu, MenuLine, MenuSwitch } from '../../controls/Menu.tsx'
 import { useStore } from '../../create-store.ts'
@@ -12,15 +12,15 @@ import { requestOf } from './marks.ts'
 
 const kinds = () =>
   [
-    { show: Show.messages, label: t('sequence.messages') },
-    { show: Show.statements, label: t('sequence.statements') },
-    { show: Show.logs, label: t('sequence.logLines') },
-    { show: Show.state, label: t('sequence.changesOfState') },
-    { show: Show.time, label: t('sequence.sleepWorkTimers') },
-    { show: Show.faults, label: t('sequence.faults') },
+    { show: StepFilterFlag.messages, label: t('sequence.messages') },
+    { show: StepFilterFlag.statements, label: t('sequence.statements') },
+    { show: StepFilterFlag.logs, label: t('sequence.logLines') },
+    { show: StepFilterFlag.state, label: t('sequence.changesOfState') },
+    { show: StepFilterFlag.time, label: t('sequence.sleepWorkTimers') },
+    { show: StepFilterFlag.faults, label: t('sequence.faults') },
   ] as const
 
-const ask = () => act('what-if')
+const ask = () => runCommand('what-if')
 
 /** Which steps the sequence shows, and whether the one at the cursor is told in full. */
 export function StepTools() {
@@ -37,7 +37,7 @@ export function StepTools() {
           weight="quiet"
           icon="branch"
           aria-label={t('sequence.whatIf')}
-          keys={keysOf('what-if')}
+          keys={formatShortcut('what-if')}
           tip={t('sequence.runOnFromThe')}
           onClick={ask}
         >

@@ -1,8 +1,8 @@
 import { memo } from 'react'
 import type { Step } from '../../../app/trace/indexes/sequence-steps.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
-import { partnersOf, whatHappened } from '../../../app/trace/text/describe-event.ts'
-import { timeText } from '../../../app/trace/text/format-value.ts'
+import { describeEventDetail, partnersOf } from '../../../app/trace/text/describe-event.ts'
+import { formatTime } from '../../../app/trace/text/format-value.ts'
 import { stepPx } from './columns.ts'
 
 /** Nothing for this share of a second is shown as a gap above a step. */
@@ -42,13 +42,13 @@ export const StepLine = memo(
           if (event.button === 0 || event.button === 2) props.onSeek(step.row)
         }}
       >
-        <span className="step-time">{timeText(time)}</span>
+        <span className="step-time">{formatTime(time)}</span>
         <span className="hidden-text">
           {trace.lane(trace.instance(step.row)).name} {trace.kindName(step.row)}{' '}
           {partnersOf(trace, step.row)}
         </span>
         <span className="step-words" style={{ left: props.words }}>
-          {whatHappened(trace, step.row)}
+          {describeEventDetail(trace, step.row)}
         </span>
       </div>
     )

@@ -1,8 +1,8 @@
 /** What stands on a lifeline for each kind of event: shape first, colour only for failure. */
 
-import { Kind } from '../../../app/trace/format.ts'
+import { EventKind } from '../../../app/trace/format.ts'
 import { Shape, type Step } from '../../../app/trace/indexes/sequence-steps.ts'
-import { callOf, rejectCode } from '../../../app/trace/message-endpoints.ts'
+import { findRequestRow, rejectCode } from '../../../app/trace/message-endpoints.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
 import { t, type Words } from '../../i18n/translate.ts'
 
@@ -18,49 +18,50 @@ export interface Mark {
 
 /** Marks by kind, with the key of their words; what has none is named by its row. */
 const marks = new Map<number, Omit<Mark, 'label'> & { word: keyof Words['marks'] | '' }>([
-  [Kind.crash, { glyph: 'dead', word: 'crash', failed: true }],
-  [Kind.restart, { glyph: 'ring', word: 'restart', failed: false }],
-  [Kind.launch, { glyph: 'triangle', word: 'startsAnother', failed: false }],
-  [Kind.drain, { glyph: 'bars', word: 'stopsOne', failed: false }],
-  [Kind.stop, { glyph: 'dead', word: 'gone', failed: false }],
-  [Kind.obeyed, { glyph: 'dot', word: 'done', failed: false }],
-  [Kind.ready, { glyph: 'ring', word: 'ready', failed: false }],
-  [Kind.start, { glyph: 'triangle', word: 'begins', failed: false }],
-  [Kind.nack, { glyph: 'cross', word: 'threw', failed: true }],
-  [Kind.requeue, { glyph: 'ring', word: 'takenBack', failed: false }],
-  [Kind.deadLetter, { glyph: 'cross', word: 'putAside', failed: true }],
-  [Kind.route, { glyph: 'diamond', word: 'hasACopy', failed: false }],
-  [Kind.offset, { glyph: 'dash', word: 'goesOn', failed: false }],
-  [Kind.assign, { glyph: 'ring', word: 'reads', failed: false }],
-  [Kind.declare, { glyph: 'dash', word: 'declares', failed: false }],
-  [Kind.log, { glyph: 'dash', word: 'log', failed: false }],
-  [Kind.state, { glyph: 'diamond', word: '', failed: false }],
-  [Kind.count, { glyph: 'diamond', word: 'counts', failed: false }],
-  [Kind.sleep, { glyph: 'bars', word: 'sleep', failed: false }],
-  [Kind.wake, { glyph: 'dot', word: 'wakes', failed: false }],
-  [Kind.work, { glyph: 'bars', word: 'work', failed: false }],
-  [Kind.worked, { glyph: 'dot', word: 'done', failed: false }],
-  [Kind.fire, { glyph: 'triangle', word: 'timer', failed: false }],
-  [Kind.rejoin, { glyph: 'triangle', word: 'takenUp', failed: false }],
-  [Kind.drop, { glyph: 'cross', word: 'lost', failed: true }],
-  [Kind.duplicate, { glyph: 'diamond', word: 'copied', failed: false }],
-  [Kind.delay, { glyph: 'diamond', word: 'delayed', failed: false }],
-  [Kind.partition, { glyph: 'cross', word: 'cutOff', failed: true }],
-  [Kind.heal, { glyph: 'ring', word: 'joined', failed: false }],
-  [Kind.pause, { glyph: 'bars', word: 'frozen', failed: false }],
-  [Kind.unpause, { glyph: 'ring', word: 'goesOn', failed: false }],
-  [Kind.slow, { glyph: 'bars', word: 'slow', failed: false }],
-  [Kind.unslow, { glyph: 'ring', word: 'fullSpeed', failed: false }],
-  [Kind.disconnect, { glyph: 'cross', word: 'disconnected', failed: true }],
-  [Kind.connect, { glyph: 'ring', word: 'connected', failed: false }],
-  [Kind.uncaught, { glyph: 'cross', word: 'uncaught', failed: true }],
-  [Kind.limit, { glyph: 'cross', word: 'limit', failed: true }],
+  [EventKind.crash, { glyph: 'dead', word: 'crash', failed: true }],
+  [EventKind.restart, { glyph: 'ring', word: 'restart', failed: false }],
+  [EventKind.launch, { glyph: 'triangle', word: 'startsAnother', failed: false }],
+  [EventKind.drain, { glyph: 'bars', word: 'stopsOne', failed: false }],
+  [EventKind.stop, { glyph: 'dead', word: 'gone', failed: false }],
+  [EventKind.obeyed, { glyph: 'dot', word: 'done', failed: false }],
+  [EventKind.ready, { glyph: 'ring', word: 'ready', failed: false }],
+  [EventKind.start, { glyph: 'triangle', word: 'begins', failed: false }],
+  [EventKind.nack, { glyph: 'cross', word: 'threw', failed: true }],
+  [EventKind.requeue, { glyph: 'ring', word: 'takenBack', failed: false }],
+  [EventKind.deadLetter, { glyph: 'cross', word: 'putAside', failed: true }],
+  [EventKind.route, { glyph: 'diamond', word: 'hasACopy', failed: false }],
+  [EventKind.offset, { glyph: 'dash', word: 'goesOn', failed: false }],
+  [EventKind.assign, { glyph: 'ring', word: 'reads', failed: false }],
+  [EventKind.declare, { glyph: 'dash', word: 'declares', failed: false }],
+  [EventKind.log, { glyph: 'dash', word: 'log', failed: false }],
+  [EventKind.state, { glyph: 'diamond', word: '', failed: false }],
+  [EventKind.count, { glyph: 'diamond', word: 'counts', failed: false }],
+  [EventKind.sleep, { glyph: 'bars', word: 'sleep', failed: false }],
+  [EventKind.wake, { glyph: 'dot', word: 'wakes', failed: false }],
+  [EventKind.work, { glyph: 'bars', word: 'work', failed: false }],
+  [EventKind.worked, { glyph: 'dot', word: 'done', failed: false }],
+  [EventKind.fire, { glyph: 'triangle', word: 'timer', failed: false }],
+  [EventKind.rejoin, { glyph: 'triangle', word: 'takenUp', failed: false }],
+  [EventKind.drop, { glyph: 'cross', word: 'lost', failed: true }],
+  [EventKind.duplicate, { glyph: 'diamond', word: 'copied', failed: false }],
+  [EventKind.delay, { glyph: 'diamond', word: 'delayed', failed: false }],
+  [EventKind.partition, { glyph: 'cross', word: 'cutOff', failed: true }],
+  [EventKind.heal, { glyph: 'ring', word: 'joined', failed: false }],
+  [EventKind.pause, { glyph: 'bars', word: 'frozen', failed: false }],
+  [EventKind.unpause, { glyph: 'ring', word: 'goesOn', failed: false }],
+  [EventKind.slow, { glyph: 'bars', word: 'slow', failed: false }],
+  [EventKind.unslow, { glyph: 'ring', word: 'fullSpeed', failed: false }],
+  [EventKind.disconnect, { glyph: 'cross', word: 'disconnected', failed: true }],
+  [EventKind.connect, { glyph: 'ring', word: 'connected', failed: false }],
+  [EventKind.uncaught, { glyph: 'cross', word: 'uncaught', failed: true }],
+  [EventKind.limit, { glyph: 'cross', word: 'limit', failed: true }],
 ])
 
 /** The mark of a row. */
 export function markOf(trace: TraceReader, row: number): Mark {
   const kind = trace.kind(row)
-  if (kind === Kind.reject) return { glyph: 'cross', label: rejectCode(trace, row), failed: true }
+  if (kind === EventKind.reject)
+    return { glyph: 'cross', label: rejectCode(trace, row), failed: true }
   const mark = marks.get(kind)
   if (mark === undefined) return { glyph: 'dot', label: trace.kindName(row), failed: false }
   const { glyph, word, failed } = mark
@@ -71,11 +72,11 @@ export function markOf(trace: TraceReader, row: number): Mark {
 export function arrowOf(trace: TraceReader, step: Step): { label: string; failed: boolean } {
   const row = step.departure === 0 ? step.row : step.departure
   switch (trace.kind(row)) {
-    case Kind.reply:
+    case EventKind.reply:
       return { label: t('sequence.reply'), failed: false }
-    case Kind.fail:
+    case EventKind.fail:
       return { label: t('sequence.error'), failed: true }
-    case Kind.resume:
+    case EventKind.resume:
       return { label: t('sequence.reply'), failed: false }
     default:
       return { label: trace.name(row), failed: false }
@@ -91,7 +92,7 @@ export function statementOf(
 ): { label: string; commits: boolean; failed: boolean } {
   const row = step.departure === 0 ? step.row : step.departure
   const word = /[a-z]+/i.exec(trace.name(row))?.[0]?.toLowerCase() ?? 'statement'
-  const failed = trace.kind(step.row) === Kind.refuse || trace.hasPayload(step.row)
+  const failed = trace.kind(step.row) === EventKind.refuse || trace.hasPayload(step.row)
   return { label: word, commits: word === 'commit' && !failed, failed }
 }
 
@@ -104,11 +105,11 @@ export function lanesOf(trace: TraceReader, step: Step): { from: number; to: num
   const instance = trace.instance(row)
   const peer = trace.peer(row)
   switch (trace.kind(row)) {
-    case Kind.deliver:
-    case Kind.accept:
-    case Kind.receive:
-    case Kind.resume:
-    case Kind.reject:
+    case EventKind.deliver:
+    case EventKind.accept:
+    case EventKind.receive:
+    case EventKind.resume:
+    case EventKind.reject:
       return { from: peer, to: instance }
     default:
       return { from: instance, to: peer }
@@ -121,6 +122,6 @@ export function requestOf(trace: TraceReader, row: number): number {
   const request = trace.request(row)
   if (request !== 0) return request
   const kind = trace.kind(row)
-  if (kind === Kind.arrive || kind === Kind.send) return row
-  return kind === Kind.reject ? callOf(trace, row) : 0
+  if (kind === EventKind.arrive || kind === EventKind.send) return row
+  return kind === EventKind.reject ? findRequestRow(trace, row) : 0
 }

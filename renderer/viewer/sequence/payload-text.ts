@@ -1,5 +1,5 @@
 /** A payload in full, indented, for reading; long ones are cut with a word about it. */
-import { grouped } from '../../../app/trace/text/format-value.ts'
+import { formatCount } from '../../../app/trace/text/format-value.ts'
 import { t } from '../../i18n/translate.ts'
 
 const mostCharacters = 20_000
@@ -17,6 +17,6 @@ export function prettyPayload(value: unknown): string {
 
 function cut(text: string): string {
   if (text.length <= mostCharacters) return text
-  const left = grouped(text.length - mostCharacters)
+  const left = formatCount(text.length - mostCharacters)
   return `${text.slice(0, mostCharacters)}\n${t('sequence.moreCharacters', { left })}`
 }

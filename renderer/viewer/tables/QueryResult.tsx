@@ -1,12 +1,12 @@
 import { memo } from 'react'
 import type { SqlAnswer } from '../../../app/protocol/sql-query.ts'
-import { grouped } from '../../../app/trace/text/format-value.ts'
+import { formatCount } from '../../../app/trace/text/format-value.ts'
 import { useStore } from '../../create-store.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import { PlanTree } from './PlanTree.tsx'
 import { planOf } from './plan.ts'
-import { askingStore, theRun } from './query-store.ts'
+import { sqlQueryStore, theRun } from './query-store.ts'
 
 const numeric = /^(smallint|integer|bigint|numeric|double precision|real)/
 
@@ -15,7 +15,10 @@ const unknownName = /^(42P01|3F000|42703)$/
 
 /** What Postgres said: rows, or why there are none. */
 export function Answer() {
-  const { answer, failure, waiting, asked, whole, whose } = useStore(askingStore, (state) => state)
+  const { answer, failure, waiting, asked, whole, whose } = useStore(
+    sqlQueryStore,
+    (state) => state,
+  )
   const phase = useRun((run) => run.phase)
   if (failure !== '') return <p className="sql-problem">{failure}</p>
   if (answer === null) {
@@ -94,7 +97,7 @@ const Told = memo(function Told({ answer, isWhole }: { answer: SqlAnswer; isWhol
       )}
       {columns.length > 0 && rows.length === 0 && (
         <p className="sql-hint">
-          {isWhole ? t('tables.noRows') : t('tables.noRowsAt', { event: grouped(at) })}
+          {isWhole ? t('tables.noRows') : t('tables.noRowsAt', { event: formatCount(at) })}
         </p>
       )}
     </section>

@@ -9,7 +9,15 @@ import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import { labStore } from '../../store/lab.ts'
 import { Answer } from './QueryResult.tsx'
-import { ask, askedAgain, askingStore, firstQuery, remember, theRun, write } from './query-store.ts'
+import {
+  ask,
+  askedAgain,
+  firstQuery,
+  remember,
+  sqlQueryStore,
+  theRun,
+  write,
+} from './query-store.ts'
 import { Reference, type ServiceTables } from './Reference.tsx'
 import './sql.css'
 
@@ -18,7 +26,7 @@ const restMs = 120
 
 /** A query over each service's tables, or the run's own, as they were at the shown event. */
 export function SqlBox() {
-  const { whole, texts, waiting } = useStore(askingStore, (state) => state)
+  const { whole, texts, waiting } = useStore(sqlQueryStore, (state) => state)
   const lab = useStore(labStore, ({ id }) => id) ?? ''
   const run = useRun((state) => state.run)
   const cursorRow = useRun((state) => state.cursorRow)
@@ -101,7 +109,7 @@ function Whose(props: { chosen: string; whole: boolean; services: readonly Servi
       ]}
       onChange={(value) => {
         const whose = value === wholeRun ? theRun : value
-        askingStore.set({ whose, whole: value === wholeRun, answer: null, asked: null })
+        sqlQueryStore.set({ whose, whole: value === wholeRun, answer: null, asked: null })
       }}
     />
   )
@@ -109,12 +117,12 @@ function Whose(props: { chosen: string; whole: boolean; services: readonly Servi
 
 /** What was chosen in another lab may not be there in this one. */
 function useChosen(services: readonly ServiceTables[]): string {
-  const whose = useStore(askingStore, (state) => state.whose)
+  const whose = useStore(sqlQueryStore, (state) => state.whose)
   return services.some(({ service }) => service === whose) ? whose : theRun
 }
 
 function History({ onChoose }: { onChoose: (sql: string) => void }) {
-  const history = useStore(askingStore, (state) => state.history)
+  const history = useStore(sqlQueryStore, (state) => state.history)
   if (history.length === 0) return null
   return (
     <Menu trigger={<IconButton icon="clock" label={t('tables.whatWasAskedBefore')} />}>
@@ -129,7 +137,7 @@ function History({ onChoose }: { onChoose: (sql: string) => void }) {
 
 /** Which event the answer is true of, and whether another is on its way. */
 function Standing({ waiting, whole }: { waiting: boolean; whole: boolean }) {
-  const answer = useStore(askingStore, (state) => state.answer)
+  const answer = useStore(sqlQueryStore, (state) => state.answer)
   const { at = 0, rows = [], tag = '', problem = null } = answer ?? {}
   const many = answer?.columns.length === 0 ? tag : t('tables.rows', { rows: rows.length, more: 0 })
   const when = whole ? t('tables.wholeRun') : t('tables.event', { event: at })
@@ -150,10 +158,10 @@ function useAskedAgain(lab: string, whose: string, at: number | null): void {
   const run = useRun((state) => state.run)
   const playing = useRun((state) => state.playing)
   const ended = useRun(({ phase }) => phase === 'done' || phase === 'failed')
-  const asked = useStore(askingStore, (state) => state.asked)
+  const asked = useStore(sqlQueryStore, (state) => state.asked)
   useEffect(() => {
     if (asked !== null && asked.lab !== lab) {
-      askingStore.set({ asked: null, answer: null, failure: '' })
+      sqlQueryStore.set({ asked: null, answer: null, failure: '' })
       return undefined
     }
     if (asked === null || run === null || playing || !ended) return undefined

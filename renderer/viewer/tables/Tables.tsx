@@ -2,7 +2,7 @@ import { type CSSProperties, memo, useState } from 'react'
 import { servicesOf } from '../../../app/trace/indexes/lane-order.ts'
 import type { TableAt } from '../../../app/trace/indexes/table-history.ts'
 import { serviceOf } from '../../../app/trace/target-names.ts'
-import { keysOf } from '../../commands/command-registry.ts'
+import { formatShortcut } from '../../commands/command-registry.ts'
 import { Empty } from '../../controls/Empty.tsx'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
@@ -60,7 +60,7 @@ function NoTables({ phase }: { phase: string }) {
       {phase === 'running' || phase === 'starting' ? (
         <p>{t('tables.theyComeWithThe')}</p>
       ) : (
-        <p>{t('instrument.pressRun', { keys: keysOf('run') ?? '' })}</p>
+        <p>{t('instrument.pressRun', { keys: formatShortcut('run') ?? '' })}</p>
       )}
     </Empty>
   )

@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { keysOf, useActions } from '../../commands/command-registry.ts'
+import { formatShortcut, useActions } from '../../commands/command-registry.ts'
 import { Button } from '../../controls/Button.tsx'
 import { Empty } from '../../controls/Empty.tsx'
 import { useStore } from '../../create-store.ts'
@@ -7,13 +7,13 @@ import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import { measuredReason } from '../../run-settings/threads-notice.ts'
 import { client } from '../../store/client.ts'
-import { askingStore, takeKept } from './query-store.ts'
+import { sqlQueryStore, takeKept } from './query-store.ts'
 import { SqlBox } from './SqlBox.tsx'
 import { Tables } from './Tables.tsx'
 
 /** The tables at the shown event: their rows, or a query over them. */
 export function TablesPane() {
-  const open = useStore(askingStore, (state) => state.open)
+  const open = useStore(sqlQueryStore, (state) => state.open)
   const isThere = useRun(({ rows }) => rows > 0)
   const isMeasured = useRun(({ spec }) => spec?.host === 'threads')
   useKept()
@@ -28,16 +28,16 @@ export function TablesPane() {
 
 /** In the pane's head: the rows, or a query over them. */
 export function SqlSwitch() {
-  const open = useStore(askingStore, (state) => state.open)
+  const open = useStore(sqlQueryStore, (state) => state.open)
   const isThere = useRun(({ rows }) => rows > 0)
   if (!isThere) return null
   return (
     <Button
       weight="quiet"
       tip={t('tables.askEachServicesTables')}
-      keys={keysOf('sql')}
+      keys={formatShortcut('sql')}
       aria-pressed={open}
-      onClick={() => (open ? askingStore.set({ open: false }) : openBox())}
+      onClick={() => (open ? sqlQueryStore.set({ open: false }) : openBox())}
     >
       {t('tables.sql')}
     </Button>
@@ -46,7 +46,7 @@ export function SqlSwitch() {
 
 /** The focus goes to the query once it is drawn. */
 function openBox(): void {
-  askingStore.set({ open: true })
+  sqlQueryStore.set({ open: true })
   requestAnimationFrame(() => document.querySelector<HTMLElement>('.sql textarea')?.focus())
 }
 

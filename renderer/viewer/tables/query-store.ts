@@ -30,7 +30,7 @@ export interface Asking {
 }
 
 /** The box. */
-export const askingStore = createStore<Asking>({
+export const sqlQueryStore = createStore<Asking>({
   open: false,
   whose: theRun,
   whole: false,
@@ -61,30 +61,30 @@ let next: Question | null = null
 
 /** Asks; of several asked meanwhile only the last is put. Resolves when nothing is left to ask. */
 export async function ask(question: Question): Promise<void> {
-  askingStore.set({ asked: question })
+  sqlQueryStore.set({ asked: question })
   next = question
-  if (askingStore.get().waiting) return
-  askingStore.set({ waiting: true })
+  if (sqlQueryStore.get().waiting) return
+  sqlQueryStore.set({ waiting: true })
   while (next !== null) {
     const { run, whose, at, sql } = next
     next = null
     const service = whose === theRun ? null : whose
     try {
       const answer = await client().queryTables({ run, service, at, sql })
-      if (next === null) askingStore.set({ answer, failure: '' })
+      if (next === null) sqlQueryStore.set({ answer, failure: '' })
     } catch (error) {
       const failure = error instanceof Error ? error.message : String(error)
-      if (next === null) askingStore.set({ answer: null, failure })
+      if (next === null) sqlQueryStore.set({ answer: null, failure })
     }
   }
-  askingStore.set({ waiting: false })
+  sqlQueryStore.set({ waiting: false })
 }
 
 /** A query typed by the reader goes to the front of what is remembered. */
 export function remember(sql: string): void {
   const text = sql.trim()
   if (text === '') return
-  askingStore.set(({ history }) => ({
+  sqlQueryStore.set(({ history }) => ({
     history: [text, ...history.filter((one) => one !== text)].slice(0, mostRemembered),
   }))
   saveLater()
@@ -92,7 +92,7 @@ export function remember(sql: string): void {
 
 /** Keeps what is written, a moment later, among the preferences. */
 export function write(key: string, text: string): void {
-  askingStore.set(({ texts }) => ({ texts: { ...texts, [key]: text } }))
+  sqlQueryStore.set(({ texts }) => ({ texts: { ...texts, [key]: text } }))
   saveLater()
 }
 
@@ -100,7 +100,7 @@ let timer: ReturnType<typeof setTimeout> | undefined
 function saveLater(): void {
   clearTimeout(timer)
   timer = setTimeout(() => {
-    const { texts, history } = askingStore.get()
+    const { texts, history } = sqlQueryStore.get()
     const queries = { texts: { ...texts }, history: [...history] }
     // The window says by itself when main is lost; the next change tries again.
     client()
@@ -114,7 +114,7 @@ export function takeKept(kept: unknown): void {
   const { texts, history } = (kept ?? {}) as { texts?: unknown; history?: unknown }
   const isText = (one: unknown): one is string => typeof one === 'string'
   const entries = Object.entries(typeof texts === 'object' && texts !== null ? texts : {})
-  askingStore.set({
+  sqlQueryStore.set({
     texts: Object.fromEntries(entries.filter(([, text]) => isText(text))),
     history: Array.isArray(history) ? history.filter(isText).slice(0, mostRemembered) : [],
   })

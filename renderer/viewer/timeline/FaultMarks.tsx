@@ -1,6 +1,6 @@
 import { type KeyboardEvent, type PointerEvent, useRef } from 'react'
 import type { TimeMap } from '../../../app/trace/time-map.ts'
-import { act } from '../../commands/command-registry.ts'
+import { runCommand } from '../../commands/command-registry.ts'
 import { Tip } from '../../controls/Tooltip.tsx'
 import { useStore } from '../../create-store.ts'
 import { useRun } from '../../current-run/use-run.ts'
@@ -109,7 +109,7 @@ function Mark({ at, planned, map, x, to, width }: MarkProps) {
           onPointerMove={move}
           onPointerUp={finish}
           onKeyDown={(event) => keys(event, false)}
-          onDoubleClick={() => act('faults')}
+          onDoubleClick={() => runCommand('faults')}
         />
       </Tip>
       {isWindow && (
@@ -145,7 +145,7 @@ function moveByKey(
     const next = isTimed(fault) ? movedBy(fault, by * keyShare * endMs, end) : stepped(fault, by)
     replaceFault(at, next, `keys ${at}`)
   } else if (event.key === 'Delete' || event.key === 'Backspace') removeFault(at)
-  else if (event.key === 'Enter') act('faults')
+  else if (event.key === 'Enter') runCommand('faults')
   else return false
   return true
 }

@@ -1,5 +1,5 @@
 import { memo, useMemo } from 'react'
-import { durationText } from '../../../app/trace/text/format-value.ts'
+import { formatDuration } from '../../../app/trace/text/format-value.ts'
 import type { TimeMap } from '../../../app/trace/time-map.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
@@ -127,7 +127,7 @@ function Outages({ map, widthPx, rows, tracks, trackOf }: Props) {
     const isAway = kind === 'gone' || kind === 'starting'
     // Of a hundred short ones none has room for it.
     const isTold = isDown && tracks[track]!.lanes.length === 1 && pitch > 14 && width > 60
-    const lasting = durationText(timeOf(to) - timeOf(from))
+    const lasting = formatDuration(timeOf(to) - timeOf(from))
     const words = isTold ? t('time.down', { lasting }) : ''
     return (
       <g key={`${kind} ${lane} ${from}`}>
@@ -183,7 +183,7 @@ function Ticks({ map, widthPx, tracks }: Props) {
                 height={height - wholePx - 15}
               />
               <text className="tick-text" x={x + width / 2} y={height - 7}>
-                {durationText(toUs - fromUs)}
+                {formatDuration(toUs - fromUs)}
               </text>
             </g>
           )

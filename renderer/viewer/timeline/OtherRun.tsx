@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { Found } from '../../compare/compute-comparison.ts'
+import type { RunDiff } from '../../compare/compute-comparison.ts'
 import { RunHead } from '../../compare/RunHead.tsx'
 import { windowFrames } from '../../current-run/frames.ts'
 import { RunStore } from '../../current-run/run-store.ts'
@@ -19,7 +19,7 @@ interface Props {
 }
 
 /** The run with which the shown one is compared, in the same time and under the same playhead. */
-export function OtherRun({ found, ...props }: Props & { found: Found }) {
+export function OtherRun({ found, ...props }: Props & { found: RunDiff }) {
   const [store] = useState(() => new RunStore({ client, frames: windowFrames }))
   useEffect(() => {
     store.show(found.b, found.b.readings.trace.count)

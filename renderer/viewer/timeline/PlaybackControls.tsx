@@ -1,6 +1,6 @@
 import { isViolated } from '../../../app/protocol/run.ts'
-import { grouped, timeText } from '../../../app/trace/text/format-value.ts'
-import { act, keysOf, useActions } from '../../commands/command-registry.ts'
+import { formatCount, formatTime } from '../../../app/trace/text/format-value.ts'
+import { formatShortcut, runCommand, useActions } from '../../commands/command-registry.ts'
 import { Bar } from '../../controls/Bar.tsx'
 import { Button, IconButton } from '../../controls/Button.tsx'
 import { Icon } from '../../controls/Icon.tsx'
@@ -54,7 +54,7 @@ export function Transport() {
           inBar
           icon={id === 'play' && playing ? 'pause' : icon}
           label={id === 'play' && playing ? t('time.pause') : label}
-          keys={keysOf(id)}
+          keys={formatShortcut(id)}
           disabled={empty}
           onClick={({ shiftKey }) => press(id, shiftKey)}
         />
@@ -97,7 +97,12 @@ function FailedButton() {
   if (cover?.isLifting) return <span className="dim readout">{t('time.theRunDecides')}</span>
   if (cover !== null) {
     return (
-      <Button inBar weight="quiet" tip={t('time.showItWithoutAn')} onClick={() => act('uncover')}>
+      <Button
+        inBar
+        weight="quiet"
+        tip={t('time.showItWithoutAn')}
+        onClick={() => runCommand('uncover')}
+      >
         {t('time.theRestIsCovered')}
       </Button>
     )
@@ -114,7 +119,7 @@ function FailedButton() {
       weight="bad"
       icon="cross"
       tip={t('time.nextFailedCheck')}
-      keys={keysOf('next-failed')}
+      keys={formatShortcut('next-failed')}
       onClick={() => store.nextFailed()}
     >
       <span className="num">{t('time.failed', { failed })}</span>
@@ -136,15 +141,15 @@ function Readout() {
       {rows > 0 && (
         <>
           <span>
-            <b className="num">{timeText(nowUs)}</b> s
+            <b className="num">{formatTime(nowUs)}</b> s
           </span>
           <span className="num">
             {isCovered
-              ? t('time.event', { event: grouped(row) })
-              : t('time.eventOf', { event: grouped(row), rows: grouped(rows) })}
+              ? t('time.event', { event: formatCount(row) })
+              : t('time.eventOf', { event: formatCount(row), rows: formatCount(rows) })}
             {result !== null &&
               result.events > rows &&
-              `, ${t('time.keptOf', { events: grouped(result.events) })}`}
+              `, ${t('time.keptOf', { events: formatCount(result.events) })}`}
           </span>
           {result?.host === 'threads' && <Measured />}
           {result?.truncated && <span className="failed">{t('time.cutShortByA')}</span>}

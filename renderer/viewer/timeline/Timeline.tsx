@@ -1,5 +1,5 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useRef } from 'react'
-import { timeText } from '../../../app/trace/text/format-value.ts'
+import { formatTime } from '../../../app/trace/text/format-value.ts'
 import { RunHead } from '../../compare/RunHead.tsx'
 import { useCompared } from '../../compare/use-compared.ts'
 import { useSize } from '../../controls/use-size.ts'
@@ -92,7 +92,7 @@ export function Timeline() {
 
 function spokenTime(nowUs: number, row: number, rows: number): string {
   if (rows === 0) return t('time.noRunYet')
-  return t('time.spoken', { seconds: timeText(nowUs), event: row, rows })
+  return t('time.spoken', { seconds: formatTime(nowUs), event: row, rows })
 }
 
 /** Arrows step events, with Shift visible changes; Page keys a twentieth of what is shown. */
@@ -251,7 +251,7 @@ function Playhead(props: { time: TimeWindow; nowUs: number; widthPx: number; hei
       <path className="playhead" d={`M${x} ${wholePx + 14}V${height}`} />
       <rect className="flag" x={flag} y={wholePx} width={flagPx} height={15} rx={2} />
       <text className="flag-text" x={flag + flagPx / 2} y={wholePx + 11.5}>
-        {timeText(nowUs)} s
+        {formatTime(nowUs)} s
       </text>
     </>
   )

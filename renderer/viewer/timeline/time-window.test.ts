@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { Readings } from '../../../app/trace/indexes/indexed-trace.ts'
+import { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 import { drawnBy } from '../../../tests/fixtures/trace.ts'
 import { storyOf } from './time-window.ts'
 
@@ -9,7 +9,7 @@ test('time window: holds its instant, also where only timers fire', () => {
     (_, i) => `${500_000 + 1_000 * i} shop arrive →order place`,
   )
   const text = ['load shop · service order', '1000 order fire', ...calls, '900000 order fire']
-  const readings = new Readings()
+  const readings = new IndexedTrace()
   for (const part of drawnBy(text.join('\n')).parts()) readings.trace.append(part)
   readings.fold(() => false)
   expect(storyOf(readings, 1, 2_000_000)!.fromUs).toBeLessThanOrEqual(1_000)

@@ -1,5 +1,5 @@
 /** Which part of the run the timeline shows. */
-import type { Readings } from '../../../app/trace/indexes/indexed-trace.ts'
+import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 import { createStore } from '../../create-store.ts'
 
 /** A stretch of virtual time, µs. */
@@ -25,7 +25,7 @@ const fewSteps = 110
 const leastUs = 400
 
 /** The stretch that shows what an instant is part of; null where that is nearly the whole run. */
-export function storyOf(readings: Readings, row: number, endUs: number): Span | null {
+export function storyOf(readings: IndexedTrace, row: number, endUs: number): Span | null {
   const { steps, trace, outages } = readings
   if (steps.count <= fewSteps) return null
   // At its end there is more to tell of what came before.

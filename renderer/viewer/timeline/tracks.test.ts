@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { Readings } from '../../../app/trace/indexes/indexed-trace.ts'
+import { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 import { drawnBy } from '../../../tests/fixtures/trace.ts'
 import { panned, storyOf, zoomed } from './time-window.ts'
 import { tracksIn, tracksOf } from './tracks.ts'
 
-function readingsOf(text: string): Readings {
-  const readings = new Readings()
+function readingsOf(text: string): IndexedTrace {
+  const readings = new IndexedTrace()
   for (const part of drawnBy(text).parts()) readings.trace.append(part)
   readings.fold(() => false)
   return readings

@@ -1,8 +1,13 @@
 /** What each party did in a part of the run: work, messages, refused calls. */
 
-import { endsLife, Kind } from '../../../app/trace/format.ts'
-import type { Readings } from '../../../app/trace/indexes/indexed-trace.ts'
-import { callOf, departureOf, endsOf, rejectCode } from '../../../app/trace/message-endpoints.ts'
+import { EventKind, endsLife } from '../../../app/trace/format.ts'
+import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
+import {
+  departureOf,
+  endsOf,
+  findRequestRow,
+  rejectCode,
+} from '../../../app/trace/message-endpoints.ts'
 import type { Span } from './time-window.ts'
 
 /** A handler at work, on the track of its party. */
@@ -35,7 +40,7 @@ const mostRows = 6_000
  * too much to be told apart. A long piece of work may have no row in the span at all.
  */
 export function tracksIn(
-  readings: Readings,
+  readings: IndexedTrace,
   { fromUs, toUs }: Span,
   rows: number,
   trackOf: (lane: number) => number,
@@ -54,7 +59,7 @@ export function tracksIn(
 
 /** Reads the rows `from` to `to`; `trackOf` says on which track a lane is drawn, -1 for none. */
 export function tracksOf(
-  { trace, handlers, outages }: Readings,
+  { trace, handlers, outages }: IndexedTrace,
   from: number,
   to: number,
   trackOf: (lane: number) => number,
@@ -90,12 +95,12 @@ export function tracksOf(
         if (handlers.laneOf(one) === trace.instance(row)) dead.add(one)
       }
     }
-    if (kind === Kind.arrive || kind === Kind.deliver) hop(row, row)
-    else if (kind === Kind.receive || kind === Kind.accept) {
+    if (kind === EventKind.arrive || kind === EventKind.deliver) hop(row, row)
+    else if (kind === EventKind.receive || kind === EventKind.accept) {
       const departure = departureOf(trace, row)
       if (departure !== 0) hop(departure, row)
-    } else if (kind === Kind.reject && rejectCode(trace, row) === 'refused') {
-      const ends = endsOf(trace, callOf(trace, row) || row)
+    } else if (kind === EventKind.reject && rejectCode(trace, row) === 'refused') {
+      const ends = endsOf(trace, findRequestRow(trace, row) || row)
       const [a, b] = [trackOf(ends.from), trackOf(ends.to)]
       if (a >= 0 && b >= 0) refusals.push({ atUs: trace.time(row), from: a, to: b })
     }

@@ -2,7 +2,7 @@ import { type KeyboardEvent, useId, useMemo } from 'react'
 import { criticalPath, type Wait } from '../../../app/trace/critical-path.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
 import { mostSpans, type Span, spansOf } from '../../../app/trace/spans.ts'
-import { durationText, statement } from '../../../app/trace/text/format-value.ts'
+import { formatDuration, statement } from '../../../app/trace/text/format-value.ts'
 import { Button } from '../../controls/Button.tsx'
 import { Empty } from '../../controls/Empty.tsx'
 import { useWindow } from '../../controls/use-virtual-list.ts'
@@ -45,7 +45,7 @@ export function Waterfall() {
       <div className="log-bar">
         <b className="num">{t('waterfall.request', { request })}</b>
         <span className="dim num">
-          {durationText(extentOf(spans).toUs - extentOf(spans).fromUs)},{' '}
+          {formatDuration(extentOf(spans).toUs - extentOf(spans).fromUs)},{' '}
           {t('waterfall.countSpans', { count: spans.length })}
           {cut && ` ${t('waterfall.cutAt', { spans: mostSpans })}`}
         </span>
@@ -206,7 +206,7 @@ function SpanLine(props: {
   const { span, lane, left, right, colour, waits = [], share } = props
   const name = nouns()[span.kind] ?? statement(span.name, undefined, 80)
   const took =
-    span.toUs === null ? t('waterfall.neverEnded') : durationText(span.toUs - span.fromUs)
+    span.toUs === null ? t('waterfall.neverEnded') : formatDuration(span.toUs - span.fromUs)
   const isIdle = span.kind === 'queued' || span.kind === 'stored' || span.kind === 'sleep'
   const waited = waits.reduce((sum, { fromUs, toUs }) => sum + toUs - fromUs, 0)
   return (
@@ -231,7 +231,7 @@ function SpanLine(props: {
         <span className="cut">{name}</span>
         <span className="hidden-text">
           {span.kind} {span.failed && t('waterfall.failed')}
-          {waited > 0 && t('waterfall.theEndWaitedFor', { waited: durationText(waited) })}
+          {waited > 0 && t('waterfall.theEndWaitedFor', { waited: formatDuration(waited) })}
         </span>
       </span>
       <span className="span-track">

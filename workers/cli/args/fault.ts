@@ -1,5 +1,5 @@
 /** A fault on the command line: JSON, as a sweep prints it. */
-import { instead, listed } from '../../../app/lab/suggestions.ts'
+import { formatList, suggestAlternatives } from '../../../app/lab/suggestions.ts'
 import { fault as faultSchema } from '../../../app/protocol/schemas.ts'
 import { faultKinds } from '../../../app/sdk/fault-kinds.ts'
 import type { Fault } from '../../../app/sdk/orrery.d.ts'
@@ -17,8 +17,10 @@ export function readFault(text: string): Fault {
   if (read.success) return read.data
   const { kind } = (data ?? {}) as { kind?: unknown }
   if (typeof kind !== 'string' || !(faultKinds as readonly string[]).includes(kind)) {
-    throw new UsageError(`A fault has a kind: ${instead(String(kind ?? ''), faultKinds)}`)
+    throw new UsageError(
+      `A fault has a kind: ${suggestAlternatives(String(kind ?? ''), faultKinds)}`,
+    )
   }
   const where = read.error.issues.map((issue) => issue.path.join('.') || issue.message)
-  throw new UsageError(`This ${kind} is not complete or not right; look at ${listed(where)}.`)
+  throw new UsageError(`This ${kind} is not complete or not right; look at ${formatList(where)}.`)
 }

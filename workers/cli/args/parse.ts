@@ -1,5 +1,5 @@
 /** The words after `orrery`: which command, and what it is to do. Nothing is guessed. */
-import { instead } from '../../../app/lab/suggestions.ts'
+import { suggestAlternatives } from '../../../app/lab/suggestions.ts'
 import { twoFiles } from './compare.ts'
 import { exerciseWords } from './exercise.ts'
 import { readFault } from './fault.ts'
@@ -17,7 +17,8 @@ const commands = Object.keys(flags) as (keyof typeof flags)[]
 /** Reads the words. Throws a {@link UsageError} whose message is one sentence. */
 export function parseArguments(words: readonly string[]): Request {
   const [command, ...rest] = words
-  if (command === undefined) throw new UsageError(`Say what to do: ${instead('', commands)}`)
+  if (command === undefined)
+    throw new UsageError(`Say what to do: ${suggestAlternatives('', commands)}`)
   if (
     ['help', '--help', '-h'].includes(command) ||
     rest.includes('--help') ||
@@ -26,7 +27,9 @@ export function parseArguments(words: readonly string[]): Request {
     return { command: 'help' }
   }
   if (!Object.hasOwn(flags, command)) {
-    throw new UsageError(`No command is called "${command}": ${instead(command, commands)}`)
+    throw new UsageError(
+      `No command is called "${command}": ${suggestAlternatives(command, commands)}`,
+    )
   }
   const known = command as keyof typeof flags
   const { plain, given } = split(known, rest)
@@ -116,7 +119,9 @@ function split(command: keyof typeof flags, words: readonly string[]) {
     const name = flagName(valid, written)
     if (name === undefined) {
       const names = Object.keys(valid).map((flag) => `--${flag}`)
-      throw new UsageError(`${command} has no flag ${written}: ${instead(written, names)}`)
+      throw new UsageError(
+        `${command} has no flag ${written}: ${suggestAlternatives(written, names)}`,
+      )
     }
     const flag = valid[name]!
     if (given.has(name) && flag.repeats !== true) throw new UsageError(`--${name} is there twice.`)
@@ -188,5 +193,7 @@ function readHost(command: string, host: string): RunWords['host'] {
     throw new UsageError(`${command} repeats a run, which real threads cannot: leave --host away.`)
   }
   if (host === 'simulation' || host === 'threads') return host
-  throw new UsageError(`No host is called "${host}": ${instead(host, ['simulation', 'threads'])}`)
+  throw new UsageError(
+    `No host is called "${host}": ${suggestAlternatives(host, ['simulation', 'threads'])}`,
+  )
 }

@@ -1,5 +1,5 @@
 /** What a sweep varies, as written after `sweep <lab>`. */
-import { instead } from '../../../app/lab/suggestions.ts'
+import { suggestAlternatives } from '../../../app/lab/suggestions.ts'
 import type { CrashSet, SweepMode } from '../../../app/protocol/sweep.ts'
 import type { Flag } from './flag-type.ts'
 import { type Given, UsageError, whole } from './usage-error.ts'
@@ -106,7 +106,9 @@ function modeOf(given: Given): SweepMode {
   if (written === undefined) return isShort ? 'crash-points' : 'seeds'
   const mode = sweepModes.find((one) => one === written)
   if (mode === undefined) {
-    throw new UsageError(`No mode is called "${written}": ${instead(written, sweepModes)}`)
+    throw new UsageError(
+      `No mode is called "${written}": ${suggestAlternatives(written, sweepModes)}`,
+    )
   }
   if (isShort && mode !== 'crash-points') {
     throw new UsageError('--crash-points is short for --mode crash-points: choose one mode.')

@@ -6,7 +6,7 @@ import { costTable } from '../../../app/compare/cost-table.ts'
 import { costsOf } from '../../../app/compare/costs.ts'
 import { firstDivergence } from '../../../app/compare/divergence.ts'
 import { toJson } from '../../../app/formats/json.ts'
-import { instead } from '../../../app/lab/suggestions.ts'
+import { suggestAlternatives } from '../../../app/lab/suggestions.ts'
 import type { Report } from '../../../app/protocol/messages.ts'
 import type { Progress, RunSpec } from '../../../app/protocol/run.ts'
 import { labHasChanged, type Replay, specOf } from '../../../app/replay/replay.ts'
@@ -17,15 +17,15 @@ import { UsageError } from '../args/parse.ts'
 import type { Request, RunWords } from '../args/request.ts'
 import { type Compared, type ComparedRun, comparison } from '../output/diff-report.ts'
 import { problemLine, quoted, replayCommand } from '../output/run-report.ts'
-import { grouped, span } from '../output/table.ts'
+import { groupDigits, span } from '../output/table.ts'
 import { orrery } from '../program-name.ts'
-import { type Bench, defaultScenario, findLab, prepare } from '../resolve-run.ts'
+import { type CommandContext, defaultScenario, findLab, prepare } from '../resolve-run.ts'
 import { readReplayFile, tellAboutCode, told } from './replay.ts'
 
 type CompareRequest = Extract<Request, { command: 'compare' }>
 
 /** Runs both, prints, and answers the exit code: 1 if one of them did not complete. */
-export async function compare(bench: Bench, request: CompareRequest): Promise<number> {
+export async function compare(bench: CommandContext, request: CompareRequest): Promise<number> {
   const { terminal } = bench
   const {
     title,
@@ -64,7 +64,7 @@ interface Sides {
 
 /** Both runs: what is not said to differ is common, the schedule always. */
 async function preparedSides(
-  bench: Bench,
+  bench: CommandContext,
   { run, with: other }: Extract<CompareRequest, { run: RunWords }>,
 ): Promise<Sides> {
   const variantA = run.variant || 'pattern'
@@ -76,7 +76,7 @@ async function preparedSides(
   const codeB = other.code ?? (other.variant === null && other.knobs.size > 0 ? run.code : null)
   if (variantA === variantB && run.code === codeB && other.knobs.size === 0) {
     const others = first.description.variants.filter((variant) => variant !== variantA)
-    const hint = instead('', others)
+    const hint = suggestAlternatives('', others)
     throw new UsageError(
       `Both runs would be the same. Say --with-code DIR, --with-set knob=value or --with-variant: ${hint}`,
     )
@@ -100,7 +100,7 @@ function sideOf(spec: RunSpec, code: string | null, knobs: ReadonlyMap<string, s
 }
 
 /** Both runs as two replay files keep them. */
-function keptSides(bench: Bench, files: readonly [string, string]): Sides {
+function keptSides(bench: CommandContext, files: readonly [string, string]): Sides {
   const replays = files.map(readReplayFile) as [Replay, Replay]
   const [one, other] = replays
   if (one.lab !== other.lab) {
@@ -122,14 +122,18 @@ function keptSides(bench: Bench, files: readonly [string, string]): Sides {
 }
 
 /** Runs one side with its trace. */
-async function finish(bench: Bench, side: Side, isForScript: boolean): Promise<ComparedRun> {
+async function finish(
+  bench: CommandContext,
+  side: Side,
+  isForScript: boolean,
+): Promise<ComparedRun> {
   const { spec, name } = side
   const trace = new TraceReader()
   const startedMs = performance.now()
   let latest: Progress | null = null
   const line = () => {
     const passed = span(performance.now() - startedMs)
-    return `running ${name} … ${passed}${latest === null ? '' : `, ${grouped(latest.events)} events`}`
+    return `running ${name} … ${passed}${latest === null ? '' : `, ${groupDigits(latest.events)} events`}`
   }
   const end = bench.terminal.progress(line, isForScript ? 'never' : 'once')
   const work = bench.supervisor.run(spec, (report: Report) => {

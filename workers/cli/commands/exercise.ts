@@ -7,20 +7,20 @@ import type { ExerciseVerdict, Solution } from '../../../app/protocol/exercise.t
 import type { LabDescription } from '../../../app/protocol/lab-description.ts'
 import type { LabFiles } from '../../../app/protocol/run.ts'
 import type { SweepProgress } from '../../../app/protocol/sweep.ts'
-import { counted } from '../../../app/trace/text/format-value.ts'
+import { pluralize } from '../../../app/trace/text/format-value.ts'
 import type { Request } from '../args/request.ts'
 import { problemLine, replayCommand } from '../output/run-report.ts'
-import { grouped, wrapped } from '../output/table.ts'
+import { groupDigits, wrapText } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
 import { orrery } from '../program-name.ts'
 import { readCode } from '../read-code-folder.ts'
-import { type Bench, BrokenLab, findLab, refuse } from '../resolve-run.ts'
+import { BrokenLab, type CommandContext, findLab, refuse } from '../resolve-run.ts'
 
 type Exercise = LabDescription['exercises'][number]
 type Words = Extract<Request, { command: 'exercise' }>
 
 /** Shows or judges, and answers the exit code: 0 for a verdict, whatever it is. */
-export async function exercise(bench: Bench, words: Words): Promise<number> {
+export async function exercise(bench: CommandContext, words: Words): Promise<number> {
   const { terminal, supervisor, folder } = bench
   const lab = findLab(folder, words.lab)
   const { lab: description, solutions = [], error } = await supervisor.describe(lab)
@@ -36,14 +36,14 @@ export async function exercise(bench: Bench, words: Words): Promise<number> {
   } else if (words.json) await terminal.print(toJson(words.exercise === null ? meant : meant[0]))
   else if (words.show === 'hint') {
     const { hint } = meant[0]!
-    await terminal.print(...wrapped(hint || 'There is no hint for this one.', terminal.width))
+    await terminal.print(...wrapText(hint || 'There is no hint for this one.', terminal.width))
   } else await terminal.print(...meant.flatMap((one) => taskLines(terminal, one)), ...next(words))
   return 0
 }
 
 /** Judges one after the other: each takes a core. */
 async function judge(
-  bench: Bench,
+  bench: CommandContext,
   lab: LabFiles,
   exercises: readonly Exercise[],
   { code: from, exercise, json }: Words,
@@ -77,7 +77,7 @@ async function judge(
 
 function progressLine(id: string, latest: SweepProgress | null): string {
   if (latest === null) return `judging ${id} …`
-  return `judging ${id} … ${grouped(latest.done)} of ${counted(latest.total, 'run')}`
+  return `judging ${id} … ${groupDigits(latest.done)} of ${pluralize(latest.total, 'run')}`
 }
 
 function verdictLines(
@@ -90,7 +90,7 @@ function verdictLines(
   const name = `${title}${terminal.style('dim', ` · ${exercise}`)}`
   const numbers = measured.map(({ title, value, unit }) => `           ${title}: ${value} ${unit}`)
   if (solved) {
-    const line = `${terminal.style('green', '✓ solved')}   ${name}, in ${counted(runs, 'run')}`
+    const line = `${terminal.style('green', '✓ solved')}   ${name}, in ${pluralize(runs, 'run')}`
     return [line, ...numbers]
   }
   const head = `${terminal.style('red', '✗ not yet')}  ${name}`
@@ -98,11 +98,11 @@ function verdictLines(
   const { scenario, seed, knobs, faults, withoutScenarioFaults, check, because, event } = failed
   const own = { lab, variant, exercise, scenario, seed, knobs, faults, withoutScenarioFaults }
   const room = terminal.width - 11
-  const where = event > 0 ? `event ${grouped(event)} of` : 'seen in'
+  const where = event > 0 ? `event ${groupDigits(event)} of` : 'seen in'
   return [
     head,
-    ...wrapped(`${check}:`, room).map((line) => `           ${line}`),
-    ...wrapped(because, room).map((line) => `           ${terminal.style('bold', line)}`),
+    ...wrapText(`${check}:`, room).map((line) => `           ${line}`),
+    ...wrapText(because, room).map((line) => `           ${terminal.style('bold', line)}`),
     ...numbers,
     terminal.style('dim', `           ${where}  ${replayCommand(own, { code })}`),
   ]
@@ -110,7 +110,7 @@ function verdictLines(
 
 function taskLines(terminal: Terminal, { id, title, task }: Exercise): string[] {
   const head = `${terminal.style('cyan', id)}  ${title}`
-  return [head, ...wrapped(task, terminal.width - 2).map((line) => `  ${line}`), '']
+  return [head, ...wrapText(task, terminal.width - 2).map((line) => `  ${line}`), '']
 }
 
 function next({ lab, exercise }: Words): string[] {
@@ -129,7 +129,7 @@ function solutionLines(
   if (json) return [toJson({ changes, answer })]
   return [
     ...changes.flatMap((one) => changeLines(terminal, one)),
-    ...wrapped(answer, terminal.width),
+    ...wrapText(answer, terminal.width),
   ]
 }
 

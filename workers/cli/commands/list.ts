@@ -5,7 +5,7 @@ import type { LabDescription } from '../../../app/protocol/lab-description.ts'
 import type { Supervisor } from '../../../app/supervisor/supervisor.ts'
 import { type PatternLab, readPatterns } from '../../read-labs.ts'
 import { problemLine } from '../output/run-report.ts'
-import { wrapped } from '../output/table.ts'
+import { wrapText } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
 import { orrery } from '../program-name.ts'
 
@@ -75,7 +75,7 @@ function entryOf({ lab, description }: Listed) {
 function linesOf(terminal: Terminal, { lab, description }: Listed): string[] {
   const room = terminal.width - 17
   const under = (label: string, words: readonly string[]) =>
-    wrapped(words.join(' · '), room).map((line, i) => {
+    wrapText(words.join(' · '), room).map((line, i) => {
       const head = i === 0 ? label : ''
       return `${terminal.style('dim', `    ${head.padEnd(12)}`)} ${line}`
     })
@@ -85,7 +85,7 @@ function linesOf(terminal: Terminal, { lab, description }: Listed): string[] {
   })
   return [
     `  ${terminal.style('cyan', lab.id)}  ${lab.note.title}`,
-    ...wrapped(lab.note.summary, terminal.width - 4).map((line) => `    ${line}`),
+    ...wrapText(lab.note.summary, terminal.width - 4).map((line) => `    ${line}`),
     ...under('variants', description.variants),
     ...under(
       'scenarios',

@@ -9,18 +9,18 @@ import { runInWords } from '../../../app/note/resolve-run.ts'
 import { type MakeRun, runsOf } from '../../../app/note/run-cache.ts'
 import {
   missingOn,
-  type Proof,
+  type NoteAssertion,
   provedCards,
   provedNote,
   withNumbers,
 } from '../../../app/note/verify-note.ts'
 import type { LabDescription } from '../../../app/protocol/lab-description.ts'
 import type { LabFiles } from '../../../app/protocol/run.ts'
-import { counted } from '../../../app/trace/text/format-value.ts'
+import { pluralize } from '../../../app/trace/text/format-value.ts'
 import type { Request } from '../args/request.ts'
-import { grouped } from '../output/table.ts'
+import { groupDigits } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
-import { type Bench, BrokenLab, findLab } from '../resolve-run.ts'
+import { BrokenLab, type CommandContext, findLab } from '../resolve-run.ts'
 
 type NoteRequest = Extract<Request, { command: 'note' }>
 
@@ -28,11 +28,11 @@ type NoteRequest = Extract<Request, { command: 'note' }>
 interface Text {
   readonly file: 'note.md' | 'cards.md'
   readonly text: string
-  prove(makeRun: MakeRun, what?: 'instants'): Promise<readonly Proof[]>
+  prove(makeRun: MakeRun, what?: 'instants'): Promise<readonly NoteAssertion[]>
 }
 
 /** Proves, prints, and answers the exit code: 1 where a text is not true. */
-export async function note(bench: Bench, request: NoteRequest): Promise<number> {
+export async function note(bench: CommandContext, request: NoteRequest): Promise<number> {
   const { terminal, supervisor, folder } = bench
   const { lab: id, json, write, seeds } = request
   const lab = findLab(folder, id)
@@ -54,13 +54,13 @@ export async function note(bench: Bench, request: NoteRequest): Promise<number> 
     told.push(...proofs.map((it) => ({ file, ...it, missingOn: missing.get(it.at) ?? [] })))
   }
   end()
-  const isWrong = (proof: Proof) => proof.problem !== null && !isWritten(proof, write)
+  const isWrong = (proof: NoteAssertion) => proof.problem !== null && !isWritten(proof, write)
   if (json) await terminal.print(toJson(told))
   else {
     for (const file of new Set(told.map((proof) => proof.file))) {
       const own = told.filter((proof) => proof.file === file)
       await terminal.print(...own.flatMap((proof) => linesOf(terminal, proof, request)))
-      const sum = `${counted(own.length, 'place')} in ${id}/${file}, ${own.filter(isWrong).length} wrong`
+      const sum = `${pluralize(own.length, 'place')} in ${id}/${file}, ${own.filter(isWrong).length} wrong`
       await terminal.print(terminal.style('dim', `${sum}.`))
     }
   }
@@ -91,10 +91,10 @@ function textsOf({ files }: LabFiles, lab: LabDescription): readonly Text[] {
   ]
 }
 
-type Told = Proof & { readonly file: Text['file']; readonly missingOn: readonly number[] }
+type Told = NoteAssertion & { readonly file: Text['file']; readonly missingOn: readonly number[] }
 
 /** The run's number was put in place of another. */
-const isWritten = ({ address, found }: Proof, write: boolean) =>
+const isWritten = ({ address, found }: NoteAssertion, write: boolean) =>
   write && address.startsWith('=') && found !== null
 
 function linesOf(terminal: Terminal, proof: Told, { write, seeds }: NoteRequest): string[] {
@@ -106,7 +106,7 @@ function linesOf(terminal: Terminal, proof: Told, { write, seeds }: NoteRequest)
   if (problem !== null) {
     if (isWritten(proof, write)) add('green', `${found} is written now`)
     else add('red', problem)
-  } else if (event !== null) add('dim', `event ${grouped(event)}  ${found}`)
+  } else if (event !== null) add('dim', `event ${groupDigits(event)}  ${found}`)
   if (missing.length > 0) {
     add('yellow', `missing on ${missing.length} of ${seeds} seeds: ${missing.join(', ')}`)
   }

@@ -13,9 +13,9 @@ import { laneWidthOf, rowText } from '../../../app/trace/text/format-trace.ts'
 import { UsageError } from '../args/parse.ts'
 import type { Request } from '../args/request.ts'
 import { problemLine, titleLine } from '../output/run-report.ts'
-import { grouped } from '../output/table.ts'
+import { groupDigits } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
-import { type Bench, findLab } from '../resolve-run.ts'
+import { type CommandContext, findLab } from '../resolve-run.ts'
 import { follow } from './run.ts'
 
 /** Rows shown before the divergence, and of each side from it on. */
@@ -36,7 +36,7 @@ interface Replayed {
 
 /** Runs it, prints, and answers the exit code: 0 for the same run, 1 for another or none. */
 export async function replay(
-  bench: Bench,
+  bench: CommandContext,
   { file, json }: Extract<Request, { command: 'replay' }>,
 ): Promise<number> {
   const { terminal } = bench
@@ -94,7 +94,7 @@ export function readReplayFile(file: string): Replay {
 
 function lines(terminal: Terminal, replayed: Replayed): string[] {
   const { verdict, result, replay, labChanged, reason } = replayed
-  const text = verdictText(verdict, grouped)
+  const text = verdictText(verdict, groupDigits)
   const changed = terminal.style(
     'yellow',
     `The lab ${replay.lab} is not the one this was made with: its files have changed since.`,
@@ -113,8 +113,8 @@ function lines(terminal: Terminal, replayed: Replayed): string[] {
     ...(labChanged ? [changed] : []),
     ...sides(terminal, replayed, verdict),
     '',
-    `expected     ${replay.fingerprint}, ${grouped(replay.events)} events`,
-    `here         ${result.fingerprint}, ${grouped(result.events)} events`,
+    `expected     ${replay.fingerprint}, ${groupDigits(replay.events)} events`,
+    `here         ${result.fingerprint}, ${groupDigits(result.events)} events`,
   ]
 }
 
@@ -157,7 +157,7 @@ function sides(
 function rows(trace: TraceReader, from: number, to: number, width: number): string[] {
   const found: string[] = []
   for (let row = Math.max(1, from); row <= Math.min(to, trace.count); row++) {
-    found.push(`${grouped(row).padStart(9)} ${rowText(trace, row, width)}`)
+    found.push(`${groupDigits(row).padStart(9)} ${rowText(trace, row, width)}`)
   }
   return found
 }

@@ -23,14 +23,14 @@ import {
   uncaughtSection,
 } from '../output/run-report.ts'
 import { saveReplay } from '../output/save-replay.ts'
-import { grouped, span } from '../output/table.ts'
+import { groupDigits, span } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
 import { checkFile, makeFolder } from '../output/write-file.ts'
-import { type Bench, type Prepared, prepare, refuse } from '../resolve-run.ts'
+import { type CommandContext, type Prepared, prepare, refuse } from '../resolve-run.ts'
 
 /** Runs, prints, and answers the exit code. */
 export async function run(
-  bench: Bench,
+  bench: CommandContext,
   request: Extract<Request, { command: 'run' }>,
 ): Promise<number> {
   const { terminal } = bench
@@ -97,7 +97,7 @@ export async function run(
 
 /** Starts a run; for a person gathers its trace and shows a progress line when it takes long. */
 export async function follow(
-  bench: Bench,
+  bench: CommandContext,
   spec: RunSpec,
   isForPerson: boolean,
   onPart: (trace: TraceReader) => void = () => {},
@@ -132,7 +132,7 @@ function progressLine(spec: RunSpec, latest: Progress | null, passedMs: number):
     return `${latest?.phase ?? 'starting'} ${name} … ${span(passedMs)}`
   }
   const { virtualMs, endMs, events } = latest
-  return `running ${name} … ${span(virtualMs)} of ${span(endMs)}, ${grouped(events)} events`
+  return `running ${name} … ${span(virtualMs)} of ${span(endMs)}, ${groupDigits(events)} events`
 }
 
 /** A scenario that is meant for another variant says little about this one. */

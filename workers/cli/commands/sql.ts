@@ -2,18 +2,18 @@
 
 import { toJson } from '../../../app/formats/json.ts'
 import { servicesOf } from '../../../app/lab/lab-files.ts'
-import { instead } from '../../../app/lab/suggestions.ts'
+import { suggestAlternatives } from '../../../app/lab/suggestions.ts'
 import type { SqlAnswer } from '../../../app/protocol/sql-query.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
 import { serviceOf } from '../../../app/trace/target-names.ts'
-import { counted } from '../../../app/trace/text/format-value.ts'
+import { pluralize } from '../../../app/trace/text/format-value.ts'
 import { csvLine, jsonCell } from '../../sql/cells.ts'
 import { UsageError } from '../args/parse.ts'
 import type { Request } from '../args/request.ts'
 import { problemLine, titleLine } from '../output/run-report.ts'
-import { grouped } from '../output/table.ts'
+import { groupDigits } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
-import { type Bench, prepare } from '../resolve-run.ts'
+import { type CommandContext, prepare } from '../resolve-run.ts'
 import { follow } from './run.ts'
 
 type SqlRequest = Extract<Request, { command: 'sql' }>
@@ -32,7 +32,7 @@ const shortTypes = new Map([
 const isTime = /^\d+(\.\d+)?ms$/
 
 /** Runs, asks, prints, and answers the exit code: 1 also where Postgres refuses the question. */
-export async function sql(bench: Bench, request: SqlRequest): Promise<number> {
+export async function sql(bench: CommandContext, request: SqlRequest): Promise<number> {
   const { terminal } = bench
   const { service, at } = request
   if (at !== null && !isTime.test(at) && !/^\d+$/.test(at)) {
@@ -43,7 +43,9 @@ export async function sql(bench: Bench, request: SqlRequest): Promise<number> {
     file.replace(/\.ts$/, ''),
   )
   if (service !== null && !services.includes(serviceOf(service))) {
-    throw new UsageError(`No service is called "${service}": ${instead(service, services)}`)
+    throw new UsageError(
+      `No service is called "${service}": ${suggestAlternatives(service, services)}`,
+    )
   }
   // The trace is needed to know which event a time is at.
   const isTimed = at !== null && isTime.test(at)
@@ -85,8 +87,8 @@ async function print(
       await terminal.print(...rows.slice(i, i + 500).map(csvLine))
     }
   } else {
-    const what = columns.length === 0 ? tag : counted(rows.length, 'row')
-    await terminal.print(...aligned(columns, rows), `${what}, after event ${grouped(at)}`)
+    const what = columns.length === 0 ? tag : pluralize(rows.length, 'row')
+    await terminal.print(...aligned(columns, rows), `${what}, after event ${groupDigits(at)}`)
   }
 }
 

@@ -11,7 +11,7 @@ import type {
   Violation,
 } from '../../../app/protocol/sweep.ts'
 import { search } from '../../../app/supervisor/sweep-and-shrink.ts'
-import { counted } from '../../../app/trace/text/format-value.ts'
+import { pluralize } from '../../../app/trace/text/format-value.ts'
 import type { Request } from '../args/request.ts'
 import { UsageError } from '../args/usage-error.ts'
 import { comparisonLines } from '../output/claims-report.ts'
@@ -19,14 +19,14 @@ import { faultText } from '../output/format-fault.ts'
 import { problemLine, replayCommand, titleLine } from '../output/run-report.ts'
 import { saveReplay } from '../output/save-replay.ts'
 import { coverageLines } from '../output/sweep-coverage.ts'
-import { figure, grouped, span, table, wrapped } from '../output/table.ts'
+import { figure, groupDigits, span, table, wrapText } from '../output/table.ts'
 import { checkFile } from '../output/write-file.ts'
-import { type Bench, type Prepared, prepare } from '../resolve-run.ts'
+import { type CommandContext, type Prepared, prepare } from '../resolve-run.ts'
 import { follow } from './run.ts'
 
 /** Sweeps, prints, and answers the exit code: violations are what was looked for, not a failure. */
 export async function sweep(
-  bench: Bench,
+  bench: CommandContext,
   request: Extract<Request, { command: 'sweep' }>,
 ): Promise<number> {
   const { terminal } = bench
@@ -78,7 +78,7 @@ function specOf(
 
 /** Runs the smallest failing schedule once more and writes it; answers what became of it. */
 async function keep(
-  bench: Bench,
+  bench: CommandContext,
   file: string,
   { base, mode }: SweepSpec,
   { shrunk, first }: SweepResult,
@@ -95,10 +95,10 @@ async function keep(
 function progressLine(latest: SweepProgress | null, passedMs: number): string {
   if (latest === null) return `starting the sweep … ${span(passedMs)}`
   const { done, total, violations, reducing } = latest
-  if (reducing) return `reducing what was found … ${grouped(done)} tries`
+  if (reducing) return `reducing what was found … ${groupDigits(done)} tries`
   const perSecond = figure(done / Math.max(0.001, passedMs / 1000))
-  const counts = `${grouped(done)} of ${grouped(total)} schedules, ${perSecond} a second`
-  return `${counts}, ${grouped(violations)} violations`
+  const counts = `${groupDigits(done)} of ${groupDigits(total)} schedules, ${perSecond} a second`
+  return `${counts}, ${groupDigits(violations)} violations`
 }
 
 /** One simulation a core; each has its own databases, so not more than a small machine bears. */
@@ -116,7 +116,7 @@ const nouns: Readonly<Record<SweepMode, readonly [one: string, many: string]>> =
 }
 
 function summary(
-  { terminal }: Bench,
+  { terminal }: CommandContext,
   spec: SweepSpec,
   result: SweepResult,
   code: string | null,
@@ -125,17 +125,17 @@ function summary(
   if (result.comparisons !== undefined) {
     return comparisonLines(terminal, spec.base.lab, result.comparisons, code)
   }
-  const count = counted(result.schedules, ...nouns[spec.mode])
+  const count = pluralize(result.schedules, ...nouns[spec.mode])
   const head = `${count} at ${figure(result.perSecond)} a second`
   const verdict =
     result.violations === 0
       ? terminal.style('green', 'every check held')
-      : terminal.style('red', `${grouped(result.violations)} broke a check`)
+      : terminal.style('red', `${groupDigits(result.violations)} broke a check`)
   const lines = ['', `${head}: ${verdict}`, ...asides(result)]
   if (result.violations === 0) return lines
   const byCheck = Object.entries(result.byCheck).map(([name, times]) => [
     `  ${name}`,
-    grouped(times),
+    groupDigits(times),
   ])
   lines.push('', ...table(byCheck))
   for (const example of result.examples) {
@@ -143,7 +143,7 @@ function summary(
     // The smallest schedule may break the check another way than the one it was made of.
     const { check, because } = found
     lines.push('', `${terminal.style('red', '✗')} ${terminal.style('bold', check)}`)
-    for (const line of wrapped(because, terminal.width - 4)) lines.push(`  ${line}`)
+    for (const line of wrapText(because, terminal.width - 4)) lines.push(`  ${line}`)
     lines.push(...findingLines(spec, result, found, code))
   }
   return lines
@@ -154,11 +154,11 @@ function asides({ pruned, limited, unfinished }: SweepResult): string[] {
   const lines: string[] = []
   if (pruned > 0) {
     const are = pruned === 1 ? 'is' : 'are'
-    lines.push(`  ${grouped(pruned)} more ${are} one of these in other words, and not run`)
+    lines.push(`  ${groupDigits(pruned)} more ${are} one of these in other words, and not run`)
   }
   if (limited) lines.push('  there are more: --max raises the limit')
   if (unfinished !== null) {
-    lines.push(`  ${counted(unfinished.count, 'run')} without a verdict: ${unfinished.because}`)
+    lines.push(`  ${pluralize(unfinished.count, 'run')} without a verdict: ${unfinished.because}`)
   }
   return lines
 }
@@ -174,7 +174,7 @@ function findingLines(
   if ('tries' in found && found.from > 0) lines.push(`  size   ${sizeText(found)}`)
   lines.push(`  seed   ${seed}`)
   for (const fault of faults) lines.push(`  fault  ${faultText(fault)}`)
-  lines.push(`  event  ${grouped(event)}`)
+  lines.push(`  event  ${groupDigits(event)}`)
   const { first } = result
   const isFirst = first !== null && first.schedule === found.schedule && first.check === found.check
   const print = 'tries' in found ? found.fingerprint : isFirst ? first.fingerprint : ''
@@ -187,5 +187,5 @@ function findingLines(
 
 /** How much smaller a schedule became: `2 faults of 5, after 31 tries`. */
 function sizeText({ faults, from, tries }: Shrunk): string {
-  return `${faults.length} of ${counted(from, 'fault')}, after ${counted(tries, 'try', 'tries')}`
+  return `${faults.length} of ${pluralize(from, 'fault')}, after ${pluralize(tries, 'try', 'tries')}`
 }

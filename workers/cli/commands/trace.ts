@@ -2,14 +2,14 @@
 import { tracePieces } from '../../../app/formats/trace-files.ts'
 import type { Request } from '../args/request.ts'
 import { problemLine, titleLine } from '../output/run-report.ts'
-import { grouped } from '../output/table.ts'
+import { groupDigits } from '../output/table.ts'
 import { checkFile, writeWhole } from '../output/write-file.ts'
-import { type Bench, prepare } from '../resolve-run.ts'
+import { type CommandContext, prepare } from '../resolve-run.ts'
 import { follow } from './run.ts'
 
 /** Runs, writes, and answers the exit code. A run that broke off is written as far as it came. */
 export async function trace(
-  bench: Bench,
+  bench: CommandContext,
   request: Extract<Request, { command: 'trace' }>,
 ): Promise<number> {
   const { terminal } = bench
@@ -23,7 +23,7 @@ export async function trace(
     const replaced = await writeWhole(file, tracePieces(format, { trace: rows, result, series }))
     await terminal.print(
       titleLine(terminal, title, spec),
-      `${grouped(rows.count)} events as ${format} in ${file}${replaced ? ', in place of the file there was' : ''}`,
+      `${groupDigits(rows.count)} events as ${format} in ${file}${replaced ? ', in place of the file there was' : ''}`,
       ...(fingerprint === '' ? [] : [`fingerprint  ${fingerprint}`]),
     )
   }

@@ -2,14 +2,14 @@
 import type { LabDescription } from '../../../app/protocol/lab-description.ts'
 import type { LabFiles, RunSpec } from '../../../app/protocol/run.ts'
 import type { ComparisonResult, SweepResult } from '../../../app/protocol/sweep.ts'
-import { counted } from '../../../app/trace/text/format-value.ts'
-import type { Bench } from '../resolve-run.ts'
+import { pluralize } from '../../../app/trace/text/format-value.ts'
+import type { CommandContext } from '../resolve-run.ts'
 import { replayCommand } from './run-report.ts'
-import { figure, grouped, wrapped } from './table.ts'
+import { figure, groupDigits, wrapText } from './table.ts'
 import type { Terminal } from './terminal.ts'
 
 /** Makes the runs of all comparisons of a lab, with the seed and the code of this one. */
-export async function judgeComparisons(bench: Bench, base: RunSpec): Promise<SweepResult> {
+export async function judgeComparisons(bench: CommandContext, base: RunSpec): Promise<SweepResult> {
   const end = bench.terminal.progress(() => 'making the runs that are compared …', 'never')
   const work = bench.supervisor.sweep({ base, mode: 'comparisons', seeds: 1 })
   bench.working(work)
@@ -44,11 +44,11 @@ export function comparisonLines(
   for (const { name, judged, held, because, unit, runs, seeds, failed } of results) {
     const [sign, colour] = held ? (['✓ held', 'green'] as const) : (['✗ failed', 'red'] as const)
     const word = judged ? sign : '○ not judged'
-    const which = failed > 0 ? `${grouped(failed)} of ` : ''
-    const often = seeds > 1 ? ` (on ${which}${counted(seeds, 'seed')})` : ''
+    const which = failed > 0 ? `${groupDigits(failed)} of ` : ''
+    const often = seeds > 1 ? ` (on ${which}${pluralize(seeds, 'seed')})` : ''
     lines.push(`${terminal.style(judged ? colour : 'yellow', word.padEnd(12))}  ${name}${often}`)
     if (!judged)
-      for (const line of wrapped(because, terminal.width - 14)) lines.push(indented(line))
+      for (const line of wrapText(because, terminal.width - 14)) lines.push(indented(line))
     for (const { name: called, value, ...settings } of judged ? runs : []) {
       lines.push(indented(`${called}: ${figure(value)} ${unit}`.trimEnd()))
       const command = replayCommand({ lab, ...settings }, { code })

@@ -10,12 +10,12 @@ import {
   partingText,
   signs,
 } from '../../../app/compare/format-diff.ts'
-import { type Done, isViolated, type RunSpec } from '../../../app/protocol/run.ts'
+import { isViolated, type RunDoneReport, type RunSpec } from '../../../app/protocol/run.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
 import { laneWidthOf, rowText } from '../../../app/trace/text/format-trace.ts'
-import { durationText } from '../../../app/trace/text/format-value.ts'
+import { formatDuration } from '../../../app/trace/text/format-value.ts'
 import { verdict as verdictOf, verdictWidth } from './run-report.ts'
-import { grouped, table, wrapped } from './table.ts'
+import { groupDigits, table, wrapText } from './table.ts'
 import type { Terminal } from './terminal.ts'
 
 /** Lines of the aligned trace before a parting, and from it on. */
@@ -42,7 +42,7 @@ function head(terminal: Terminal, { title, a, b }: Compared): string[] {
   const { scenario, seed } = a.spec
   const side = (letter: string, { name, trace, done }: ComparedRun) => [
     `  ${letter}  ${name}`,
-    `${grouped(trace.count)} events`,
+    `${groupDigits(trace.count)} events`,
     done.result.truncated ? 'cut short' : done.result.fingerprint.slice(0, 16),
   ]
   return [
@@ -74,7 +74,7 @@ function parting(terminal: Terminal, { alignment, divergence }: Compared): strin
     lines.push('', terminal.style('bold', 'In the work for a request they part first here:'))
     lines.push(...excerpt(terminal, alignment, request))
   }
-  lines.push('', ...wrapped(countsText(alignment, names), terminal.width))
+  lines.push('', ...wrapText(countsText(alignment, names), terminal.width))
   return lines
 }
 
@@ -110,7 +110,7 @@ function lineText(terminal: Terminal, alignment: Alignment, line: number): strin
       return [terminal.style('dim', text('AB', a, rowA))]
     case Match.moved: {
       const us = b.time(rowB) - a.time(rowA)
-      const note = `  (B ${durationText(Math.abs(us))} ${us > 0 ? 'later' : 'earlier'})`
+      const note = `  (B ${formatDuration(Math.abs(us))} ${us > 0 ? 'later' : 'earlier'})`
       return [terminal.style('dim', text('AB', a, rowA, note))]
     }
     default: {
@@ -121,7 +121,7 @@ function lineText(terminal: Terminal, alignment: Alignment, line: number): strin
 }
 
 function elsewhere(mate: number, name: string): string {
-  return mate === 0 ? '' : `  (in ${name} in another order, event ${grouped(mate)})`
+  return mate === 0 ? '' : `  (in ${name} in another order, event ${groupDigits(mate)})`
 }
 
 function costs(terminal: Terminal, lines: readonly CostLine[]): string[] {
@@ -166,7 +166,7 @@ function checks(terminal: Terminal, { a, b }: Compared): string[] {
     for (const [letter, side] of [['A', a] as const, ['B', b] as const]) {
       const check = side.done.result.checks.find((one) => one.name === name)
       if (check === undefined || !isViolated(check) || check.witness === null) continue
-      for (const line of wrapped(
+      for (const line of wrapText(
         `${letter}: ${check.witness.because}`,
         terminal.width - nameColumn,
       )) {
@@ -191,7 +191,7 @@ export interface ComparedRun {
   /** The command that makes it alone. */
   readonly again: string
   readonly trace: TraceReader
-  readonly done: Done
+  readonly done: RunDoneReport
 }
 
 /** Two runs and what their comparison found. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { toJson } from '../../../app/formats/json.ts'
-import type { CheckResult, Done, RunSpec } from '../../../app/protocol/run.ts'
+import type { CheckResult, RunDoneReport, RunSpec } from '../../../app/protocol/run.ts'
 import { drawn } from '../../../tests/fixtures/trace.ts'
 import {
   checksSection,
@@ -13,7 +13,7 @@ import {
   traceSection,
   uncaughtSection,
 } from './run-report.ts'
-import { figure, grouped, span, table, wrapped } from './table.ts'
+import { figure, groupDigits, span, table, wrapText } from './table.ts'
 import { type Output, Terminal } from './terminal.ts'
 import { excerpt } from './trace-excerpt.ts'
 
@@ -36,7 +36,10 @@ const spec: RunSpec = {
   seed: 7,
   knobs: { rate: 20 },
 }
-function finished(checks: CheckResult[], rest: Partial<Done['result']> = {}): Done {
+function finished(
+  checks: CheckResult[],
+  rest: Partial<RunDoneReport['result']> = {},
+): RunDoneReport {
   return {
     type: 'done',
     run: 1,
@@ -256,14 +259,14 @@ test('numbers: digits that matter, thousands set apart', () => {
     '–',
   ])
   expect([5, 412.4, 2_500, 20_000].map(span)).toEqual(['5 ms', '412 ms', '2.50 s', '20 s'])
-  expect(grouped(1_234_567)).toBe('1,234,567')
+  expect(groupDigits(1_234_567)).toBe('1,234,567')
   expect(
     table([
       ['a', '1'],
       ['long', '22'],
     ]),
   ).toEqual(['a       1', 'long   22'])
-  expect(wrapped('one two three', 7)).toEqual(['one two', 'three'])
+  expect(wrapText('one two three', 7)).toEqual(['one two', 'three'])
 })
 
 test('json: one object, whatever the rows hold', () => {

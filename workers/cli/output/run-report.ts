@@ -2,20 +2,20 @@
 
 import {
   type CheckResult,
-  type Done,
   isViolated,
   type MetricTotal,
   type Problem,
+  type RunDoneReport,
   type RunSpec,
   verdictWord,
 } from '../../../app/protocol/run.ts'
 import type { Fault } from '../../../app/sdk/orrery.d.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
 import { laneWidthOf, rowText } from '../../../app/trace/text/format-trace.ts'
-import { timeText } from '../../../app/trace/text/format-value.ts'
+import { formatTime } from '../../../app/trace/text/format-value.ts'
 import { orrery } from '../program-name.ts'
 import { faultText } from './format-fault.ts'
-import { figure, grouped, span, table, wrapped } from './table.ts'
+import { figure, groupDigits, span, table, wrapText } from './table.ts'
 import type { Terminal } from './terminal.ts'
 import { excerpt } from './trace-excerpt.ts'
 
@@ -51,15 +51,19 @@ export function titleLine(terminal: Terminal, title: string, spec: RunSpec): str
 }
 
 /** The rows worth seeing first: around a failed check or the problem, or the first requests. */
-export function traceSection(terminal: Terminal, trace: TraceReader, done: Done): string[] {
+export function traceSection(
+  terminal: Terminal,
+  trace: TraceReader,
+  done: RunDoneReport,
+): string[] {
   const { checks, error } = done.result
   const failed = checks.find((check) => isViolated(check) && (check.witness?.event ?? 0) > 0)
   const witness = failed?.witness?.event ?? error?.event ?? 0
   const { rows, centre } = excerpt(trace, witness, traceLines)
   if (rows.length === 0) return []
   const width = laneWidthOf(trace)
-  const about = centre > 0 ? `around event ${grouped(centre)}` : 'from the first request on'
-  const head = `What happened, ${about} (${rows.length} of ${grouped(trace.count)} events)`
+  const about = centre > 0 ? `around event ${groupDigits(centre)}` : 'from the first request on'
+  const head = `What happened, ${about} (${rows.length} of ${groupDigits(trace.count)} events)`
   const lines = ['', terminal.style('bold', head)]
   for (const row of rows) {
     const room = Math.max(20, terminal.width - width - 50)
@@ -70,7 +74,11 @@ export function traceSection(terminal: Terminal, trace: TraceReader, done: Done)
 }
 
 /** Every check with its verdict and what shows it. */
-export function checksSection(terminal: Terminal, trace: TraceReader, done: Done): string[] {
+export function checksSection(
+  terminal: Terminal,
+  trace: TraceReader,
+  done: RunDoneReport,
+): string[] {
   const { checks } = done.result
   if (checks.length === 0) return []
   const lines = ['', terminal.style('bold', 'Checks')]
@@ -80,12 +88,12 @@ export function checksSection(terminal: Terminal, trace: TraceReader, done: Done
     if (witness === null || (check.held && check.kind !== 'sometimes')) continue
     const at = check.judged && witness.event > 0 && witness.event <= trace.count
     const where = at
-      ? `event ${grouped(witness.event)}, ${timeText(trace.time(witness.event))} s`
+      ? `event ${groupDigits(witness.event)}, ${formatTime(trace.time(witness.event))} s`
       : ''
-    const times = count > 1 ? `the first of ${grouped(count)}` : ''
+    const times = count > 1 ? `the first of ${groupDigits(count)}` : ''
     const known = [where, times].filter((part) => part !== '').join(', ')
     const text = known === '' ? witness.because : `${witness.because} (${known})`
-    for (const line of wrapped(text, terminal.width - nameColumn)) {
+    for (const line of wrapText(text, terminal.width - nameColumn)) {
       lines.push(`${' '.repeat(nameColumn)}${terminal.style('dim', line)}`)
     }
   }
@@ -106,7 +114,7 @@ export function verdict(terminal: Terminal, check: CheckResult): string {
 }
 
 /** Percentiles of everything that was timed. */
-export function latencySection(terminal: Terminal, done: Done): string[] {
+export function latencySection(terminal: Terminal, done: RunDoneReport): string[] {
   const timed = Object.entries(done.result.metrics).filter(([, total]) => total.p50 !== undefined)
   if (timed.length === 0) return []
   const shown = timed.slice(0, latencyRows)
@@ -124,25 +132,25 @@ export function latencySection(terminal: Terminal, done: Done): string[] {
 function latencyCells(name: string, total: MetricTotal): string[] {
   const { count, rate, p50, p95, p99, p999, max } = total
   const percentiles = [p50, p95, p99, p999, max].map((it) => (it === undefined ? '' : figure(it)))
-  return [`  ${name}`, grouped(count), figure(rate), ...percentiles]
+  return [`  ${name}`, groupDigits(count), figure(rate), ...percentiles]
 }
 
 /** Errors nobody caught: the run went on, its reader should know. */
-export function uncaughtSection(terminal: Terminal, { result }: Done): string[] {
+export function uncaughtSection(terminal: Terminal, { result }: RunDoneReport): string[] {
   const { uncaught } = result
   const head = uncaught.length === 1 ? 'An error' : `${uncaught.length} errors`
   return firstOf(terminal, `${head} nobody caught`, uncaught.map(problemLine))
 }
 
 /** Faults without effect: that nothing broke says nothing of them. */
-export function idleSection(terminal: Terminal, { result }: Done): string[] {
+export function idleSection(terminal: Terminal, { result }: RunDoneReport): string[] {
   const { idleFaults } = result
   const head = idleFaults.length === 1 ? 'A fault' : `${idleFaults.length} faults`
   return firstOf(terminal, `${head} for which there was no occasion`, idleFaults.map(faultText))
 }
 
 /** What is no fault, and would be otherwise on real servers. */
-export function remarksSection(terminal: Terminal, { result }: Done): string[] {
+export function remarksSection(terminal: Terminal, { result }: RunDoneReport): string[] {
   const lines = result.remarks.map(({ file, line, message }) => `${file}:${line}: ${message}`)
   return firstOf(terminal, 'Good to know', lines)
 }
@@ -160,14 +168,14 @@ function firstOf(terminal: Terminal, head: string, lines: readonly string[]): st
 }
 
 /** How long it was, what it is known by, and how to have it again. */
-export function footer(terminal: Terminal, done: Done, command: string): string[] {
+export function footer(terminal: Terminal, done: RunDoneReport, command: string): string[] {
   const { fingerprint, virtualMs, wallMs, events, truncated, host } = done.result
   const cut = truncated ? ', cut short' : ''
   const isMeasured = host === 'threads'
   const time = isMeasured
     ? `${span(virtualMs)} measured on this machine, not to be repeated exactly`
     : `${span(virtualMs)} of virtual time in ${span(wallMs)}`
-  const size = `${time}, ${grouped(events)} events${cut}`
+  const size = `${time}, ${groupDigits(events)} events${cut}`
   return [
     '',
     terminal.style('dim', size),

@@ -1,5 +1,5 @@
 /** A finished run, kept as a file that anybody can replay. */
-import type { Done, RunSpec } from '../../../app/protocol/run.ts'
+import type { RunDoneReport, RunSpec } from '../../../app/protocol/run.ts'
 import { replayOf, writeReplay } from '../../../app/replay/replay.ts'
 import { packedRows } from '../../../app/replay/rows-codec.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
@@ -10,7 +10,7 @@ export async function saveReplay(
   file: string,
   spec: RunSpec,
   trace: TraceReader,
-  { result, batches }: Done,
+  { result, batches }: RunDoneReport,
 ): Promise<string> {
   const replay = replayOf(spec, { ...result, batches })
   if (typeof replay === 'string') return `${file} was not written: ${replay}`

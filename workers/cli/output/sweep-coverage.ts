@@ -6,8 +6,8 @@ import type {
   SweepResult,
 } from '../../../app/protocol/sweep.ts'
 import { groupBy } from '../../../app/sweep/sampling.ts'
-import { counted } from '../../../app/trace/text/format-value.ts'
-import { grouped, table, wrapped } from './table.ts'
+import { pluralize } from '../../../app/trace/text/format-value.ts'
+import { groupDigits, table, wrapText } from './table.ts'
 
 const reasons: Readonly<Record<SkipReason, string>> = {
   'not-selected': 'excluded by --services',
@@ -26,7 +26,7 @@ export function coverageLines(mode: SweepMode, result: SweepResult, width: numbe
   if (coverage === undefined) return []
   if (schedules === 0 && error !== null && error.code !== 'stopped') return []
   const indent = (sentence: string): string[] =>
-    wrapped(sentence, width - 4).map((line, index) => `${index === 0 ? '  ' : '    '}${line}`)
+    wrapText(sentence, width - 4).map((line, index) => `${index === 0 ? '  ' : '    '}${line}`)
   return [
     '',
     'Tried',
@@ -40,7 +40,7 @@ export function coverageLines(mode: SweepMode, result: SweepResult, width: numbe
 function describeTried(mode: SweepMode, coverage: SweepCoverage): string[] {
   const { seeds, faultKinds, faultsPerRun, scenarioFaults } = coverage
   const lines = [
-    `Seeds: ${grouped(seeds.tried)} of ${grouped(seeds.requested)}, starting at ${seeds.first}.`,
+    `Seeds: ${groupDigits(seeds.tried)} of ${groupDigits(seeds.requested)}, starting at ${seeds.first}.`,
   ]
   if (mode === 'comparisons') lines.push('The runs that the comparisons of the lab name.')
   if (scenarioFaults) lines.push("The scenario's own faults, if it has any.")
@@ -56,8 +56,8 @@ function targetTable({ targets, faultsPerRun }: SweepCoverage): string[] {
     .map(({ target, runs, points }) => [
       `    ${target}`,
       points === null || faultsPerRun > 1
-        ? counted(runs, 'run')
-        : `${grouped(runs)} of ${counted(points, 'point')}`,
+        ? pluralize(runs, 'run')
+        : `${groupDigits(runs)} of ${pluralize(points, 'point')}`,
     ])
   return rows.length === 0 ? [] : table(rows)
 }
@@ -73,14 +73,14 @@ function describeNotTried(coverage: SweepCoverage, isSample: boolean): string[] 
   if (skippedByLimit === null) {
     if (isSample) lines.push('Other combinations of faults: the runs are a sample.')
   } else if (skippedByLimit > 0) {
-    lines.push(`${counted(skippedByLimit, 'schedule')}: ${reasons.limit}.`)
+    lines.push(`${pluralize(skippedByLimit, 'schedule')}: ${reasons.limit}.`)
   }
   if (skippedByStop === null) lines.push(`The remaining schedules: ${reasons.stopped}.`)
   else if (skippedByStop > 0) {
-    lines.push(`${counted(skippedByStop, 'planned schedule')}: ${reasons.stopped}.`)
+    lines.push(`${pluralize(skippedByStop, 'planned schedule')}: ${reasons.stopped}.`)
   }
   if (coverage.faultsPerRun > 0 && seeds.tried < seeds.requested) {
-    lines.push(`${counted(seeds.requested - seeds.tried, 'seed')}: not reached.`)
+    lines.push(`${pluralize(seeds.requested - seeds.tried, 'seed')}: not reached.`)
   }
   if (!coverage.scenarioFaults) lines.push("The scenario's own faults.")
   if (faultKinds.notTried.length > 0) {

@@ -5,11 +5,11 @@ export function figure(value: number): string {
   if (!Number.isFinite(value)) return '–'
   const size = Math.abs(value)
   const digits = size >= 100 || Number.isInteger(value) ? 0 : size >= 10 ? 1 : size >= 1 ? 2 : 3
-  return grouped(value.toFixed(digits))
+  return groupDigits(value.toFixed(digits))
 }
 
 /** Thousands set apart, in a number as text. */
-export function grouped(value: number | string): string {
+export function groupDigits(value: number | string): string {
   const [whole, part] = String(value).split('.') as [string, string?]
   const spaced = whole.replace(/\B(?=(\d{3})+$)/g, ',')
   return part === undefined ? spaced : `${spaced}.${part}`
@@ -35,7 +35,7 @@ export function table(rows: readonly (readonly string[])[], gap = '   '): string
 }
 
 /** Breaks a text into lines of at most `width` characters, at spaces. */
-export function wrapped(text: string, width: number): string[] {
+export function wrapText(text: string, width: number): string[] {
   const lines: string[] = []
   let line = ''
   for (const word of text.split(/\s+/)) {

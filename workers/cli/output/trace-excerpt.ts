@@ -1,37 +1,37 @@
 /** Chooses the rows of a trace that a person wants to see first. */
-import { Kind } from '../../../app/trace/format.ts'
+import { EventKind } from '../../../app/trace/format.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
 
 /** What changes the world: shown whenever it falls within the excerpt. */
 const notable = new Set<number>([
-  Kind.crash,
-  Kind.restart,
-  Kind.launch,
-  Kind.drain,
-  Kind.stop,
-  Kind.drop,
-  Kind.duplicate,
-  Kind.delay,
-  Kind.partition,
-  Kind.heal,
-  Kind.pause,
-  Kind.unpause,
-  Kind.slow,
-  Kind.unslow,
-  Kind.disconnect,
-  Kind.connect,
-  Kind.uncaught,
-  Kind.limit,
-  Kind.deadLetter,
+  EventKind.crash,
+  EventKind.restart,
+  EventKind.launch,
+  EventKind.drain,
+  EventKind.stop,
+  EventKind.drop,
+  EventKind.duplicate,
+  EventKind.delay,
+  EventKind.partition,
+  EventKind.heal,
+  EventKind.pause,
+  EventKind.unpause,
+  EventKind.slow,
+  EventKind.unslow,
+  EventKind.disconnect,
+  EventKind.connect,
+  EventKind.uncaught,
+  EventKind.limit,
+  EventKind.deadLetter,
 ])
 /** What another row has already said, or will. */
 const echoes = new Set<number>([
-  Kind.execute,
-  Kind.confirm,
-  Kind.wake,
-  Kind.worked,
-  Kind.timer,
-  Kind.fire,
+  EventKind.execute,
+  EventKind.confirm,
+  EventKind.wake,
+  EventKind.worked,
+  EventKind.timer,
+  EventKind.fire,
 ])
 
 /** Neighbours shown on each side of a witness whose own story is short. */
@@ -63,14 +63,14 @@ function firstFault(trace: TraceReader): number {
 function isShown(trace: TraceReader, row: number): boolean {
   const kind = trace.kind(row)
   // An answer without rows says only that the statement is done; a transaction shows at its end.
-  if (kind === Kind.rows) return Array.isArray(trace.payload(row))
-  if (kind === Kind.query) return trace.name(row) !== 'begin'
+  if (kind === EventKind.rows) return Array.isArray(trace.payload(row))
+  if (kind === EventKind.query) return trace.name(row) !== 'begin'
   return !echoes.has(kind)
 }
 
 /** Rows of the witness's request, what befell the world meanwhile, and the nearest neighbours. */
 function aroundRows(trace: TraceReader, witness: number): number[] {
-  const request = trace.request(witness) || (trace.kind(witness) <= Kind.arrive ? witness : 0)
+  const request = trace.request(witness) || (trace.kind(witness) <= EventKind.arrive ? witness : 0)
   const isOfRequest = (row: number) =>
     request > 0 && (trace.request(row) === request || row === request)
   const near = new Set([

@@ -1,7 +1,7 @@
 /** The actor over a real Postgres: turns, transactions, crashes, what things cost. */
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import type { ActorState } from '../../../app/postgres/embedded/actor.ts'
-import { Session } from '../../../app/postgres/job.ts'
+import { DbSession } from '../../../app/postgres/job.ts'
 import { bootPostgres, type Database } from './database.ts'
 import { testImage } from './test-fixtures.ts'
 import { Timeline } from './test-scheduler.ts'
@@ -9,8 +9,8 @@ import { Timeline } from './test-scheduler.ts'
 let database: Database
 let time: Timeline
 let state: ActorState
-let one: Session
-let two: Session
+let one: DbSession
+let two: DbSession
 
 beforeAll(async () => {
   database = await bootPostgres(await testImage())
@@ -22,8 +22,8 @@ beforeAll(async () => {
 })
 beforeEach(() => {
   time.restart(database, state)
-  one = new Session('order', 'order#1')
-  two = new Session('order', 'order#2')
+  one = new DbSession('order', 'order#1')
+  two = new DbSession('order', 'order#2')
 })
 afterAll(() => database.close())
 

@@ -1,7 +1,7 @@
 /** Which statements pay for a commit, and what VACUUM does. */
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import type { ActorState } from '../../../app/postgres/embedded/actor.ts'
-import { Session } from '../../../app/postgres/job.ts'
+import { DbSession } from '../../../app/postgres/job.ts'
 import { bootPostgres, type Database } from './database.ts'
 import { testImage } from './test-fixtures.ts'
 import { Timeline } from './test-scheduler.ts'
@@ -16,7 +16,7 @@ const migration = `
 let database: Database
 let time: Timeline
 let state: ActorState
-let session: Session
+let session: DbSession
 
 beforeAll(async () => {
   database = await bootPostgres(await testImage())
@@ -25,7 +25,7 @@ beforeAll(async () => {
 })
 beforeEach(() => {
   time.restart(database, state)
-  session = new Session('order', 'order#1')
+  session = new DbSession('order', 'order#1')
 })
 afterAll(() => database.close())
 
@@ -61,7 +61,7 @@ test.each([
 
 test('a read does not pay for the catalog changes of a session switch', () => {
   time.ask(session, 'create temp table mine (v int)')
-  const read = time.send(10, new Session('order', 'order#2'), 'select count(*) from t')
+  const read = time.send(10, new DbSession('order', 'order#2'), 'select count(*) from t')
   time.run()
   expect(read.costUs).toBe(0)
 })

@@ -5,7 +5,7 @@
 
 import { Wire } from '../../../app/postgres/wire/message-writer.ts'
 import { Answer } from '../../../app/postgres/wire/response-parser.ts'
-import { Surroundings } from './deterministic-env.ts'
+import { DeterministicEnv } from './deterministic-env.ts'
 import { unpackExtension } from './extensions.ts'
 import { copyOnWrite } from './file-tracking.ts'
 import { thaw } from './image-format.ts'
@@ -34,12 +34,12 @@ interface Moment {
 
 /** Makes a database out of an image, which `buildImage` has made. */
 export async function bootPostgres(image: Uint8Array): Promise<Database> {
-  const outside = new Surroundings()
+  const outside = new DeterministicEnv()
   return new Database(image, await bareInstance(outside), outside)
 }
 
 /** Databases share what they have in common with the image, memory and files. */
-function thawed(image: Uint8Array, bare: Instance, outside: Surroundings): States {
+function thawed(image: Uint8Array, bare: Instance, outside: DeterministicEnv): States {
   const states = new States(bare.module, bare.breakAt, thaw(image, bare, outside))
   // Last, so that it comes first: states must not take the image's bytes for changed.
   copyOnWrite(bare.module, image.buffer)
@@ -50,7 +50,7 @@ function thawed(image: Uint8Array, bare: Instance, outside: Surroundings): State
 export class Database {
   readonly port: PglitePort
   readonly #image: Uint8Array
-  readonly #outside: Surroundings
+  readonly #outside: DeterministicEnv
   #instance: Instance | null
   #states: States
   /** As it is in the image, to begin with another lab. */
@@ -61,7 +61,7 @@ export class Database {
   #chance = 0
   #steps: Step[] = []
 
-  constructor(image: Uint8Array, bare: Instance, outside: Surroundings) {
+  constructor(image: Uint8Array, bare: Instance, outside: DeterministicEnv) {
     this.#image = image
     this.#outside = outside
     this.#instance = bare

@@ -19,7 +19,7 @@ const countingFromMs = 1e9
 const bootSeed = 1
 
 /** Clock and random bytes of one database. */
-export class Surroundings {
+export class DeterministicEnv {
   /** µs let pass since {@link setClock} by readings beyond {@link freeReadings}. */
   waitedUs = 0
   /** Handles of the libraries loaded so far: what a snapshot of the memory cannot take back. */
@@ -95,7 +95,7 @@ export class Surroundings {
 }
 
 /** Replaces the imports through which the module would reach the machine's clock and randomness. */
-export function replaceImports(imports: WasmImports, outside: Surroundings): void {
+export function replaceImports(imports: WasmImports, outside: DeterministicEnv): void {
   const memory = imports.env!.memory as { buffer: ArrayBuffer }
   const load = imports.env!._dlopen_js as (handle: number) => number
   const replaced: Record<string, (...values: never[]) => unknown> = {
@@ -128,7 +128,7 @@ export function replaceImports(imports: WasmImports, outside: Surroundings): voi
 }
 
 /** Random devices and file times, before Postgres starts. */
-export function replaceDevices(module: PostgresModule, outside: Surroundings): void {
+export function replaceDevices(module: PostgresModule, outside: DeterministicEnv): void {
   const { FS, MEMFS } = module
   for (const path of ['/dev/random', '/dev/urandom']) {
     const device = FS.devices[FS.lookupPath(path).node.rdev]!

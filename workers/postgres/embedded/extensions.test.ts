@@ -6,13 +6,13 @@ import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { ActorState } from '../../../app/postgres/embedded/actor.ts'
 import { bundlesIn, extensionBundles } from '../../../app/postgres/embedded/extensions.ts'
-import { Session } from '../../../app/postgres/job.ts'
+import { DbSession } from '../../../app/postgres/job.ts'
 import { allowExtensionsSql } from '../../../app/postgres/sql/roles.ts'
 import { bootPostgres, type Database } from './database.ts'
 import { stateHash, testImage } from './test-fixtures.ts'
 import { Timeline } from './test-scheduler.ts'
 
-const one = new Session('order', 'order')
+const one = new DbSession('order', 'order')
 const used = ['citext', 'pg_trgm', 'pgcrypto', 'uuid-ossp']
 const migration = used.map((name) => `create extension "${name}";`).join('')
 let database: Database
@@ -97,7 +97,7 @@ test('extensions: services that share a database share them', async () => {
   const timeline = new Timeline(made, { isShared: true, services: ['order', 'stock'] })
   timeline.actor.admit()
   timeline.actor.connection.ask(allowExtensionsSql)
-  const stock = new Session('stock', 'stock')
+  const stock = new DbSession('stock', 'stock')
   for (const session of [one, stock]) {
     expect(timeline.ask(session, 'create extension if not exists citext')).toEqual([])
     expect(timeline.ask(session, 'create table names (name citext)')).toEqual([])

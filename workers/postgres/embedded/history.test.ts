@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import type { ActorState } from '../../../app/postgres/embedded/actor.ts'
-import { Session } from '../../../app/postgres/job.ts'
+import { DbSession } from '../../../app/postgres/job.ts'
 import { bootPostgres, type Database } from './database.ts'
 import { testImage } from './test-fixtures.ts'
 import { Timeline } from './test-scheduler.ts'
@@ -17,7 +17,7 @@ let database: Database
 let quiet: Timeline
 let telling: Timeline
 let state: ActorState
-let one: Session
+let one: DbSession
 
 beforeAll(async () => {
   database = await bootPostgres(await testImage())
@@ -27,7 +27,7 @@ beforeAll(async () => {
 })
 beforeEach(() => {
   telling.restart(database, state)
-  one = new Session('order', 'order')
+  one = new DbSession('order', 'order')
 })
 afterAll(() => database.close())
 
@@ -129,7 +129,7 @@ test('history: a crash takes back what was not committed', () => {
   ])
   telling.crash(3, one)
   telling.run()
-  telling.ask(new Session('order', 'order#2'), 'delete from parts where id = 1')
+  telling.ask(new DbSession('order', 'order#2'), 'delete from parts where id = 1')
   expect(shown()).toEqual(['parts delete 1|1|null → ·'])
 })
 
@@ -227,7 +227,7 @@ const program = [
  */
 function heard(time: Timeline, seed: number) {
   time.restart(database, state, seed)
-  const session = new Session('order', 'order')
+  const session = new DbSession('order', 'order')
   const answers: string[] = []
   const { port } = database
   const { exec } = port

@@ -5,7 +5,7 @@
  * The file: length of the head, the head as JSON, chunks of memory that hold anything, files.
  */
 
-import type { Surroundings } from './deterministic-env.ts'
+import type { DeterministicEnv } from './deterministic-env.ts'
 import { allNodes } from './file-tracking.ts'
 import { constantsEnd, stackFloor } from './memory-layout.ts'
 import { chunkBytes, holds, isEmpty, zeros } from './memory-snapshot.ts'
@@ -51,7 +51,7 @@ const usedBytes = ({ module, breakAt }: Instance): number =>
 const chunksOf = (bytes: number): number => Math.ceil(bytes / chunkBytes)
 
 /** Everything there is, between two statements. */
-export function freeze(started: Started, outside: Surroundings): Uint8Array {
+export function freeze(started: Started, outside: DeterministicEnv): Uint8Array {
   const { module, firstFile } = started
   const { FS, HEAPU8 } = module
   const memoryBytes = usedBytes(started)
@@ -105,7 +105,7 @@ function* below(files: FileSystem, folder: FileNode): Generator<FileNode> {
  * Has a bare instance be the Postgres that was frozen. Answers its memory in chunks. They lie in
  * the bytes given, and so do its files: see `copyOnWrite`.
  */
-export function thaw(frozen: Uint8Array, instance: Instance, outside: Surroundings): Buffer[] {
+export function thaw(frozen: Uint8Array, instance: Instance, outside: DeterministicEnv): Buffer[] {
   const bytes = Buffer.from(frozen.buffer, frozen.byteOffset, frozen.length)
   const textEnd = lengthBytes + bytes.readUInt32LE()
   const head = JSON.parse(bytes.toString('utf8', lengthBytes, textEnd)) as Head

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { createRequire } from 'node:module'
 import { expect, test } from 'vitest'
 import { bootPostgres } from './database.ts'
-import { Surroundings } from './deterministic-env.ts'
+import { DeterministicEnv } from './deterministic-env.ts'
 import { startReady } from './image.ts'
 import { freeze } from './image-format.ts'
 import { wasm } from './pglite-types.ts'
@@ -17,7 +17,7 @@ test('image: the same bytes whenever and wherever it is built, and this process 
   const other = await testImage()
   const { TZ } = process.env
   process.env.TZ = 'Asia/Tokyo'
-  const outside = new Surroundings()
+  const outside = new DeterministicEnv()
   const started = await startReady(outside)
   process.env.TZ = TZ
   const image = freeze(started, outside)

@@ -7,7 +7,7 @@ import { createRequire } from 'node:module'
 import { installedSql } from '../../../app/postgres/sql/bootstrap-sql.ts'
 import { Wire } from '../../../app/postgres/wire/message-writer.ts'
 import { runEpochMs } from '../../../app/protocol/run-epoch.ts'
-import { replaceImports, Surroundings } from './deterministic-env.ts'
+import { DeterministicEnv, replaceImports } from './deterministic-env.ts'
 import { freeze } from './image-format.ts'
 import { type Started, startPostgres } from './pglite-module.ts'
 import { type WasmImports, wasm } from './pglite-types.ts'
@@ -34,12 +34,12 @@ const english = `
 
 /** Builds the image; takes a few seconds. While its first half runs, this process has no clock. */
 export async function buildImage(): Promise<Uint8Array> {
-  const outside = new Surroundings()
+  const outside = new DeterministicEnv()
   return freeze(await startReady(outside), outside)
 }
 
 /** Starts the Postgres that the image holds. */
-export async function startReady(outside: Surroundings): Promise<Started> {
+export async function startReady(outside: DeterministicEnv): Promise<Started> {
   const started = await startPostgres(await buildFolder(), outside)
   const port = new PglitePort(started.module, outside)
   // A library loaded after a snapshot would be half forgotten by restoring it.
@@ -54,7 +54,7 @@ export async function startReady(outside: Surroundings): Promise<Started> {
 /** The data folder, as a tar. */
 async function buildFolder(): Promise<Uint8Array> {
   const first = await withoutOutside(initialise)
-  const { pg } = await startPostgres(first, new Surroundings())
+  const { pg } = await startPostgres(first, new DeterministicEnv())
   await pg.exec(english)
   for (const statement of slimming) await pg.exec(statement)
   await pg.exec(installedSql)
@@ -78,7 +78,7 @@ async function dump(pg: { dumpDataDir(how: 'none'): Promise<Blob> }): Promise<Ui
  * instance of its own, which an extension cannot reach as `startPostgres` does.
  */
 async function withoutOutside<T>(work: () => Promise<T>): Promise<T> {
-  const outside = new Surroundings()
+  const outside = new DeterministicEnv()
   const crypto = createRequire(import.meta.url)('node:crypto') as {
     randomFillSync(bytes: Uint8Array): Uint8Array
   }

@@ -1,7 +1,7 @@
 /** The table lists that are cached with a snapshot give the same results as new lists. */
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import type { ActorState } from '../../../app/postgres/embedded/actor.ts'
-import { Session } from '../../../app/postgres/job.ts'
+import { DbSession } from '../../../app/postgres/job.ts'
 import { copyEnded, type Listed, listForCopies } from '../copy-tables.ts'
 import { bootPostgres, type Database } from './database.ts'
 import { testImage } from './test-fixtures.ts'
@@ -10,7 +10,7 @@ import { Timeline } from './test-scheduler.ts'
 const migration = `create table orders (id int primary key, item text);
   create table notes (text text); insert into notes values ('first')`
 const owners = { services: ['order'], isShared: false }
-const session = new Session('order', 'order')
+const session = new DbSession('order', 'order')
 
 let database: Database
 let time: Timeline

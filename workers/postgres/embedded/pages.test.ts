@@ -1,7 +1,7 @@
 /** What statements cost by the pages they touch, as Postgres counts them. */
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import type { ActorState } from '../../../app/postgres/embedded/actor.ts'
-import { Session } from '../../../app/postgres/job.ts'
+import { DbSession } from '../../../app/postgres/job.ts'
 import { bootPostgres, type Database } from './database.ts'
 import { testImage } from './test-fixtures.ts'
 import { Timeline } from './test-scheduler.ts'
@@ -14,7 +14,7 @@ const tables = `
 
 let database: Database
 let state: ActorState
-let order: Session
+let order: DbSession
 
 /** With changed rows told or not, as in a run that is shown and in one of many. */
 const timelines = new Map<boolean, Timeline>()
@@ -27,7 +27,7 @@ beforeAll(async () => {
   state = timelines.get(false)!.prepared(database, { order: tables })
 })
 beforeEach(() => {
-  order = new Session('order', 'order')
+  order = new DbSession('order', 'order')
 })
 afterAll(() => database.close())
 
@@ -117,7 +117,7 @@ test('pages: a transaction can be set before its first query, and pays for each 
 
 test('pages: who waits behind a long reading pays with time', () => {
   const time = begun()
-  const till = new Session('order', 'order#2')
+  const till = new DbSession('order', 'order#2')
   time.send(1, order, 'select sum(amount) from orders')
   const behind = time.send(2, till, 'select amount from orders where id = 7')
   time.run()

@@ -5,7 +5,7 @@ import path from 'node:path'
 import type { PGlite } from '@electric-sql/pglite'
 import { compileSparingly } from '../../v8-flags.ts'
 import { unpack } from './data-directory.ts'
-import { replaceDevices, replaceImports, type Surroundings } from './deterministic-env.ts'
+import { type DeterministicEnv, replaceDevices, replaceImports } from './deterministic-env.ts'
 import { filePutter, growByDoubling, missQuickly } from './file-tracking.ts'
 import {
   type PostgresModule,
@@ -108,11 +108,14 @@ export interface Started extends Instance {
 const dataFolder = '/pglite/data'
 
 /** An instance with Postgres' own files, in which nothing has run yet. */
-export const bareInstance = (outside: Surroundings): Promise<Instance> =>
+export const bareInstance = (outside: DeterministicEnv): Promise<Instance> =>
   create(outside, { noInitDb: true }, () => {})
 
 /** Starts Postgres over a data folder (a tar) within the given surroundings. */
-export async function startPostgres(folder: Uint8Array, outside: Surroundings): Promise<Started> {
+export async function startPostgres(
+  folder: Uint8Array,
+  outside: DeterministicEnv,
+): Promise<Started> {
   const { PGlite } = await import('@electric-sql/pglite')
   const startParams = [...PGlite.defaultStartParams, ...settings.flatMap((one) => ['-c', one])]
   let firstFile = 0
@@ -125,7 +128,7 @@ export async function startPostgres(folder: Uint8Array, outside: Surroundings): 
 
 /** `begin` is called when Postgres' own files are there and it has not looked at them. */
 async function create(
-  outside: Surroundings,
+  outside: DeterministicEnv,
   options: { readonly noInitDb?: boolean; readonly startParams?: string[] },
   begin: (module: PostgresModule) => void,
 ): Promise<Instance & { readonly pg: PGlite }> {

@@ -3,7 +3,7 @@
  */
 import type { PostgresPort } from '../../../app/postgres/wire/port.ts'
 import { Buffers } from './buffers.ts'
-import type { Surroundings } from './deterministic-env.ts'
+import type { DeterministicEnv } from './deterministic-env.ts'
 import { catalogueMessages, nextTransactionId } from './memory-layout.ts'
 import type { PostgresModule } from './pglite-types.ts'
 
@@ -22,14 +22,14 @@ export class PglitePort extends Buffers implements PostgresPort {
   watch: ((timeUs: number, bytes: Uint8Array, isTimed: boolean) => void) | null = null
   /** Given by whoever keeps the state that runs begin with. */
   rewind: (timeUs: number) => boolean = () => false
-  readonly outside: Surroundings
+  readonly outside: DeterministicEnv
   #module: PostgresModule | null = null
   #isTimed = false
   #length = 0
   #read = 0
   #written = 0
 
-  constructor(module: PostgresModule, outside: Surroundings) {
+  constructor(module: PostgresModule, outside: DeterministicEnv) {
     super(firstBytes, firstBytes)
     this.outside = outside
     this.attach(module)

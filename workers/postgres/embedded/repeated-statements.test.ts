@@ -1,7 +1,7 @@
 /** A statement that is sent again is evaluated again, as it is when `pg` sends it. */
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import type { ActorState } from '../../../app/postgres/embedded/actor.ts'
-import { Session } from '../../../app/postgres/job.ts'
+import { DbSession } from '../../../app/postgres/job.ts'
 import { bootPostgres, type Database } from './database.ts'
 import { testImage } from './test-fixtures.ts'
 import { Timeline } from './test-scheduler.ts'
@@ -12,7 +12,7 @@ const migration = `create table orders (id int primary key, item text not null d
 let database: Database
 let time: Timeline
 let state: ActorState
-let session: Session
+let session: DbSession
 
 beforeAll(async () => {
   database = await bootPostgres(await testImage())
@@ -21,7 +21,7 @@ beforeAll(async () => {
 })
 beforeEach(() => {
   time.restart(database, state)
-  session = new Session('order', 'order#1')
+  session = new DbSession('order', 'order#1')
 })
 afterAll(() => database.close())
 

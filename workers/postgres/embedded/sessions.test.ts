@@ -1,7 +1,7 @@
 /** One connection, several sessions: each has its own settings, tables and locks, until it ends. */
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import type { ActorState } from '../../../app/postgres/embedded/actor.ts'
-import { Session } from '../../../app/postgres/job.ts'
+import { DbSession } from '../../../app/postgres/job.ts'
 import { bootPostgres, type Database } from './database.ts'
 import { testImage } from './test-fixtures.ts'
 import { Timeline } from './test-scheduler.ts'
@@ -9,8 +9,8 @@ import { Timeline } from './test-scheduler.ts'
 let database: Database
 let time: Timeline
 let state: ActorState
-let one: Session
-let two: Session
+let one: DbSession
+let two: DbSession
 
 beforeAll(async () => {
   database = await bootPostgres(await testImage())
@@ -19,12 +19,12 @@ beforeAll(async () => {
 })
 beforeEach(() => {
   time.restart(database, state)
-  one = new Session('order', 'order#1')
-  two = new Session('order', 'order#2')
+  one = new DbSession('order', 'order#1')
+  two = new DbSession('order', 'order#2')
 })
 afterAll(() => database.close())
 
-const die = (session: Session) => {
+const die = (session: DbSession) => {
   time.crash(time.nowUs() / 1000, session)
   time.run()
 }
@@ -42,7 +42,7 @@ test('sessions: settings are known to their session only, however they are made'
   expect(time.ask(one, read)).toEqual([{ me: 'one', zone: 'Asia/Kolkata', memory: '1MB' }])
   expect(time.ask(two, read)).toEqual([{ me: 'two', zone: 'UTC', memory: '4MB' }])
   die(one)
-  const again = new Session('order', 'order#1')
+  const again = new DbSession('order', 'order#1')
   // A setting of one's own that was never made is an empty text here.
   expect(time.ask(again, read)).toEqual([{ me: '', zone: 'UTC', memory: '4MB' }])
 })
@@ -64,10 +64,10 @@ test('sessions: temporary tables of one name are two, hide a real one, and go wi
   }
   expect(time.ask(one, 'select * from seen')).toEqual([{ id: 1, who: 'order#1' }])
   expect(time.ask(two, 'select * from seen')).toEqual([{ id: 1, who: 'order#2' }])
-  const third = new Session('order', 'order#3')
+  const third = new DbSession('order', 'order#3')
   expect(time.ask(third, 'select * from seen')).toEqual([])
   die(one)
-  const again = new Session('order', 'order#1')
+  const again = new DbSession('order', 'order#1')
   expect(time.ask(again, create)).toEqual([])
   expect(time.ask(again, 'select * from seen')).toEqual([])
   expect(time.ask(two, 'select count(*)::int as n from seen')).toEqual([{ n: 1 }])
@@ -113,7 +113,7 @@ describe('sessions: advisory locks', () => {
   test('the leader dies: who waits has it, and nobody was kept from working', () => {
     time.send(0, one, 'select pg_advisory_lock(1)')
     const second = time.send(1, two, 'select pg_advisory_lock(1)')
-    const third = time.send(2, new Session('order', 'order#3'), 'select pg_advisory_lock(1)')
+    const third = time.send(2, new DbSession('order', 'order#3'), 'select pg_advisory_lock(1)')
     time.send(5, two, 'insert into seen values (1)')
     time.crash(10, one)
     time.crash(20, two)
@@ -169,9 +169,9 @@ test('sessions: what a migration left in its session is the first instance’s',
   const prepared = timeline.prepared(other, { order: migration })
   for (let run = 0; run < 2; run++) {
     timeline.restart(other, prepared)
-    const session = new Session('order', 'order#1')
+    const session = new DbSession('order', 'order#1')
     expect(timeline.ask(session, "select current_setting('app.me') as me from mine")).toEqual([])
-    expect(timeline.ask(new Session('order', 'order#2'), 'select * from mine')).toMatch(/^42P01/)
+    expect(timeline.ask(new DbSession('order', 'order#2'), 'select * from mine')).toMatch(/^42P01/)
     expect(timeline.ask(session, "select current_setting('app.me') as me")).toEqual([
       { me: 'first' },
     ])

@@ -4,7 +4,7 @@
 import fc from 'fast-check'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import type { ActorState } from '../../../app/postgres/embedded/actor.ts'
-import { Session } from '../../../app/postgres/job.ts'
+import { DbSession } from '../../../app/postgres/job.ts'
 import { bootPostgres, type Database } from './database.ts'
 import { testImage } from './test-fixtures.ts'
 import { Timeline } from './test-scheduler.ts'
@@ -12,8 +12,8 @@ import { Timeline } from './test-scheduler.ts'
 let database: Database
 let time: Timeline
 let state: ActorState
-let order: Session
-let stock: Session
+let order: DbSession
+let stock: DbSession
 
 beforeAll(async () => {
   database = await bootPostgres(await testImage())
@@ -34,8 +34,8 @@ beforeAll(async () => {
 })
 beforeEach(() => {
   time.restart(database, state)
-  order = new Session('order', 'order')
-  stock = new Session('stock', 'stock')
+  order = new DbSession('order', 'order')
+  stock = new DbSession('stock', 'stock')
 })
 afterAll(() => database.close())
 
@@ -108,7 +108,7 @@ test('shared: any mixture of failures, transactions and settings keeps services 
     fc.property(fc.array(step, { minLength: 2, maxLength: 8 }), (steps) => {
       time.restart(database, state)
       for (const [i, { isOrder, ending, statements }] of steps.entries()) {
-        const session = new Session(isOrder ? 'order' : 'stock', `${i}`)
+        const session = new DbSession(isOrder ? 'order' : 'stock', `${i}`)
         const atMs = 100 * i
         if (ending === 'none') {
           for (const [k, sql] of statements.entries()) time.send(atMs + 2 * k, session, sql)
@@ -118,7 +118,7 @@ test('shared: any mixture of failures, transactions and settings keeps services 
           time.transaction(session, i, [[atMs, 'begin'], ...inner, ...end])
           if (ending === 'crash') time.crash(atMs + 50, session)
         }
-        const other = new Session(isOrder ? 'stock' : 'order', `other of ${i}`)
+        const other = new DbSession(isOrder ? 'stock' : 'order', `other of ${i}`)
         const check = time.send(atMs + 90, other, whoami)
         time.run()
         expect(check.result?.rows).toEqual(as(other.service))

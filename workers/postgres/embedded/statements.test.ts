@@ -3,7 +3,7 @@
  */
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import type { ActorState } from '../../../app/postgres/embedded/actor.ts'
-import { Session } from '../../../app/postgres/job.ts'
+import { DbSession } from '../../../app/postgres/job.ts'
 import { bootPostgres, type Database } from './database.ts'
 import { testImage } from './test-fixtures.ts'
 import { Timeline } from './test-scheduler.ts'
@@ -11,8 +11,8 @@ import { Timeline } from './test-scheduler.ts'
 let database: Database
 let time: Timeline
 let state: ActorState
-let one: Session
-let two: Session
+let one: DbSession
+let two: DbSession
 
 beforeAll(async () => {
   database = await bootPostgres(await testImage())
@@ -24,8 +24,8 @@ beforeAll(async () => {
 })
 beforeEach(() => {
   time.restart(database, state)
-  one = new Session('order', 'order#1')
-  two = new Session('order', 'order#2')
+  one = new DbSession('order', 'order#1')
+  two = new DbSession('order', 'order#2')
 })
 afterAll(() => database.close())
 

@@ -7,9 +7,9 @@ import {
 import {
   type ActorHost,
   type Control,
+  DbSession,
   type HistoryRow,
   type Job,
-  Session,
   type TimeoutHost,
   Transaction,
 } from '../../../app/postgres/job.ts'
@@ -57,7 +57,7 @@ export class Timeline implements ActorHost<TestJob> {
   prepared(database: Database, migrations: Record<string, string>): ActorState {
     this.actor.admit()
     for (const [service, sql] of Object.entries(migrations)) {
-      const job = this.send(0, new Session(service, service), sql, [], { control: 'migrate' })
+      const job = this.send(0, new DbSession(service, service), sql, [], { control: 'migrate' })
       this.run()
       if (job.error !== null) throw new Error(job.error.message)
     }
@@ -83,7 +83,7 @@ export class Timeline implements ActorHost<TestJob> {
   /** Has a job arrive at a time in ms. */
   send(
     atMs: number,
-    session: Session,
+    session: DbSession,
     sql: string,
     params: unknown = [],
     more: { control?: Control; transaction?: Transaction; line?: number } = {},
@@ -111,7 +111,7 @@ export class Timeline implements ActorHost<TestJob> {
    * A transaction whose begin, statements and end arrive at times in ms; returns it and its jobs.
    */
   transaction(
-    session: Session,
+    session: DbSession,
     line: number,
     steps: readonly [atMs: number, sql: string, params?: unknown][],
   ): { transaction: Transaction; jobs: TestJob[] } {
@@ -129,7 +129,7 @@ export class Timeline implements ActorHost<TestJob> {
   }
 
   /** The session's instance dies; the database learns it at this time. */
-  crash(atMs: number, session: Session): void {
+  crash(atMs: number, session: DbSession): void {
     this.send(atMs, session, '', [], { control: 'gone' })
   }
 
@@ -146,7 +146,7 @@ export class Timeline implements ActorHost<TestJob> {
   }
 
   /** One statement alone, from now on: its rows, or its error's code and message. */
-  ask(session: Session, sql: string, params: unknown = []): unknown {
+  ask(session: DbSession, sql: string, params: unknown = []): unknown {
     const job = this.send(this.#nowUs / 1000, session, sql, params)
     this.run()
     return job.error === null ? job.result!.rows : `${job.error.code} ${job.error.message}`

@@ -1,7 +1,7 @@
 /** PostgreSQL's timeouts on the embedded database, in virtual time. */
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import type { ActorState } from '../../../app/postgres/embedded/actor.ts'
-import { Session } from '../../../app/postgres/job.ts'
+import { DbSession } from '../../../app/postgres/job.ts'
 import { warnings } from '../../../app/postgres/sql/sql-warnings.ts'
 import { formatTimeout, parseTimeoutMs } from '../../../app/postgres/timeouts.ts'
 import { bootPostgres, type Database } from './database.ts'
@@ -11,8 +11,8 @@ import { type TestJob, Timeline } from './test-scheduler.ts'
 let database: Database
 let time: Timeline
 let state: ActorState
-let one: Session
-let two: Session
+let one: DbSession
+let two: DbSession
 
 beforeAll(async () => {
   database = await bootPostgres(await testImage())
@@ -23,8 +23,8 @@ beforeAll(async () => {
 })
 beforeEach(() => {
   time.restart(database, state)
-  one = new Session('order', 'order#1')
-  two = new Session('order', 'order#2')
+  one = new DbSession('order', 'order#1')
+  two = new DbSession('order', 'order#2')
 })
 afterAll(() => database.close())
 

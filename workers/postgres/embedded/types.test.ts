@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { ActorState } from '../../../app/postgres/embedded/actor.ts'
-import { Session } from '../../../app/postgres/job.ts'
+import { DbSession } from '../../../app/postgres/job.ts'
 import { bootPostgres, type Database } from './database.ts'
 import { testImage } from './test-fixtures.ts'
 import { Timeline } from './test-scheduler.ts'
@@ -10,7 +10,7 @@ import { Timeline } from './test-scheduler.ts'
 let database: Database
 let time: Timeline
 let state: ActorState
-const session = new Session('order', 'order')
+const session = new DbSession('order', 'order')
 
 beforeAll(async () => {
   database = await bootPostgres(await testImage())

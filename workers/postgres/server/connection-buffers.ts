@@ -1,5 +1,5 @@
 /** One connection to a server, from the simulation's side. */
-import type { LinePort } from '../../../app/postgres/server/port.ts'
+import type { ConnectionPort } from '../../../app/postgres/server/port.ts'
 import { Buffers } from '../embedded/buffers.ts'
 
 const firstBytes = 1 << 14
@@ -13,7 +13,7 @@ export interface Connected {
 type Send = (bytes: Uint8Array, timeUs: number | null) => number
 
 /** A connection; `send` takes what `exec` is given. */
-export class LineBuffers extends Buffers implements LinePort {
+export class LineBuffers extends Buffers implements ConnectionPort {
   readonly waitedUs = 0
   connected: Connected
   /** How the server ended; null while it lives. */

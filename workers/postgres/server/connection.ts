@@ -38,7 +38,7 @@ const messageOf = (kind: string, text: string): Buffer => {
 }
 
 /** A connection that is sent one batch of messages at a time. */
-export class Line {
+export class SocketConnection {
   state: LineState = 'running'
   /** Number of the server's process. */
   process = 0
@@ -69,10 +69,14 @@ export class Line {
   }
 
   /** Connects; throws with what the server said if it refuses. */
-  static async open(address: Address, user: string, settings: Settings = []): Promise<Line> {
+  static async open(
+    address: Address,
+    user: string,
+    settings: Settings = [],
+  ): Promise<SocketConnection> {
     // A zero character would end the name early and could select another account.
     if (user.includes('\0')) throw new Error('a role name cannot contain a zero character')
-    const line = new Line(address, user, settings)
+    const line = new SocketConnection(address, user, settings)
     await line.settled()
     if (line.state === 'gone') throw new Error(textOf(line.answer) || 'nobody answers')
     return line

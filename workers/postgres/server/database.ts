@@ -3,7 +3,7 @@
  * taken back there.
  */
 
-import type { LinePort, ServerPort } from '../../../app/postgres/server/port.ts'
+import type { ConnectionPort, ServerPort } from '../../../app/postgres/server/port.ts'
 import { loginOf } from '../../../app/postgres/sql/roles.ts'
 import { maintenanceUser, type Tenants } from './accounts.ts'
 import { timed } from './clock.ts'
@@ -176,7 +176,7 @@ export class ServerDatabase implements ServerPort {
 
   // ---- what a run does ---------------------------------------------------------------------
 
-  open(service: string, sql: string): LinePort {
+  open(service: string, sql: string): ConnectionPort {
     this.#record({ what: 'open', service, sql })
     const number = this.#lines.length
     const connected = this.#takeConnection(loginOf(service))
@@ -201,13 +201,13 @@ export class ServerDatabase implements ServerPort {
   }
 
   /** Sends something to a connection, at a virtual time. */
-  send(line: LinePort, bytes: Uint8Array, timeUs: number | null): void {
+  send(line: ConnectionPort, bytes: Uint8Array, timeUs: number | null): void {
     const number = this.#lines.indexOf(line as LineBuffers)
     this.#record({ what: 'send', line: number, bytes, timeUs })
     this.#step(this.#lines[number]!.connected.line, timed(bytes), timeUs)
   }
 
-  leave(line: LinePort): void {
+  leave(line: ConnectionPort): void {
     const number = this.#lines.indexOf(line as LineBuffers)
     this.#record({ what: 'leave', line: number })
     const { connected } = this.#lines[number]!
@@ -215,7 +215,7 @@ export class ServerDatabase implements ServerPort {
     this.#free.push(this.#connected.find((login) => login.line === connected.line)!)
   }
 
-  settle(): readonly LinePort[] {
+  settle(): readonly ConnectionPort[] {
     const settled = this.#settled
     this.#settled = []
     return settled.flatMap(({ line, bytes }) => {
@@ -226,13 +226,13 @@ export class ServerDatabase implements ServerPort {
     })
   }
 
-  cancel(line: LinePort): void {
+  cancel(line: ConnectionPort): void {
     const number = this.#lines.indexOf(line as LineBuffers)
     this.#record({ what: 'cancel', line: number })
     this.#settled.push(...this.#thread.ask('cancel', this.#lines[number]!.connected.line))
   }
 
-  blockersOf(line: LinePort): readonly LinePort[] {
+  blockersOf(line: ConnectionPort): readonly ConnectionPort[] {
     const { connected } = line as LineBuffers
     const blockers = this.#thread.ask('blockersOf', connected.line)
     return this.#lines.filter((one) => blockers.includes(one.connected.line))

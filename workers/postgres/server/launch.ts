@@ -22,7 +22,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { installedSql } from '../../../app/postgres/sql/bootstrap-sql.ts'
 import { accountsSql, superuser } from './accounts.ts'
 import { clockSql } from './clock.ts'
-import { type Address, Line } from './connection.ts'
+import { type Address, SocketConnection } from './connection.ts'
 import { type Programs, programEnvironment } from './find-binaries.ts'
 import { restoreTemplate, storeTemplate } from './template-cache.ts'
 
@@ -145,7 +145,7 @@ async function createDataDirectory(programs: Programs, folder: string, sql: stri
   initialise(programs, folder)
   const server = await start(programs, folder, true)
   try {
-    const line = await Line.open(server.address, superuser)
+    const line = await SocketConnection.open(server.address, superuser)
     for (const database of ['template1', 'template0']) {
       await line.ask(`alter database ${database} is_template false`)
       await line.ask(`drop database ${database}`)
@@ -255,7 +255,7 @@ async function ready(child: ChildProcess, address: Address): Promise<void> {
   for (let ms = 0; ms < startMs; ms += 5) {
     if (child.exitCode !== null) break
     try {
-      const line = await Line.open(address, superuser)
+      const line = await SocketConnection.open(address, superuser)
       line.close()
       return
     } catch {

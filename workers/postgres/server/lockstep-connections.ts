@@ -11,7 +11,7 @@ import {
   type Tenants,
   trustedSearchPath,
 } from './accounts.ts'
-import { type Address, Line, queryOf } from './connection.ts'
+import { type Address, queryOf, SocketConnection } from './connection.ts'
 
 /** A wait for a safe snapshot is told by nobody: looked for after so long, ms. */
 const silentMs = 50
@@ -40,21 +40,23 @@ export const anew = Buffer.concat(['rollback', 'discard all'].map(queryOf))
 /** The connections of one server. */
 export class Cluster {
   readonly #address: Address
-  readonly #monitor: Line
-  readonly #lines: Line[] = []
+  readonly #monitor: SocketConnection
+  readonly #lines: SocketConnection[] = []
   /** Who waits, in the order in which they began to. */
-  #waiting: Line[] = []
+  #waiting: SocketConnection[] = []
   #random = 0
   readonly #stops = process.platform !== 'win32'
 
-  private constructor(address: Address, monitor: Line) {
+  private constructor(address: Address, monitor: SocketConnection) {
     this.#address = address
     this.#monitor = monitor
   }
 
   /** Opens the only superuser session, which stays private to this class, and creates the roles. */
   static async open(address: Address, tenants: Tenants): Promise<Cluster> {
-    const monitor = await Line.open(address, superuser, [['search_path', trustedSearchPath]])
+    const monitor = await SocketConnection.open(address, superuser, [
+      ['search_path', trustedSearchPath],
+    ])
     await monitor.ask(createTenantsSql(tenants, address.password))
     return new Cluster(address, monitor)
   }
@@ -66,7 +68,7 @@ export class Cluster {
       const at = setting.indexOf('=')
       return [setting.slice(0, at), setting.slice(at + 1)] as const
     })
-    const line = await Line.open(this.#address, user, defaults)
+    const line = await SocketConnection.open(this.#address, user, defaults)
     return { line: this.#lines.push(line) - 1, process: line.process }
   }
 
@@ -121,7 +123,7 @@ export class Cluster {
   }
 
   /** Until it has answered or waits. */
-  async #settle(line: Line, settled: Settled[]): Promise<void> {
+  async #settle(line: SocketConnection, settled: Settled[]): Promise<void> {
     for (let times = 1; !(await line.settled(silentMs)); times++) {
       if (times > endlessTimes) throw new Error('a statement did not come to its end in 60 s')
       // Not sooner for a lock: until it is told, the search for a deadlock may be still to come.
@@ -140,7 +142,7 @@ export class Cluster {
    * then it may hold one of the server's own latches, for which all others would wait for ever: so
    * it is looked at where it was stopped.
    */
-  async #stopped(line: Line): Promise<boolean> {
+  async #stopped(line: SocketConnection): Promise<boolean> {
     while (line.state === 'waiting') {
       this.#signal(line, 'SIGSTOP')
       const [event = ''] = await this.#monitor.ask(
@@ -167,18 +169,18 @@ export class Cluster {
     }
   }
 
-  async #resume(line: Line, settled: Settled[]): Promise<void> {
+  async #resume(line: SocketConnection, settled: Settled[]): Promise<void> {
     // Where nobody can be stopped it may have got further already, even to its answer.
     if (line.state === 'waiting') line.state = 'running'
     this.#signal(line, 'SIGCONT')
     await this.#settle(line, settled)
   }
 
-  #wantsSnapshot({ process }: Line): Promise<string[]> {
+  #wantsSnapshot({ process }: SocketConnection): Promise<string[]> {
     return this.#monitor.ask(`select 1 where pg_safe_snapshot_blocking_pids(${process}) <> '{}'`)
   }
 
-  async #blocked(lines: readonly Line[]): Promise<Line[]> {
+  async #blocked(lines: readonly SocketConnection[]): Promise<SocketConnection[]> {
     const all = this.#lines.map(({ process }) => process)
     const asked = lines.map(({ process }) => process)
     const blocked = await this.#monitor.ask(
@@ -188,7 +190,7 @@ export class Cluster {
     return lines.filter(({ process }) => blocked.includes(String(process)))
   }
 
-  #signal({ process: number }: Line, signal: 'SIGSTOP' | 'SIGCONT'): void {
+  #signal({ process: number }: SocketConnection, signal: 'SIGSTOP' | 'SIGCONT'): void {
     if (this.#stops) process.kill(number, signal)
   }
 }

@@ -2,13 +2,13 @@
 
 import type { Problem, RunSpec } from '../../../app/protocol/run.ts'
 import type { ReadyRun } from '../../../app/runtime/realm-api.ts'
-import type { Recording, RunParts } from '../../../app/runtime/run-inputs.ts'
+import type { Recording, RunInputs } from '../../../app/runtime/run-inputs.ts'
 import type { Outcome } from '../../../app/runtime/run-outcome.ts'
-import type { Session } from '../../../app/runtime/run-session.ts'
+import type { RunSession } from '../../../app/runtime/run-session.ts'
 import type { Schedule } from '../../../app/sweep/schedule.ts'
 import { isProblem } from '../compile-lab.ts'
 import { traceLimitsFor } from '../run.ts'
-import { type Host, type Prepared, sha256 } from '../simulation-runner.ts'
+import { type PreparedRun, type SimulationRunner, sha256 } from '../simulation-runner.ts'
 import type { SweepMemory } from './trace-buffer-pool.ts'
 
 /** Why a run has no verdict; an error of the learner's that nobody caught leaves it one. */
@@ -16,7 +16,7 @@ export function brokeOff({ error }: Outcome): Problem | null {
   return error === null || error.code === 'uncaught' ? null : error
 }
 
-const recordingIn = (memory: SweepMemory, parts: RunParts): Recording => ({
+const recordingIn = (memory: SweepMemory, parts: RunInputs): Recording => ({
   options: { ...traceLimitsFor(parts.limits), hash: null },
   ports: { allocate: (_kind, size) => memory.take(size), ...memory.ports },
   header: memory.header,
@@ -27,7 +27,7 @@ const stopped: Problem = { code: 'stopped', message: 'The search was stopped.' }
 
 /** Makes one run with its fingerprint, as if it were made by itself. */
 export async function printed(
-  host: Host,
+  host: SimulationRunner,
   spec: RunSpec,
   memory: SweepMemory,
 ): Promise<ReadyRun | Problem> {
@@ -45,21 +45,21 @@ export async function printed(
 /** What one run is asked for besides the lab's checks. */
 export interface Asked {
   /** Called before its first event. */
-  readonly watch?: (session: Session) => void
+  readonly watch?: (session: RunSession) => void
   /** Id of an exercise to judge too. */
   readonly exercise?: string
 }
 
 /** A run that is over, and judged. */
 export interface Ran {
-  readonly session: Session
+  readonly session: RunSession
   readonly outcome: Outcome
 }
 
 /** Runs one schedule. */
 export async function one(
-  host: Host,
-  prepared: Prepared,
+  host: SimulationRunner,
+  prepared: PreparedRun,
   { seed, faults }: Pick<Schedule, 'seed' | 'faults'>,
   memory: SweepMemory,
   { watch, exercise }: Asked = {},

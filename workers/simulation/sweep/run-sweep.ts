@@ -16,7 +16,7 @@ import {
 import { isProblem } from '../compile-lab.ts'
 import type { ThreadMessage } from '../messages.ts'
 import { compareRuns } from '../run-comparisons.ts'
-import type { Host, Prepared } from '../simulation-runner.ts'
+import type { PreparedRun, SimulationRunner } from '../simulation-runner.ts'
 import { type Asked, brokeOff, one } from './run-schedule.ts'
 import { fingerprintOf, reduceAll } from './shrink-violations.ts'
 import { SweepMemory } from './trace-buffer-pool.ts'
@@ -27,7 +27,12 @@ const stopped: Problem = { code: 'stopped', message: 'The sweep was stopped.' }
 type Tell = (message: ThreadMessage) => void
 
 /** Walks all schedules, or until stopped, and reports what broke; or reduces what did. */
-export async function sweep(host: Host, run: number, asked: SweepSpec, tell: Tell): Promise<void> {
+export async function sweep(
+  host: SimulationRunner,
+  run: number,
+  asked: SweepSpec,
+  tell: Tell,
+): Promise<void> {
   if (asked.mode === 'comparisons') return compareRuns(host, run, asked, tell)
   const began = performance.now()
   const found = new Findings()
@@ -66,7 +71,7 @@ class Walk {
   pruned = 0
   limited = false
   readonly coverage: CoverageRecorder
-  readonly #host: Host
+  readonly #host: SimulationRunner
   readonly #run: number
   readonly #spec: SweepSpec
   readonly #tell: Tell
@@ -76,7 +81,7 @@ class Walk {
   #total = 0
   #seeds = 0
 
-  constructor(host: Host, run: number, spec: SweepSpec, tell: Tell, found: Findings) {
+  constructor(host: SimulationRunner, run: number, spec: SweepSpec, tell: Tell, found: Findings) {
     this.#host = host
     this.#run = run
     this.#spec = spec
@@ -99,7 +104,7 @@ class Walk {
   }
 
   async #seed(
-    prepared: Prepared,
+    prepared: PreparedRun,
     memory: SweepMemory,
     index: number,
     share: Share,

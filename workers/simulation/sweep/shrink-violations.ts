@@ -5,7 +5,7 @@ import type { Shrunk, SweepSpec, Violation } from '../../../app/protocol/sweep.t
 import { type Candidate, shrink } from '../../../app/sweep/shrink.ts'
 import { isProblem } from '../compile-lab.ts'
 import type { ThreadMessage } from '../messages.ts'
-import type { Host, Prepared } from '../simulation-runner.ts'
+import type { PreparedRun, SimulationRunner } from '../simulation-runner.ts'
 import { one, printed } from './run-schedule.ts'
 import { SweepMemory } from './trace-buffer-pool.ts'
 
@@ -16,7 +16,7 @@ const maxTries = 300
 
 /** Reduces all of `spec.reduce`, in turn; stops early, with what it has, when it is asked to. */
 export async function reduceAll(
-  host: Host,
+  host: SimulationRunner,
   run: number,
   spec: SweepSpec,
   tell: Tell,
@@ -41,9 +41,9 @@ export async function reduceAll(
 const stoppedMessage = 'The search was stopped before its findings were reduced.'
 
 async function reduced(
-  host: Host,
+  host: SimulationRunner,
   run: number,
-  prepared: Prepared,
+  prepared: PreparedRun,
   base: RunSpec,
   violation: Violation,
   tell: Tell,
@@ -75,7 +75,7 @@ async function reduced(
 
 /** What a run of its own makes of a schedule; '' when there is none. */
 export async function fingerprintOf(
-  host: Host,
+  host: SimulationRunner,
   run: number,
   base: RunSpec,
   { seed, faults }: Candidate,

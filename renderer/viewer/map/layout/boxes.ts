@@ -1,6 +1,6 @@
 /** Where things of the map stand, and what disturbs there. */
-import type { price } from './constants.ts'
-import type { Item } from './crossing-reduction.ts'
+import type { layoutPenalties } from './constants.ts'
+import type { ColumnSlot } from './crossing-reduction.ts'
 
 /** Where an item stands. */
 export interface Box {
@@ -25,11 +25,11 @@ export interface Box {
 export interface Spot {
   readonly column: number
   readonly band: 0 | 1
-  readonly items: readonly Item[]
+  readonly items: readonly ColumnSlot[]
 }
 
 /** How often each thing that has a price occurs. */
-export type Why = Record<keyof typeof price, number>
+export type Why = Record<keyof typeof layoutPenalties, number>
 
 /** Heights of the two bands, and the room between them. */
 export interface Bands {

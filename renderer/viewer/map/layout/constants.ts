@@ -26,7 +26,7 @@ export const px = {
 } as const
 
 /** What disturbs in a map, and how much: layouts are tried, and the cheapest is taken. */
-export const price = {
+export const layoutPenalties = {
   /** Two lines cross. */
   crossing: 100,
   /** What belongs together stands apart. */

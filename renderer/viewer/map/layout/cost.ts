@@ -1,12 +1,17 @@
 /** What disturbs in a plan, once everything has its place. */
 import type { Box, Why } from './boxes.ts'
-import type { Item, Layers } from './crossing-reduction.ts'
-import type { Graph, Stand } from './graph.ts'
+import type { ColumnSlot, Layers } from './crossing-reduction.ts'
+import type { Graph, LayoutNode } from './graph.ts'
 import { portOf } from './heights.ts'
 
 /** Counts it. */
-export function judge(graph: Graph, layers: Layers, boxes: ReadonlyMap<Item, Box>, why: Why): void {
-  const boxOf = (item: Item) => boxes.get(item)!
+export function judge(
+  graph: Graph,
+  layers: Layers,
+  boxes: ReadonlyMap<ColumnSlot, Box>,
+  why: Why,
+): void {
+  const boxOf = (item: ColumnSlot) => boxes.get(item)!
   const items = layers.flat()
   for (const item of items) {
     if (item.stand === null) why.slot++
@@ -19,10 +24,10 @@ export function judge(graph: Graph, layers: Layers, boxes: ReadonlyMap<Item, Box
     ).length
   }
   const ranks = ranksOf(layers)
-  const rankOf = (stand: Stand) => ranks.get(stand)!
+  const rankOf = (stand: LayoutNode) => ranks.get(stand)!
   why.backwards += graph.ties.filter(({ a, b, back }) => rankOf(a) > rankOf(b) && !back).length
   // The eye begins where loads call, and ends with who has nothing to do.
-  const isLoad = (stand: Stand | null) => stand?.party.kind === 'load'
+  const isLoad = (stand: LayoutNode | null) => stand?.party.kind === 'load'
   const entry = graph.stands.find((stand) => isLoad(stand) || stand.riders.length > 0)
   if (entry !== undefined && rankOf(entry) !== 0) why.entry = 1
   // A load that stands over a service seems to call it.
@@ -46,8 +51,8 @@ export function judge(graph: Graph, layers: Layers, boxes: ReadonlyMap<Item, Box
 }
 
 /** Cards that stand within the frame around a place that is not theirs. */
-function astrayIn(items: readonly Item[], boxOf: (item: Item) => Box): number {
-  const placeOf = ({ stand }: Item) => stand?.party.place
+function astrayIn(items: readonly ColumnSlot[], boxOf: (item: ColumnSlot) => Box): number {
+  const placeOf = ({ stand }: ColumnSlot) => stand?.party.place
   const cards = items.filter(({ stand }) => stand !== null)
   let astray = 0
   for (const place of new Set(cards.map(placeOf))) {
@@ -66,10 +71,10 @@ function astrayIn(items: readonly Item[], boxOf: (item: Item) => Box): number {
 }
 
 /** Column of every card, counted along the flow. */
-export const ranksOf = (layers: Layers): ReadonlyMap<Stand, number> =>
+export const ranksOf = (layers: Layers): ReadonlyMap<LayoutNode, number> =>
   new Map(
     layers.flatMap((layer, n) =>
-      layer.flatMap(({ stand }): [Stand, number][] => (stand === null ? [] : [[stand, n]])),
+      layer.flatMap(({ stand }): [LayoutNode, number][] => (stand === null ? [] : [[stand, n]])),
     ),
   )
 
@@ -77,7 +82,7 @@ export const ranksOf = (layers: Layers): ReadonlyMap<Stand, number> =>
 export function innerLines(
   { stands, ties }: Graph,
   party: string,
-  ranks: ReadonlyMap<Stand, number>,
+  ranks: ReadonlyMap<LayoutNode, number>,
 ): { left: number; right: number } {
   const inner = new Set(stands.filter((stand) => stand.party.id === party).slice(1, -1))
   const count = { right: 0, left: 0 }

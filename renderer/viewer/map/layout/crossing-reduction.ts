@@ -2,11 +2,11 @@
  * Who stands above whom in a column, so that few lines cross: by the middle of one's neighbours,
  * then by trying swaps.
  */
-import type { Graph, Stand, Tie } from './graph.ts'
+import type { Graph, LayoutEdge, LayoutNode } from './graph.ts'
 
 /** Something in a column: a card, or room for a line that passes. */
-export interface Item {
-  readonly stand: Stand | null
+export interface ColumnSlot {
+  readonly stand: LayoutNode | null
   /** Lines to the next column. */
   readonly next: Hop[]
   /** Lines to others of its own column. */
@@ -14,19 +14,19 @@ export interface Item {
 }
 /** A line, or the part of it that lies between two columns. */
 export interface Hop {
-  readonly to: Item
-  readonly tie: Tie
+  readonly to: ColumnSlot
+  readonly tie: LayoutEdge
 }
 
 /** Columns from left to right, each from top to bottom. */
-export type Layers = readonly (readonly Item[])[]
+export type Layers = readonly (readonly ColumnSlot[])[]
 
 /** Fills columns with cards and the lines between them. */
-export function layersOf({ stands, ties }: Graph, rankOf: (stand: Stand) => number): Layers {
-  const layers: Item[][] = []
-  const itemOf = new Map<Stand, Item>()
-  const put = (rank: number, stand: Stand | null): Item => {
-    const item: Item = { stand, next: [], beside: [] }
+export function layersOf({ stands, ties }: Graph, rankOf: (stand: LayoutNode) => number): Layers {
+  const layers: ColumnSlot[][] = []
+  const itemOf = new Map<LayoutNode, ColumnSlot>()
+  const put = (rank: number, stand: LayoutNode | null): ColumnSlot => {
+    const item: ColumnSlot = { stand, next: [], beside: [] }
     while (layers.length <= rank) layers.push([])
     layers[rank]!.push(item)
     return item
@@ -72,7 +72,7 @@ export function tangleOf(layers: Layers): Tangle {
 function tangleAt(layers: Layers, n: number): Tangle {
   const layer = layers[n]
   if (layer === undefined) return { crossings: 0, apart: 0 }
-  const places = new Map<Item, number>()
+  const places = new Map<ColumnSlot, number>()
   layers[n + 1]?.forEach((item, i) => {
     places.set(item, i)
   })
@@ -91,7 +91,7 @@ function tangleAt(layers: Layers, n: number): Tangle {
   return { crossings, apart: apartIn(layer) }
 }
 
-function apartIn(layer: readonly Item[]): number {
+function apartIn(layer: readonly ColumnSlot[]): number {
   let apart = 0
   const seen = new Set<string>()
   layer.forEach(({ stand, beside }, i) => {
@@ -113,7 +113,7 @@ function apartIn(layer: readonly Item[]): number {
 }
 
 const sumOf = ({ crossings, apart }: Tangle): number => crossings + apart
-const copyOf = (layers: Layers): Item[][] => layers.map((layer) => [...layer])
+const copyOf = (layers: Layers): ColumnSlot[][] => layers.map((layer) => [...layer])
 
 /** The same columns in a better order. */
 export function untangled(layers: Layers): Layers {
@@ -130,7 +130,7 @@ export function untangled(layers: Layers): Layers {
 }
 
 /** Puts every item at the middle of those it is joined to, from the left or from the right. */
-function combed(layers: Item[][], isForwards: boolean): void {
+function combed(layers: ColumnSlot[][], isForwards: boolean): void {
   for (let step = 1; step < layers.length; step++) {
     const n = isForwards ? step : layers.length - 1 - step
     const fixed = layers[isForwards ? n - 1 : n + 1]!
@@ -148,7 +148,7 @@ function combed(layers: Item[][], isForwards: boolean): void {
 }
 
 /** Exchanges pairs as long as that helps. */
-function swapped(layers: Item[][]): void {
+function swapped(layers: ColumnSlot[][]): void {
   const around = (n: number) => sumOf(tangleAt(layers, n - 1)) + sumOf(tangleAt(layers, n))
   for (let improved = true, rounds = 0; improved && rounds < 8; rounds++) {
     improved = false
@@ -166,6 +166,6 @@ function swapped(layers: Item[][]): void {
   }
 }
 
-function exchange(layer: Item[], i: number, j: number): void {
+function exchange(layer: ColumnSlot[], i: number, j: number): void {
   ;[layer[i], layer[j]] = [layer[j]!, layer[i]!]
 }

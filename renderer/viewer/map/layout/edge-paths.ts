@@ -2,9 +2,9 @@
 
 import { px } from './constants.ts'
 import type { Side, Way, Ways } from './edge-routes.ts'
-import type { Stand } from './graph.ts'
+import type { LayoutNode } from './graph.ts'
 import { portOf } from './heights.ts'
-import { type Card, type Line, middleOf, short } from './layout-types.ts'
+import { type Card, type Line, middleOf, roundCoordinate } from './layout-types.ts'
 import { type Plan, turnsDown } from './positions.ts'
 import { type Rail, Rails } from './rails.ts'
 
@@ -20,7 +20,7 @@ interface Port {
 /** All lines of a plan whose cards are drawn. */
 export function linesOf(
   plan: Plan,
-  cards: ReadonlyMap<Stand, readonly Card[]>,
+  cards: ReadonlyMap<LayoutNode, readonly Card[]>,
   ways: Ways,
 ): Line[] {
   const rails = new Rails(cards, ways)
@@ -32,8 +32,8 @@ export function linesOf(
 
 /** Loads stand above who they call; above replicas the line goes down at the free side. */
 function ridersLines(
-  stand: Stand,
-  cards: ReadonlyMap<Stand, readonly Card[]>,
+  stand: LayoutNode,
+  cards: ReadonlyMap<LayoutNode, readonly Card[]>,
   ways: Ways,
   rails: Rails,
 ): Line[] {
@@ -49,12 +49,17 @@ function ridersLines(
       starts: [load],
       stops: own,
     } as const
-    const start = `M${short(x)} ${short(foot)}`
+    const start = `M${roundCoordinate(x)} ${roundCoordinate(foot)}`
     if (stand.stacked === 1) {
-      return { ...line, path: `${start}V${short(own[0]!.y)}`, tip: true, rails: [null, null] }
+      return {
+        ...line,
+        path: `${start}V${roundCoordinate(own[0]!.y)}`,
+        tip: true,
+        rails: [null, null],
+      }
     }
     const rail = rails.at(stand, ways.freeSide(stand))
-    const path = `${start}V${short(foot + px.drop / 2)}H${short(rail.x)}V${short(rail.top)}`
+    const path = `${start}V${roundCoordinate(foot + px.drop / 2)}H${roundCoordinate(rail.x)}V${roundCoordinate(rail.top)}`
     return { ...line, path, tip: false, rails: [null, rail.x] }
   })
 }
@@ -62,11 +67,16 @@ function ridersLines(
 /** Lines from card to card. */
 class Between {
   readonly #plan: Plan
-  readonly #cards: ReadonlyMap<Stand, readonly Card[]>
+  readonly #cards: ReadonlyMap<LayoutNode, readonly Card[]>
   readonly #ways: Ways
   readonly #rails: Rails
 
-  constructor(plan: Plan, cards: ReadonlyMap<Stand, readonly Card[]>, ways: Ways, rails: Rails) {
+  constructor(
+    plan: Plan,
+    cards: ReadonlyMap<LayoutNode, readonly Card[]>,
+    ways: Ways,
+    rails: Rails,
+  ) {
     this.#plan = plan
     this.#cards = cards
     this.#ways = ways
@@ -94,7 +104,7 @@ class Between {
   /** Lines that are nearly straight are made straight: a port may move along its card. */
   #slant({ tie, items }: Way, sides: readonly [Side, Side], start: Port, stop: Port): number {
     const slant = start.at[1] - stop.at[1]
-    const isAlone = (stand: Stand, side: Side) =>
+    const isAlone = (stand: LayoutNode, side: Side) =>
       stand.stacked === 1 && this.#ways.count(stand, side) === 1
     const isFree =
       items.length === 2 &&
@@ -104,7 +114,7 @@ class Between {
     return isFree && Math.abs(slant) < 14 ? slant : 0
   }
 
-  #ports(stand: Stand, side: Side, { items, tie }: Way): Port[] {
+  #ports(stand: LayoutNode, side: Side, { items, tie }: Way): Port[] {
     const cards = this.#cards.get(stand)!
     const at = side === 'turn' ? 'right' : side
     const edgeOf = ({ x, w }: Card) => (at === 'left' ? x : x + w)
@@ -132,11 +142,11 @@ class Between {
       .flat()
       .some(({ x, y, w }) => x < from.x + from.w && from.x < x + w && y > high.y && y < low.y)
     const [left, right] = [Math.max(from.x, to.x), Math.min(from.x + from.w, to.x + to.w)]
-    const out = short(this.#plan.boxes.get(items[0]!)!.right + px.between * 0.7)
-    const [start, end] = [short(middleOf(from)), short(middleOf(to))]
+    const out = roundCoordinate(this.#plan.boxes.get(items[0]!)!.right + px.between * 0.7)
+    const [start, end] = [roundCoordinate(middleOf(from)), roundCoordinate(middleOf(to))]
     const path = isBlocked
-      ? `M${short(from.x + from.w)} ${start}C${out} ${start} ${out} ${end} ${short(to.x + to.w)} ${end}`
-      : `M${short((left + right) / 2)} ${short(isDown ? from.y + from.h : from.y)}V${short(isDown ? to.y : to.y + to.h)}`
+      ? `M${roundCoordinate(from.x + from.w)} ${start}C${out} ${start} ${out} ${end} ${roundCoordinate(to.x + to.w)} ${end}`
+      : `M${roundCoordinate((left + right) / 2)} ${roundCoordinate(isDown ? from.y + from.h : from.y)}V${roundCoordinate(isDown ? to.y : to.y + to.h)}`
     return {
       from: tie.a.party.id,
       to: tie.b.party.id,
@@ -169,7 +179,7 @@ class Between {
 
   #path(items: Way['items'], start: Point, stop: Point): string {
     let at = start
-    let path = `M${short(at[0])} ${short(at[1])}`
+    let path = `M${roundCoordinate(at[0])} ${roundCoordinate(at[1])}`
     for (let i = 1; i < items.length; i++) {
       const [before, item, after] = [items[i - 1]!, items[i]!, items[i + 1]]
       const [from, box] = [this.#plan.boxes.get(before)!, this.#plan.boxes.get(item)!]
@@ -177,21 +187,21 @@ class Between {
       const to: Point =
         after === undefined ? stop : [isFromLeft ? box.x : box.x + box.w, portOf(box)]
       if (this.#ways.side(before, item) === 'turn') {
-        const out = short(Math.max(from.right, box.right) + px.turn)
-        path += `C${out} ${short(at[1])} ${out} ${short(to[1])} ${short(to[0])} ${short(to[1])}`
+        const out = roundCoordinate(Math.max(from.right, box.right) + px.turn)
+        path += `C${out} ${roundCoordinate(at[1])} ${out} ${roundCoordinate(to[1])} ${roundCoordinate(to[0])} ${roundCoordinate(to[1])}`
       } else {
         // Straight out of the column, so that a narrow card's lines pass no wider neighbour.
         const isRight = this.#ways.side(before, item) === 'right'
         const out = isRight ? Math.max(at[0], from.right) : Math.min(at[0], from.left)
         const into = isFromLeft ? Math.min(to[0], box.left) : Math.max(to[0], box.right)
-        if (out !== at[0]) path += `H${short(out)}`
+        if (out !== at[0]) path += `H${roundCoordinate(out)}`
         path += bend([out, at[1]], [into, to[1]])
-        if (into !== to[0]) path += `H${short(to[0])}`
+        if (into !== to[0]) path += `H${roundCoordinate(to[0])}`
       }
       at = to
       if (after === undefined || this.#ways.side(item, after) === 'turn') continue
       at = [isFromLeft ? box.x + box.w : box.x, to[1]]
-      path += `H${short(at[0])}`
+      path += `H${roundCoordinate(at[0])}`
     }
     return path
   }
@@ -200,7 +210,7 @@ class Between {
 const moved = (port: Port, by: number): Port => ({ ...port, at: [port.at[0], port.at[1] + by] })
 
 function bend([x, y]: Point, [toX, toY]: Point): string {
-  if (Math.abs(y - toY) < 0.6) return `H${short(toX)}`
-  const middle = short((x + toX) / 2)
-  return `C${middle} ${short(y)} ${middle} ${short(toY)} ${short(toX)} ${short(toY)}`
+  if (Math.abs(y - toY) < 0.6) return `H${roundCoordinate(toX)}`
+  const middle = roundCoordinate((x + toX) / 2)
+  return `C${middle} ${roundCoordinate(y)} ${middle} ${roundCoordinate(toY)} ${roundCoordinate(toX)} ${roundCoordinate(toY)}`
 }

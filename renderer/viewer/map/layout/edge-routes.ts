@@ -1,8 +1,8 @@
 /** Through which columns each line runs, and on which side of a card it begins and ends. */
 
 import { innerLines, ranksOf } from './cost.ts'
-import type { Item } from './crossing-reduction.ts'
-import type { Stand, Tie } from './graph.ts'
+import type { ColumnSlot } from './crossing-reduction.ts'
+import type { LayoutEdge, LayoutNode } from './graph.ts'
 import { portOf } from './heights.ts'
 import type { Plan } from './positions.ts'
 
@@ -11,22 +11,22 @@ export type Side = 'left' | 'right' | 'turn' | 'beside'
 
 /** A line with all it passes, from caller to called. */
 export interface Way {
-  readonly tie: Tie
-  readonly items: readonly Item[]
+  readonly tie: LayoutEdge
+  readonly items: readonly ColumnSlot[]
 }
 
 /** The lines of a plan. */
 export class Ways {
   readonly all: readonly Way[]
   readonly #plan: Plan
-  readonly #layerOf: ReadonlyMap<Item, number>
+  readonly #layerOf: ReadonlyMap<ColumnSlot, number>
   /** By stand and side: the lines that meet it there. */
-  readonly #met = new Map<string, Tie[]>()
+  readonly #met = new Map<string, LayoutEdge[]>()
 
   constructor(plan: Plan) {
     this.#plan = plan
     this.#layerOf = new Map(
-      plan.layers.flatMap((layer, n) => layer.map((item): [Item, number] => [item, n])),
+      plan.layers.flatMap((layer, n) => layer.map((item): [ColumnSlot, number] => [item, n])),
     )
     const itemOf = new Map(plan.layers.flat().map((item) => [item.stand, item]))
     this.all = plan.graph.ties.map((tie) => ({
@@ -39,18 +39,18 @@ export class Ways {
     }
   }
 
-  #meet(stand: Stand, side: Side, tie: Tie): void {
+  #meet(stand: LayoutNode, side: Side, tie: LayoutEdge): void {
     const key = `${stand.index} ${side}`
     this.#met.set(key, [...(this.#met.get(key) ?? []), tie])
   }
 
   /** How many lines meet a card on one side. */
-  count(stand: Stand, side: Side): number {
+  count(stand: LayoutNode, side: Side): number {
     return this.#met.get(`${stand.index} ${side}`)?.length ?? 0
   }
 
   /** The side of `item` that looks at `other`, a neighbour on its way. */
-  side(item: Item, other: Item): Side {
+  side(item: ColumnSlot, other: ColumnSlot): Side {
     const { columns } = this.#plan
     const [a, b] = [this.#layerOf.get(item)!, this.#layerOf.get(other)!]
     if (a === b) return 'beside'
@@ -59,13 +59,13 @@ export class Ways {
   }
 
   /** Lines on one side that a rail there would have to cross; those that arrive can share it. */
-  #foreign(stand: Stand, side: Side): number {
+  #foreign(stand: LayoutNode, side: Side): number {
     const met = this.#met.get(`${stand.index} ${side}`) ?? []
     return met.length + met.filter(({ a, back }) => a === stand || back).length * met.length
   }
 
   /** The side where a rail disturbs less. */
-  freeSide(stand: Stand): 'left' | 'right' {
+  freeSide(stand: LayoutNode): 'left' | 'right' {
     const { graph, layers } = this.#plan
     const { left, right } =
       stand.stacked > 1
@@ -75,7 +75,7 @@ export class Ways {
   }
 
   /** Lines that arrive keep off those that leave on the same side, if none then crosses another. */
-  aside(stand: Stand, side: Side, own: Tie): number {
+  aside(stand: LayoutNode, side: Side, own: LayoutEdge): number {
     if (own.b !== stand) return 0
     const [arrive, leave]: [number[], number[]] = [[], []]
     for (const { tie, items } of this.all) {
@@ -93,11 +93,11 @@ export class Ways {
 }
 
 /** Lines are kept from left to right, whoever calls. */
-function itemsOf(tie: Tie, from: Item, to: Item): Item[] {
+function itemsOf(tie: LayoutEdge, from: ColumnSlot, to: ColumnSlot): ColumnSlot[] {
   return followed(tie, from, to) ?? followed(tie, to, from)?.reverse() ?? [from, to]
 }
 
-function followed(tie: Tie, from: Item, to: Item): Item[] | undefined {
+function followed(tie: LayoutEdge, from: ColumnSlot, to: ColumnSlot): ColumnSlot[] | undefined {
   const items = [from]
   while (items.at(-1) !== to) {
     const hop = items.at(-1)!.next.find((next) => next.tie === tie)

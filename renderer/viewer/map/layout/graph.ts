@@ -1,14 +1,14 @@
 /** Who gets a card of their own, who shares one, and who rides on whose. */
-import { price } from './constants.ts'
-import type { Link, Party, System } from './system.ts'
+import { layoutPenalties } from './constants.ts'
+import type { Link, MapNode, System } from './system.ts'
 
 /** A party as it is drawn: the broker may stand for all its queues. */
-export interface Shown extends Party {
-  readonly topics?: readonly Party[]
+export interface Shown extends MapNode {
+  readonly topics?: readonly MapNode[]
 }
 
 /** A card, or a stack of them, that is placed as one. */
-export interface Stand {
+export interface LayoutNode {
   readonly index: number
   readonly party: Shown
   /** Its replica's number; 0 stands for all. */
@@ -18,22 +18,22 @@ export interface Stand {
   /** Replicas drawn as numbered chips inside, 0 for none. */
   readonly chips: number
   /** Loads that stand on it. */
-  readonly riders: Stand[]
+  readonly riders: LayoutNode[]
   /** Its replicas talk among themselves. */
   mesh: boolean
 }
 
 /** A line between two cards; `back`: they call each other. */
-export interface Tie {
-  readonly a: Stand
-  readonly b: Stand
+export interface LayoutEdge {
+  readonly a: LayoutNode
+  readonly b: LayoutNode
   back: boolean
 }
 
 /** What is to be placed. */
 export interface Graph {
-  readonly stands: readonly Stand[]
-  readonly ties: readonly Tie[]
+  readonly stands: readonly LayoutNode[]
+  readonly ties: readonly LayoutEdge[]
   /** Ids of the parties that are placed, in their order. */
   readonly groups: readonly string[]
   /** What these choices cost, wherever the cards come to stand. */
@@ -74,35 +74,35 @@ export function graphOf({ parties, links }: System, choices: Choices): Graph {
   const apart = new Set(
     merged ? [] : shown.filter((party) => isApart(party, links, most)).map(({ id }) => id),
   )
-  const stands: Stand[] = []
+  const stands: LayoutNode[] = []
   for (const party of shown) {
     stands.push(...standsOf(party, stands.length, apart.has(party.id) ? 'loose' : most))
   }
   const ties = tiesOf(links, homes, (party, replica) =>
     stands.find((stand) => stand.party === party && (stand.replica || replica) === replica),
   )
-  const riding = above ? ridersOf(stands, ties) : new Map<Stand, Tie>()
+  const riding = above ? ridersOf(stands, ties) : new Map<LayoutNode, LayoutEdge>()
   const ridden = new Set(riding.values())
   const standing = stands.filter((stand) => !riding.has(stand))
   // Replicas that show values of their own lose more when one card stands for all.
   const grouped = parties
     .filter(({ replicas = 1 }) => replicas > most && replicas <= 6)
-    .reduce((total, { lines = 0 }) => total + price.grouped * (lines > 1 ? 2.5 : 1), 0)
+    .reduce((total, { lines = 0 }) => total + layoutPenalties.grouped * (lines > 1 ? 2.5 : 1), 0)
   return {
     stands: standing,
     ties: ties.filter((tie) => !ridden.has(tie)),
     groups: [...new Set(standing.map(({ party }) => party.id))],
     fixed:
       grouped +
-      (oneBroker ? price.oneBroker : 0) +
-      (above ? 0 : price.loadsLeft) +
-      (merged ? price.merged : 0),
+      (oneBroker ? layoutPenalties.oneBroker : 0) +
+      (above ? 0 : layoutPenalties.loadsLeft) +
+      (merged ? layoutPenalties.merged : 0),
     loose: apart.size > 0,
   }
 }
 
-function standsOf(party: Shown, first: number, most: number | 'loose'): Stand[] {
-  const stand = (replica: number, stacked: number, chips: number): Stand => ({
+function standsOf(party: Shown, first: number, most: number | 'loose'): LayoutNode[] {
+  const stand = (replica: number, stacked: number, chips: number): LayoutNode => ({
     index: first + Math.max(0, replica - 1),
     party,
     replica,
@@ -119,9 +119,9 @@ function standsOf(party: Shown, first: number, most: number | 'loose'): Stand[] 
 function tiesOf(
   links: readonly Link[],
   homes: ReadonlyMap<string, Shown>,
-  standAt: (party: Shown, replica: number) => Stand | undefined,
-): Tie[] {
-  const ties = new Map<string, Tie>()
+  standAt: (party: Shown, replica: number) => LayoutNode | undefined,
+): LayoutEdge[] {
+  const ties = new Map<string, LayoutEdge>()
   for (const { from, to, between } of links) {
     const [one, other] = [homes.get(from), homes.get(to)]
     if (one === undefined || other === undefined) continue
@@ -143,8 +143,11 @@ function tiesOf(
 }
 
 /** Loads that call one card only ride on it: their arrow then meets nothing. */
-function ridersOf(stands: readonly Stand[], ties: readonly Tie[]): Map<Stand, Tie> {
-  const riding = new Map<Stand, Tie>()
+function ridersOf(
+  stands: readonly LayoutNode[],
+  ties: readonly LayoutEdge[],
+): Map<LayoutNode, LayoutEdge> {
+  const riding = new Map<LayoutNode, LayoutEdge>()
   for (const stand of stands) {
     if (stand.party.kind !== 'load') continue
     const [tie, ...more] = ties.filter(({ a, b }) => a === stand || b === stand)
@@ -157,7 +160,7 @@ function ridersOf(stands: readonly Stand[], ties: readonly Tie[]): Map<Stand, Ti
 
 /** Its replicas have callers or callees that differ: each is a party of its own. */
 export function isApart(
-  { id, replicas = 1 }: Party,
+  { id, replicas = 1 }: MapNode,
   links: readonly Link[],
   most: number,
 ): boolean {

@@ -1,10 +1,10 @@
 /** Heights at which lines are as straight as the order of a column allows. */
 import type { Bands, Box, Spot } from './boxes.ts'
 import { px } from './constants.ts'
-import type { Item } from './crossing-reduction.ts'
+import type { ColumnSlot } from './crossing-reduction.ts'
 
 /** Room below an item: more where a line runs down to the next. */
-export function gapAfter(items: readonly Item[], i: number): number {
+export function gapAfter(items: readonly ColumnSlot[], i: number): number {
   const [item, next] = [items[i], items[i + 1]]
   if (item === undefined || next === undefined) return 0
   const isJoined =
@@ -15,7 +15,7 @@ export function gapAfter(items: readonly Item[], i: number): number {
 /** Where a line meets an item. */
 export const portOf = ({ y, h, lead }: Box): number => y + lead + (h - lead) / 2
 
-type Boxes = ReadonlyMap<Item, Box>
+type Boxes = ReadonlyMap<ColumnSlot, Box>
 
 /** Sets the height of every box. */
 export function settle(spots: readonly Spot[], boxes: Boxes, bands: Bands): void {
@@ -40,8 +40,8 @@ export function settle(spots: readonly Spot[], boxes: Boxes, bands: Bands): void
 }
 
 /** Joined items of the same band. */
-function neighboursOf(boxes: Boxes): ReadonlyMap<Item, readonly Item[]> {
-  const near = new Map([...boxes.keys()].map((item): [Item, Item[]] => [item, []]))
+function neighboursOf(boxes: Boxes): ReadonlyMap<ColumnSlot, readonly ColumnSlot[]> {
+  const near = new Map([...boxes.keys()].map((item): [ColumnSlot, ColumnSlot[]] => [item, []]))
   for (const item of boxes.keys()) {
     for (const { to } of item.next) {
       if (boxes.get(item)!.band !== boxes.get(to)!.band) continue
@@ -52,7 +52,7 @@ function neighboursOf(boxes: Boxes): ReadonlyMap<Item, readonly Item[]> {
   return near
 }
 
-type Near = ReadonlyMap<Item, readonly Item[]>
+type Near = ReadonlyMap<ColumnSlot, readonly ColumnSlot[]>
 type Tops = readonly [number, number]
 
 /** One below the other, in the middle. */
@@ -96,7 +96,7 @@ function pull(spot: Spot, boxes: Boxes, near: Near, tops: Tops, { heights }: Ban
   })
 }
 
-function wantedAt(box: Box, near: readonly Item[], boxes: Boxes): number {
+function wantedAt(box: Box, near: readonly ColumnSlot[], boxes: Boxes): number {
   if (near.length === 0) return box.y
   const middle = near.reduce((sum, item) => sum + portOf(boxes.get(item)!), 0) / near.length
   return middle - box.lead - (box.h - box.lead) / 2

@@ -1,11 +1,11 @@
 /** What a finished layout consists of. */
-import type { Party } from './system.ts'
+import type { MapNode } from './system.ts'
 
 /** A card on the stage, px. */
 export interface Card {
   readonly party: string
   readonly name: string
-  readonly kind: Party['kind']
+  readonly kind: MapNode['kind']
   /** 0 stands for all replicas. */
   readonly replica: number
   /** Replicas drawn as numbered chips inside, 0 for none. */
@@ -49,4 +49,4 @@ export interface MapLayout {
 /** Height at which a line meets a card. */
 export const middleOf = ({ y, h }: Card): number => y + h / 2
 /** A coordinate in a path. */
-export const short = (n: number): number => Math.round(n * 10) / 10
+export const roundCoordinate = (n: number): number => Math.round(n * 10) / 10

@@ -3,10 +3,10 @@
  * much each card has room to say. Systems are small, so layouts are tried and priced, not derived.
  */
 
-import { price, px, usualStage } from './constants.ts'
+import { layoutPenalties, px, usualStage } from './constants.ts'
 import { linesOf } from './edge-paths.ts'
 import { Ways } from './edge-routes.ts'
-import type { Stand } from './graph.ts'
+import type { LayoutNode } from './graph.ts'
 import type { Card, MapLayout } from './layout-types.ts'
 import { loadWidth, type Plan, place, ridersWidth } from './positions.ts'
 import { searched } from './search.ts'
@@ -22,7 +22,7 @@ export function layoutMap(system: System, stage: Stage): MapLayout {
   let best = place(usual.graph, usual.layers, stage, usual.columns)!
   if (stage.width < usualStage.width || stage.height < usualStage.height) {
     const own = searched(system, stage)
-    if (own.cost < best.cost - price.moved) best = own
+    if (own.cost < best.cost - layoutPenalties.moved) best = own
   }
   if (best.why.impossible > 0) return drawn(roomier(system, best), 1)
   const { plan, scale } = enlarged(best, stage)
@@ -73,8 +73,8 @@ function drawn(plan: Plan, scale: number): MapLayout {
   }
 }
 
-function cardsOf({ boxes }: Plan, ways: Ways): Map<Stand, Card[]> {
-  const cards = new Map<Stand, Card[]>()
+function cardsOf({ boxes }: Plan, ways: Ways): Map<LayoutNode, Card[]> {
+  const cards = new Map<LayoutNode, Card[]>()
   for (const [{ stand }, box] of boxes) {
     if (stand === null) continue
     const { stacked } = stand
@@ -98,7 +98,7 @@ function cardsOf({ boxes }: Plan, ways: Ways): Map<Stand, Card[]> {
   return cards
 }
 
-const blank = ({ party, replica, chips }: Stand) => ({
+const blank = ({ party, replica, chips }: LayoutNode) => ({
   party: party.id,
   name: party.name,
   kind: party.kind,
@@ -111,10 +111,10 @@ const blank = ({ party, replica, chips }: Stand) => ({
 
 /** Loads side by side above a card, as wide as it lets them. */
 function ridersOn(
-  stand: Stand,
+  stand: LayoutNode,
   { x, y, w }: { readonly x: number; readonly y: number; readonly w: number },
   side: 'left' | 'middle' | 'right',
-): [Stand, Card][] {
+): [LayoutNode, Card][] {
   const { riders } = stand
   const gaps = 8 * (riders.length - 1)
   const stretch = Math.min(1.6, Math.max(1, (w - gaps) / (ridersWidth(stand) - gaps)))

@@ -1,5 +1,5 @@
 /** The way of a message on a finished map. */
-import { type Card, type Line, type MapLayout, middleOf, short } from './layout-types.ts'
+import { type Card, type Line, type MapLayout, middleOf, roundCoordinate } from './layout-types.ts'
 
 /** Who sends or gets something: a party and its replica, from 1. */
 export interface End {
@@ -38,12 +38,13 @@ export function wayOf(map: MapLayout, from: End, to: End): MessageWay | undefine
 /** A line's path, from and to the very cards where it ends at a rail. */
 function pathOf({ kind, path, rails }: Line, start: Card, end: Card): string {
   const [first, last] = rails
-  const from = (rail: number) => `M${sideOf(start, rail)} ${short(middleOf(start))}H${short(rail)}`
-  const to = (rail: number) => `V${short(middleOf(end))}H${sideOf(end, rail)}`
+  const from = (rail: number) =>
+    `M${sideOf(start, rail)} ${roundCoordinate(middleOf(start))}H${roundCoordinate(rail)}`
+  const to = (rail: number) => `V${roundCoordinate(middleOf(end))}H${sideOf(end, rail)}`
   if (kind === 'rail' && first !== null) return `${from(first)}${to(first)}`
   const whole =
     first === null ? path : path.replace(/^M\S+ ([\d.-]+)/, (_, y) => `${from(first)}V${y}`)
   return last === null ? whole : `${whole}${to(last)}`
 }
 
-const sideOf = ({ x, w }: Card, rail: number): number => short(rail < x ? x : x + w)
+const sideOf = ({ x, w }: Card, rail: number): number => roundCoordinate(rail < x ? x : x + w)

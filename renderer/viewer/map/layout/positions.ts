@@ -1,9 +1,9 @@
 /** Widths, heights and places of the cards of a plan, and what the plan costs. */
 import type { Bands, Box, Gain, Spot, Why } from './boxes.ts'
-import { chipsInRow, price, px } from './constants.ts'
+import { chipsInRow, layoutPenalties, px } from './constants.ts'
 import { judge } from './cost.ts'
-import { type Item, type Layers, tangleOf } from './crossing-reduction.ts'
-import type { Graph, Stand } from './graph.ts'
+import { type ColumnSlot, type Layers, tangleOf } from './crossing-reduction.ts'
+import type { Graph, LayoutNode } from './graph.ts'
 import { gapAfter, settle } from './heights.ts'
 import type { Stage } from './system.ts'
 
@@ -13,23 +13,23 @@ export interface Plan {
   readonly layers: Layers
   /** Columns in the first band. */
   readonly columns: number
-  readonly boxes: ReadonlyMap<Item, Box>
+  readonly boxes: ReadonlyMap<ColumnSlot, Box>
   /** What disturbs in it, by the names of the prices. */
   readonly why: Readonly<Why>
   readonly cost: number
   readonly stage: Stage
 }
-const parts = Object.keys(price) as (keyof Why)[]
+const parts = Object.keys(layoutPenalties) as (keyof Why)[]
 
 /** Width of a load's name. */
-export const loadWidth = ({ party }: Stand): number =>
+export const loadWidth = ({ party }: LayoutNode): number =>
   Math.max(76, Math.round(party.name.length * 6.9 + 18))
 /** Width of all loads on a card. */
-export const ridersWidth = ({ riders }: Stand): number =>
+export const ridersWidth = ({ riders }: LayoutNode): number =>
   riders.reduce((sum, rider) => sum + loadWidth(rider) + 8, -8)
 
 /** Least and greatest width. */
-function widthsOf({ stand }: Item): readonly [number, number] {
+function widthsOf({ stand }: ColumnSlot): readonly [number, number] {
   if (stand === null) return [0, 0]
   const { party } = stand
   if (party.kind === 'load') return [loadWidth(stand), 130]
@@ -43,7 +43,7 @@ function widthsOf({ stand }: Item): readonly [number, number] {
 }
 
 /** Height without any line that can be lost. */
-function leastHeight({ stand }: Item, width: number): number {
+function leastHeight({ stand }: ColumnSlot, width: number): number {
   if (stand === null) return px.slot
   const { party, riders, chips, stacked } = stand
   if (party.kind === 'load') return px.load
@@ -55,7 +55,7 @@ function leastHeight({ stand }: Item, width: number): number {
 }
 
 /** Lines and rows a card would like to have besides. */
-function wishOf({ stand }: Item): Gain {
+function wishOf({ stand }: ColumnSlot): Gain {
   if (stand === null) return { lines: 0, disk: 0 }
   const { topics, kind, lines = 0, disk = 0 } = stand.party
   if (topics !== undefined) return { lines: topics.length - 3, disk: 0 }
@@ -93,7 +93,7 @@ export function place(
   const why = Object.fromEntries(parts.map((part) => [part, 0])) as Why
   const costOf = () => {
     let cost = graph.fixed
-    for (const part of parts) cost += price[part] * why[part]
+    for (const part of parts) cost += layoutPenalties[part] * why[part]
     return cost
   }
   const { crossings, apart } = tangleOf(layers)
@@ -163,7 +163,7 @@ function columnsOn(
   return { lefts, widths }
 }
 
-function widthIn(item: Item, { widths }: Across, column: number): number {
+function widthIn(item: ColumnSlot, { widths }: Across, column: number): number {
   const [least, most] = widthsOf(item)
   const own = widths[column]!
   return item.stand === null ? own : Math.min(most, Math.max(least, own))
@@ -197,8 +197,8 @@ function boxesOf(
   { heights }: Bands,
   why: Why,
   mostSpare: number,
-): Map<Item, Box> {
-  const boxes = new Map<Item, Box>()
+): Map<ColumnSlot, Box> {
+  const boxes = new Map<ColumnSlot, Box>()
   for (const spot of spots) {
     const { column, band, items } = spot
     const gains = gainsOf(items, heights[band] - leastOf(spot, across), mostSpare)
@@ -231,8 +231,12 @@ function boxesOf(
 }
 
 /** Shares out the room that is left: one line or row to everyone in turn. */
-function gainsOf(items: readonly Item[], room: number, mostSpare: number): Map<Item, Gain> {
-  const gains = new Map(items.map((item): [Item, Gain] => [item, { lines: 0, disk: 0 }]))
+function gainsOf(
+  items: readonly ColumnSlot[],
+  room: number,
+  mostSpare: number,
+): Map<ColumnSlot, Gain> {
+  const gains = new Map(items.map((item): [ColumnSlot, Gain] => [item, { lines: 0, disk: 0 }]))
   let rest = room
   for (let round = 0; round < 12; round++) {
     for (const [item, gain] of gains) {

@@ -5,8 +5,8 @@
 
 import { px } from './constants.ts'
 import type { Ways } from './edge-routes.ts'
-import type { Stand } from './graph.ts'
-import { type Card, type Line, middleOf, short } from './layout-types.ts'
+import type { LayoutNode } from './graph.ts'
+import { type Card, type Line, middleOf, roundCoordinate } from './layout-types.ts'
 
 /** A rail and the cards it joins. */
 export interface Rail {
@@ -21,9 +21,9 @@ export interface Rail {
 /** The rails of a map, made as lines need them. */
 export class Rails {
   readonly #rails = new Map<string, Rail>()
-  readonly #cards: ReadonlyMap<Stand, readonly Card[]>
+  readonly #cards: ReadonlyMap<LayoutNode, readonly Card[]>
 
-  constructor(cards: ReadonlyMap<Stand, readonly Card[]>, ways: Ways) {
+  constructor(cards: ReadonlyMap<LayoutNode, readonly Card[]>, ways: Ways) {
     this.#cards = cards
     for (const stand of cards.keys()) {
       const isCalledFromAbove = stand.stacked > 1 && stand.riders.length > 0
@@ -31,12 +31,12 @@ export class Rails {
     }
   }
 
-  has(stand: Stand, side: string): boolean {
+  has(stand: LayoutNode, side: string): boolean {
     return this.#rails.has(keyOf(stand, side))
   }
 
   /** The rail on one side of a service's replicas, made when it is first asked for. */
-  at(stand: Stand, side: string): Rail {
+  at(stand: LayoutNode, side: string): Rail {
     const key = keyOf(stand, side)
     const known = this.#rails.get(key)
     if (known !== undefined) return known
@@ -63,14 +63,14 @@ export class Rails {
       const line = { from: party, to: party, tail: false, kind: 'rail' } as const
       const stubs = cards.map((card): Line => {
         const side = x < card.x ? card.x : card.x + card.w
-        const path = `M${short(x)} ${short(middleOf(card))}H${short(side)}`
+        const path = `M${roundCoordinate(x)} ${roundCoordinate(middleOf(card))}H${roundCoordinate(side)}`
         return { ...line, path, tip: into, starts: [], stops: [card], rails: [null, null] }
       })
-      const path = `M${short(x)} ${short(top)}V${short(bottom)}`
+      const path = `M${roundCoordinate(x)} ${roundCoordinate(top)}V${roundCoordinate(bottom)}`
       return [{ ...line, path, tip: false, starts: cards, stops: cards, rails: [x, x] }, ...stubs]
     })
   }
 }
 
-const keyOf = ({ party, stacked, index }: Stand, side: string): string =>
+const keyOf = ({ party, stacked, index }: LayoutNode, side: string): string =>
   `${party.id} ${side} ${stacked > 1 ? index : ''}`

@@ -3,9 +3,16 @@
  * elsewhere.
  */
 
-import { price } from './constants.ts'
+import { layoutPenalties } from './constants.ts'
 import { layersOf, untangled } from './crossing-reduction.ts'
-import { type Choices, type Graph, graphOf, isApart, type Stand, type Tie } from './graph.ts'
+import {
+  type Choices,
+  type Graph,
+  graphOf,
+  isApart,
+  type LayoutEdge,
+  type LayoutNode,
+} from './graph.ts'
 import { type Plan, place } from './positions.ts'
 import type { Stage, System } from './system.ts'
 
@@ -108,7 +115,8 @@ function improved(
 /** As far from the start as messages come. */
 function longest({ groups, ties }: Graph): Ranks {
   const ranks = new Map(groups.map((id) => [id, 0]))
-  const isForwards = ({ a, b }: Tie) => groups.indexOf(a.party.id) < groups.indexOf(b.party.id)
+  const isForwards = ({ a, b }: LayoutEdge) =>
+    groups.indexOf(a.party.id) < groups.indexOf(b.party.id)
   for (const _ of groups) {
     for (const tie of ties) {
       const [from, to] = isForwards(tie) ? [tie.a, tie.b] : [tie.b, tie.a]
@@ -147,13 +155,16 @@ function planned(
   limit = Number.POSITIVE_INFINITY,
 ): Plan | undefined {
   const used = [...new Set(ranks.values())].sort((a, b) => a - b)
-  const rankOf = ({ party }: Stand) => used.indexOf(ranks.get(party.id)!)
+  const rankOf = ({ party }: LayoutNode) => used.indexOf(ranks.get(party.id)!)
   // Most columns are too dear before anything is placed.
   let least = graph.fixed
   for (const { a, b, back } of graph.ties) {
     const span = rankOf(b) - rankOf(a)
-    if (span === 0) least += price.beside
-    else least += (Math.abs(span) - 1) * price.slot + (span < 0 && !back ? price.backwards : 0)
+    if (span === 0) least += layoutPenalties.beside
+    else
+      least +=
+        (Math.abs(span) - 1) * layoutPenalties.slot +
+        (span < 0 && !back ? layoutPenalties.backwards : 0)
   }
   if (least >= limit) return undefined
   const layers = untangled(layersOf(graph, rankOf))

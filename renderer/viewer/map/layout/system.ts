@@ -1,7 +1,7 @@
 /** What a map is laid out from: who takes part in a run, and who sends whom anything. */
 
 /** Who has a place on the map. */
-export interface Party {
+export interface MapNode {
   readonly id: string
   /** What stands on its card: its width counts. */
   readonly name: string
@@ -31,7 +31,7 @@ export interface Link {
 
 /** Parties in the order messages first reach them, the busiest load first. */
 export interface System {
-  readonly parties: readonly Party[]
+  readonly parties: readonly MapNode[]
   readonly links: readonly Link[]
 }
 
