@@ -114,6 +114,20 @@ const cases: readonly Case[] = [
     verdict: 'held',
   },
   {
+    name: 'a check can reach the metrics through a computed property name',
+    handler: insertId,
+    check: "(run) => (run['met' + 'ric']('shop.buy').count === 3 ? [] : [{ because: 'lost' }])",
+    verdict: 'held',
+  },
+  {
+    name: 'a check that catches errors still sees the metrics',
+    handler: insertId,
+    check: `(run) => {
+      try { return [{ because: String(run['met' + 'ric']('shop.buy').count) }] } catch { return [] }
+    }`,
+    verdict: 'failed',
+  },
+  {
     name: 'a SQL check sees the same part of a long trace',
     handler: "for (let i = 0; i < 25_000; i++) log('line')",
     check: "sql`select 'late' as because from events where event = 70000`",
@@ -133,6 +147,7 @@ test.each(cases.map((one) => [one.name, one] as const))('%s', async (_name, give
   const base = createSpec(given)
   const swept = await observeSweep(host, base, seeds)
   expect(swept.result).toMatchObject({ error: null, schedules: seeds })
+  expect(swept.runs).toHaveLength(seeds)
   for (const run of swept.runs) {
     expect(run).toEqual((await observeRun(host, { ...base, seed: run.seed })).run)
     expect(run.error).toBeNull()

@@ -17,6 +17,8 @@ export interface RunParts {
   readonly withoutScenarioFaults: boolean
   readonly limits: Limits
   readonly makeFunction: MakeFunction
+  /** Records metrics even if the run has no fingerprint and no check mentions them. */
+  readonly keepsMetrics?: boolean
 }
 
 /** How a run is recorded. */

@@ -7,7 +7,7 @@ import { percentile, viewRun } from './run-view.ts'
 /** A run as checks see it. */
 async function viewOf(setup: Setup, tables = {}) {
   const { trace: reader, sim } = await run(setup)
-  const measures = { totals: sim.metrics.totals(1_000), series: sim.metrics.series() }
+  const measures = () => ({ totals: sim.metrics.totals(1_000), series: sim.metrics.series() })
   return viewRun({ reader, tables, knobs: {}, scenario: 'calm', endMs: 1_000, measures })
 }
 

@@ -55,8 +55,8 @@ export interface RunViewInput {
   readonly knobs: Knobs
   readonly scenario: string
   readonly endMs: number
-  /** Null where nothing was measured, since no check asks for it. */
-  readonly measures?: Measures | null
+  /** Called when a check reads a metric. Returns null if the run recorded none. */
+  readonly measures?: () => Measures | null
   /** Of a cut trace; null where it is whole. */
   readonly rest?: Rest | null
 }
@@ -136,7 +136,7 @@ function states(reader: TraceReader): Run['state'] {
 
 /** Makes the view that checks are given. */
 export function viewRun(input: RunViewInput): Run {
-  const { reader, tables, knobs, scenario, endMs, measures = null, rest = null } = input
+  const { reader, tables, knobs, scenario, endMs, measures, rest = null } = input
   const { requests, callsTo, published, delivered, events } = questions(reader, rest)
   return {
     knobs,
@@ -152,7 +152,7 @@ export function viewRun(input: RunViewInput): Run {
     deliveries: delivered,
     events,
     state: states(reader),
-    metric: (name) => metricOf(measures, name),
+    metric: (name) => metricOf(measures?.() ?? null, name),
     table: <Row>(service: string, table: string) => {
       const own = tables[service]
       const rows = own?.[table]

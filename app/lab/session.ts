@@ -56,6 +56,8 @@ export class Session {
   readonly lanes: readonly Lane[]
   /** The scenario's, then those that were added. */
   readonly faults: readonly Fault[]
+  /** Whether a check asked for metrics that this run did not record. Its verdicts are then void. */
+  missedMetrics = false
   readonly #input: SessionInput
   readonly #endMs: number
 
@@ -73,7 +75,10 @@ export class Session {
       endMs: this.#endMs,
       // A run without a fingerprint is one of many, and nobody looks at its charts.
       isCharted:
-        input.recording.hash !== null || input.make !== undefined || definition.asksMetrics,
+        input.recording.hash !== null ||
+        input.make !== undefined ||
+        input.keepsMetrics === true ||
+        definition.asksMetrics,
       services: this.#services(),
       topics: topicsOf(definition, this.knobs),
       links: definition.spec.links ?? [],
@@ -175,6 +180,11 @@ export class Session {
     )
   }
 
+  /** Notes that a check depends on the metrics. See {@link missedMetrics}. */
+  noteMetricsRead(): void {
+    this.missedMetrics = !this.sim.metrics.isKept
+  }
+
   /** Totals of every metric, once the last event is over. */
   totals(): Outcome['metrics'] {
     const { sim } = this
@@ -198,7 +208,10 @@ export class Session {
       knobs,
       scenario: this.#input.scenario,
       endMs: this.#endMs,
-      measures: sim.metrics.isKept ? measures : null,
+      measures: () => {
+        this.noteMetricsRead()
+        return sim.metrics.isKept ? measures : null
+      },
       rest: sim.recorder.truncated ? rest : null,
     })
     const { count, shown, truncated, isShownWhole } = sim.recorder

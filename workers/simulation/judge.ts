@@ -134,6 +134,8 @@ class Judging {
     const ran = await one(this.#host, prepared, { seed, faults: plan }, memory, {
       exercise: this.#exercise.id,
       watch: ({ sim }) => {
+        // A repeated run records its sites again.
+        sites?.splice(0)
         sim.crashPoints.sites = sites
       },
     })

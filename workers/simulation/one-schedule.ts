@@ -43,7 +43,7 @@ export async function printed(
 
 /** What one run is asked for besides the lab's checks. */
 export interface Asked {
-  /** Called before its first event. */
+  /** Called before the first event, and again with a new session if the run is repeated. */
   readonly watch?: (session: Session) => void
   /** Id of an exercise to judge too. */
   readonly exercise?: string
@@ -55,16 +55,39 @@ export interface Ran {
   readonly outcome: Outcome
 }
 
-/** Runs one schedule. */
+/**
+ * Runs one schedule. Metrics are recorded only if the text of a check mentions them. If a check
+ * reads them in another way, such as through a computed name, the run is repeated with metrics.
+ */
 export async function one(
+  host: Host,
+  prepared: Prepared,
+  schedule: Pick<Schedule, 'seed' | 'faults'>,
+  memory: SweepMemory,
+  asked: Asked = {},
+): Promise<Ran | Problem> {
+  const ran = await runOnce(host, prepared, schedule, memory, asked)
+  if (isProblem(ran) || !ran.session.missedMetrics) return ran
+  ran.session.release()
+  memory.keepsMetrics = true
+  return runOnce(host, prepared, schedule, memory, asked)
+}
+
+async function runOnce(
   host: Host,
   prepared: Prepared,
   { seed, faults }: Pick<Schedule, 'seed' | 'faults'>,
   memory: SweepMemory,
-  { watch, exercise }: Asked = {},
+  { watch, exercise }: Asked,
 ): Promise<Ran | Problem> {
   memory.reuse()
-  const parts = { ...prepared.parts, seed, faults: [...prepared.parts.faults, ...faults] }
+  const { keepsMetrics } = memory
+  const parts = {
+    ...prepared.parts,
+    seed,
+    faults: [...prepared.parts.faults, ...faults],
+    keepsMetrics,
+  }
   const ready = await host.begin({ ...prepared, parts }, recordingIn(memory, parts))
   if (isProblem(ready)) return ready
   const { session } = ready

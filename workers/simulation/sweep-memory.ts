@@ -11,6 +11,8 @@ export class SweepMemory {
   readonly header: Float64Array
   /** Told of names and lanes in the first run; those of the others are the same but for a few. */
   ports: Pick<RecorderPorts, 'named' | 'joined'>
+  /** Set once a check has turned out to need metrics, so that later runs record them. */
+  keepsMetrics = false
   readonly #buffers = new Map<number, ArrayBuffer[]>()
   readonly #used: ArrayBuffer[] = []
 

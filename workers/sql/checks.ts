@@ -53,7 +53,9 @@ export class SqlChecks {
     if (queries.length === 0) return undefined
     if (this.#database?.isFit === false) this.close()
     this.#database ??= new CheckDatabase(await start())
-    const metrics = namesAsked(session, exercise).has('metrics') ? session.totals() : {}
+    const readsMetrics = namesAsked(session, exercise).has('metrics')
+    if (readsMetrics) session.noteMetricsRead()
+    const metrics = readsMetrics ? session.totals() : {}
     const source = { reader: session.reader(session.sim.recorder.shown), checks: [], metrics }
     return this.#database.judge({ source, queries, tables, timeUs: session.sim.now })
   }
