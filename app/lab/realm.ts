@@ -3,7 +3,8 @@ import { DatabaseActor } from '../database/actor.ts'
 import type { DatabaseErrorFields } from '../database/answer.ts'
 import { bundlesIn } from '../database/extensions.ts'
 import { Session as Connection, type Costs, type Job } from '../database/job.ts'
-import type { PostgresPort } from '../database/port.ts'
+import { migrationTimeUs, type PostgresPort } from '../database/port.ts'
+import { readsSequences } from '../database/possessions.ts'
 import type { PreparedDatabase } from '../database/prepared.ts'
 import { allowExtensionsSql } from '../database/roles.ts'
 import { SimulatedDatabases } from '../database/simulated.ts'
@@ -11,9 +12,12 @@ import type { Tables, TablesOnDemand } from '../database/tables.ts'
 import { CallError, DatabaseError } from '../sdk/errors.ts'
 import { labWords } from '../sdk/lab.ts'
 import type { LabSpec } from '../sdk/orrery.d.ts'
+import { migrateServer } from '../server/migrations.ts'
+import type { ServerPort } from '../server/port.ts'
 import type { RowChange } from '../trace/format.ts'
 import { instanceNames, serviceOf } from '../trace/named.ts'
 import { written } from '../world/builtins.ts'
+import { guardHostFunction, guardHostFunctions, guardPlatform } from '../world/host-functions.ts'
 import type { Platform } from '../world/platform.ts'
 import { resetStackLimit } from '../world/stack.ts'
 import { enterLab, enterRun, installWorld, leaveCode } from '../world/world.ts'
@@ -28,11 +32,11 @@ import type { Doing, Problem } from './run.ts'
 import type { Recording, RunParts } from './run-parts.ts'
 import { Session } from './session.ts'
 
-export { judgeComparison, leaveCode, rehearse }
+export { guardHostFunction, judgeComparison, leaveCode, rehearse }
 
 /** Makes this realm the world that labs and services live in; called once. */
 export const installRealm = (platform: Platform) =>
-  installWorld(platform, [CallError, DatabaseError, labWords])
+  installWorld(guardPlatform(platform), [CallError, DatabaseError, labWords])
 
 /** Evaluates a lab's own files; a mistake in them is a problem, not an exception. */
 export function defineLab(
@@ -90,6 +94,8 @@ export interface DatabasePlan {
   readonly extensions: readonly string[]
   /** Connections of an instance to a real server; absent: the built-in Postgres, with one. */
   readonly sessions?: number | undefined
+  /** Whether their code names `currval` or `lastval`. */
+  readonly readsSequences?: boolean | undefined
 }
 
 /** The databases a lab declares, with what the code of its services needs there. */
@@ -113,12 +119,14 @@ export function databasesOf(
     const files = services.map(serviceOf)
     const isTheirs = (program: string) => files.includes(program.replace(/@.*/, ''))
     const programs = Object.entries(code).filter(([program]) => isTheirs(program))
-    const extensions = bundlesIn(programs.map(([, own]) => own.code).join('\n'))
+    const text = programs.map(([, own]) => own.code).join('\n')
+    const extensions = bundlesIn(text)
     const sessions = spec.database?.sessions
     // Where knobs place a service, its tables have the same names everywhere.
     const isPlaced = files.some((one) => typeof spec.services[one]!.database === 'function')
     const isShared = isPlaced || services.length > 1
-    return { name, services, isShared, extensions, sessions }
+    const plan = { name, services, isShared, extensions, sessions }
+    return readsSequences(text) ? { ...plan, readsSequences: true } : plan
   })
 }
 
@@ -148,7 +156,7 @@ export function prepareDatabase(
   let refused: { fields: DatabaseErrorFields; migration: Migration } | null = null
   let finished: Job | null = null
   const host = {
-    nowUs: () => 0,
+    nowUs: () => migrationTimeUs,
     executed: () => {},
     changed: () => {},
     finishAfter: (_us: number, job: Job) => {
@@ -209,6 +217,20 @@ function migrationProblem({
   return { code: 'database', message, file, line, service }
 }
 
+/** Like {@link prepareDatabase}, for a server on which the services' roles already exist. */
+export function prepareServerDatabase(
+  { name, services, isShared }: DatabasePlan,
+  server: ServerPort,
+  port: PostgresPort,
+  { migrations, doing }: Migrating,
+): PreparedDatabase | Problem {
+  const onMigration = ({ line }: Migration, file: string) =>
+    doing?.({ what: `the migration at ${file}:${line}`, file, line })
+  const state = migrateServer(server, port, { services, isShared, migrations, onMigration })
+  if ('fields' in state) return migrationProblem(state)
+  return { name, port, server, state, services, isShared }
+}
+
 /** Tables by owner, for the sentence about another service's table. */
 function ownersOf(databases: readonly PreparedDatabase[]): Map<string, string> {
   const owners = new Map<string, string>()
@@ -238,9 +260,10 @@ export function makeRun(
   let own: SimulatedDatabases | null = null
   const { spec } = parts.definition
   resetStackLimit()
+  const { hash } = recording.options
   const session = new Session({
-    recording: recording.options,
-    ports: recording.ports,
+    recording: { ...recording.options, hash: hash && guardHostFunctions(hash) },
+    ports: guardHostFunctions(recording.ports),
     header: recording.header,
     databases:
       databases.length === 0

@@ -5,6 +5,9 @@
  * All times are virtual milliseconds unless a name says otherwise. `Date`, `performance.now`,
  * `setTimeout`, `setInterval`, `Math.random` and `crypto.randomUUID` are the run's own, so
  * ordinary code stays repeatable. What needs no import is in `globals.d.ts` beside this file.
+ *
+ * The functions for services validate their arguments. An argument that cannot be used throws a
+ * `TypeError`. An unknown option, or a wrong value that can still be used, produces a warning.
  */
 
 /** What a message, a row parameter or a piece of state may carry: plain data, copied when sent. */
@@ -291,8 +294,8 @@ export function consume<In = any>(
 // ---- the database ------------------------------------------------------------------------
 
 /**
- * What a statement answers. Times are a `Date`, `numeric` is text with all its digits, and whole
- * numbers that a double does not hold are a `bigint`, those in JSON too.
+ * The result of a statement. Timestamps are a `Date`. Values of type `numeric`, `date`, `interval`,
+ * and `bytea` are text. Integers that a double cannot hold are a `bigint`, even inside JSON.
  */
 export interface QueryResult<Row = any> {
   rows: Row[]
@@ -328,9 +331,13 @@ export class DatabaseError extends Error {
 
 // ---- time, chance, telling ------------------------------------------------------------------
 
-/** Waits, without using the processor. */
+/** Waits without using the processor. Unlike `setTimeout`, it has no minimum delay of 1 ms. */
 export function sleep(ms: number): Promise<void>
-/** Uses a processor of the instance for this long; it has one, unless the lab says more. */
+/**
+ * Occupies one core of the instance for `ms`. An instance has one core unless the lab sets `cores`,
+ * and further `work` waits for a free core. Timers and other handlers keep running during `work`,
+ * as if it ran on a worker thread. In Node.js, synchronous computation would block them.
+ */
 export function work(ms: number): Promise<void>
 /** Runs `task` every `ms`, the first time after `ms`; a run still going is not overlapped. */
 export function every(ms: number, task: () => unknown): { stop(): void }
@@ -475,7 +482,8 @@ export interface LabSpec {
    *
    * `pageMs`: each page of 8 kB, of a table or an index, that a statement touches, as Postgres
    * counts them. So a question about a whole table costs more than one row by its key. Checks find
-   * the number in the payload of events of the kind `execute`: `{ pages }`.
+   * the number in the payload of events of the kind `execute`: `{ pages }`. A statement that
+   * writes several rows pays for an estimate of the distinct pages instead of for every access.
    *
    * `sessions`: run on a PostgreSQL server of this computer, with so many connections of each
    * instance, whose transactions overlap, wait for one another's locks and may lose updates.

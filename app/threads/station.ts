@@ -67,6 +67,7 @@ export class Station extends WallSimulation implements StationRun {
     super(plan, { header, nativeThen, locate, databases }, parts)
     this.#parts = parts
     this.outbox = new Outbox(parts.post)
+    this.warnings.onAdded = (key, remark) => this.outbox.push([toHub.warning, key, remark])
     this.instance = this.#deploy(parts.life)
     this.crashPoints = new CrashCalls(this, parts.levers, (news) => this.#died(news))
     this.processor = new Processor(this, parts.levers)
@@ -281,8 +282,8 @@ export class Station extends WallSimulation implements StationRun {
     this.outbox.push([toHub.crash, because, restartAfterUs, line, this.span, this.request])
   }
 
-  override uncaught(error: unknown, instance: Instance | null): Problem {
-    const problem = super.uncaught(error, instance)
+  override uncaught(error: unknown, instance: Instance | null, exitsNode?: boolean): Problem {
+    const problem = super.uncaught(error, instance, exitsNode)
     this.outbox.push([toHub.problem, problem, false])
     return problem
   }

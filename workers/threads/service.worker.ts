@@ -13,11 +13,13 @@ withDrain((drain) => {
   const { realm: file, database, origin, ...data } = workerData as ServiceData
   const { api, makeFunction } = openRealm(file)
   const poster = (to: { postMessage: typeof port.postMessage }) => {
-    return (bytes: Uint8Array<ArrayBuffer>) => to.postMessage(bytes, [bytes.buffer])
+    return api.guardHostFunction((bytes: Uint8Array<ArrayBuffer>) =>
+      to.postMessage(bytes, [bytes.buffer]),
+    )
   }
   const station = api.makeStation({
     ...data,
-    clock: wallClock(origin),
+    clock: api.guardHostFunction(wallClock(origin)),
     drain,
     post: poster(port),
     askDatabase: database === null ? null : poster(database),
@@ -39,7 +41,7 @@ withDrain((drain) => {
     isQueued = true
   }
   process.on('unhandledRejection', (reason) => {
-    station.uncaught(reason, station.instance)
+    station.uncaught(reason, station.instance, true)
   })
   port.on('message', (bytes: Uint8Array) => {
     station.hear(bytes)
