@@ -1,14 +1,14 @@
 /** The simulation thread of a lab process: one run, sweep or description at a time. */
 import { parentPort, workerData } from 'node:worker_threads'
-import { variantsOf } from '../app/catalogue/lab-files.ts'
-import type { Command, Report } from '../app/lab/protocol.ts'
-import { Host } from './simulation/host.ts'
-import { judge } from './simulation/judge.ts'
-import { definitionOf, isProblem } from './simulation/lab.ts'
+import { variantsOf } from '../app/lab/lab-files.ts'
+import type { Command, Report } from '../app/protocol/messages.ts'
+import { definitionOf, isProblem } from './simulation/compile-lab.ts'
+import { judge } from './simulation/grade-exercise.ts'
 import type { ThreadData, ThreadMessage } from './simulation/messages.ts'
-import { Readiness } from './simulation/readiness.ts'
 import { simulate } from './simulation/run.ts'
-import { sweep } from './simulation/sweep.ts'
+import { Host } from './simulation/simulation-runner.ts'
+import { sweep } from './simulation/sweep/run-sweep.ts'
+import { Readiness } from './simulation/warm-up.ts'
 import { runOnThreads } from './threads/run.ts'
 
 const port = parentPort!

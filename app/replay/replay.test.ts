@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { RunSpec } from '../lab/run.ts'
-import { readReplay } from './read.ts'
+import type { RunSpec } from '../protocol/run.ts'
+import { readReplay } from './parse-replay.ts'
 import { labHasChanged, type Replay, replayOf, specOf, writeReplay } from './replay.ts'
 
 const lab = {
@@ -29,7 +29,7 @@ test('replay: what is as usual takes no room', () => {
   expect(writeReplay(kept())).toMatchInlineSnapshot(`
     "{
       "orrery": 1,
-      "simulation": 2,
+      "simulation": 3,
       "lab": "outbox",
       "variant": "naive",
       "scenario": "crash",

@@ -2,11 +2,11 @@
  * A run that can be handed on: everything it is made of besides its lab, and what it was known by.
  * As text it is JSON (`.orrery`), small enough to be sent by mail and clear enough to be read.
  */
-import { servicesOf, variantsOf } from '../catalogue/lab-files.ts'
-import { instead, listed } from '../catalogue/names.ts'
-import type { LabFiles, RunResult, RunSpec } from '../lab/run.ts'
+import { servicesOf, variantsOf } from '../lab/lab-files.ts'
+import { instead, listed } from '../lab/suggestions.ts'
+import type { LabFiles, RunResult, RunSpec } from '../protocol/run.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
-import { shippedDigest } from './shipped.ts'
+import { shippedDigest } from './lab-digest.ts'
 
 /** The version written, and the only one read. */
 export const replayFormat = 1
@@ -14,7 +14,7 @@ export const replayFormat = 1
  * Which simulation makes the runs: counted up when a corrected one makes another run of the same
  * schedule, which `reasons.ts` then explains. Files of the first do not name it.
  */
-export const simulationVersion = 2
+export const simulationVersion = 3
 /** The longest file that is read or written, in characters. */
 export const replayCharacters = 3_000_000
 /** A run of more events than this is kept without its rows. */

@@ -4,9 +4,9 @@ import path from 'node:path'
 import { afterEach, describe, expect, test } from 'vitest'
 import type { Params } from '../../app/contract/api.ts'
 import { type Client, createClient } from '../../app/contract/client.ts'
-import { connectInMemory } from '../../app/contract/memory.ts'
+import { connectInMemory } from '../../app/contract/memory-transport.ts'
 import { actedProcess, startTestOrrery, type TestOrrery } from '../../tests/fixtures/orrery.ts'
-import { type App, startApp } from '../app.ts'
+import { type App, startApp } from '../create-app.ts'
 import { recordsFile } from './records.ts'
 
 const foreign = "console.log('FOREIGN')"

@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'react'
 import type { ExerciseResult } from '../../app/contract/exercises.ts'
 import { bestOf, isReached } from '../../app/exercise/targets.ts'
-import type { Measured } from '../../app/lab/exercise.ts'
+import type { Measured } from '../../app/protocol/exercise.ts'
 import { Button } from '../controls/Button.tsx'
+import { t } from '../i18n/translate.ts'
 import { client, tellFailure } from '../store/client.ts'
-import { t } from '../words/words.ts'
-import type { Verdict } from './judging.ts'
+import type { Verdict } from './grading-store.ts'
 
 /** Seeds on which an answer has to hold for each star. */
 const stars = [1, 50, 500] as const

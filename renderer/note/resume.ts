@@ -1,16 +1,16 @@
 /** Where the reader was in a lab: kept for the next start, and found again from the first page. */
 
-import { plainText } from '../../app/note/inlines.ts'
-import { timeText } from '../../app/trace/literal.ts'
-import { runStore } from '../instrument/run-store.ts'
-import { timeWindowStore } from '../instrument/time/time-window.ts'
+import { plainText } from '../../app/note/parse-inline.ts'
+import { timeText } from '../../app/trace/text/format-value.ts'
+import { followingStore } from '../current-run/follow-mode.ts'
+import { runStore } from '../current-run/run-store.ts'
 import { labStore } from '../store/lab.ts'
 import { type LastPlace, prefer } from '../store/preferences.ts'
-import type { Sketch } from '../store/sketch.ts'
-import { followingStore } from './following.ts'
+import type { Sketch } from '../store/timeline-thumbnail.ts'
+import { timeWindowStore } from '../viewer/timeline/time-window.ts'
+import { sketchOf } from './create-thumbnail.ts'
 import type { Moment } from './moments.ts'
-import { readingStore } from './reading.ts'
-import { sketchOf } from './sketch-of.ts'
+import { readingStore } from './reading-position.ts'
 
 /** Reading rests so long before its place is kept. */
 const restMs = 1_000

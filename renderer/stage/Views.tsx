@@ -1,33 +1,34 @@
 import type { ReactNode } from 'react'
-import { isViolated } from '../../app/lab/run.ts'
+import { isViolated } from '../../app/protocol/run.ts'
 import { Button } from '../controls/Button.tsx'
 import { Icon } from '../controls/Icon.tsx'
-import { later } from '../controls/later.tsx'
+import { later } from '../controls/lazy-component.tsx'
 import { Menu, MenuItem } from '../controls/Menu.tsx'
 import { Split } from '../controls/Split.tsx'
 import { type TabItem, Tabs } from '../controls/Tabs.tsx'
+import { useStore } from '../create-store.ts'
+import { useRun } from '../current-run/use-run.ts'
 import { CodePane } from '../editor/CodePane.tsx'
 import { CodeTools } from '../editor/CodeTools.tsx'
 import { isCompared } from '../editor/compared-code.ts'
-import { CheckCount, Checks } from '../instrument/checks/Checks.tsx'
-import { Log } from '../instrument/log/Log.tsx'
-import { SystemMap } from '../instrument/map/SystemMap.tsx'
-import { Detail } from '../instrument/sequence/Detail.tsx'
-import { Sequence } from '../instrument/sequence/Sequence.tsx'
-import { StepTools } from '../instrument/sequence/StepFilter.tsx'
-import { SqlSwitch, TablesPane } from '../instrument/tables/TablesPane.tsx'
-import { useRun } from '../instrument/use-run.ts'
-import { Waterfall } from '../instrument/waterfall/Waterfall.tsx'
-import { SaveMenu } from '../save/SaveMenu.tsx'
-import { viewName } from '../save/views.ts'
+import { ChartSaveMenu, SaveMenu } from '../export/SaveMenu.tsx'
+import { viewName } from '../export/views.ts'
+import { t } from '../i18n/translate.ts'
 import { labStore } from '../store/lab.ts'
 import { frontOf, panesStore, type RunView, showRunView } from '../store/panes.ts'
-import { useStore } from '../store/store.ts'
-import { t } from '../words/words.ts'
+import { draftCard } from '../study/own-cards.ts'
+import { CheckCount, Checks } from '../viewer/checks/Checks.tsx'
+import { Log } from '../viewer/log/Log.tsx'
+import { SystemMap } from '../viewer/map/SystemMap.tsx'
+import { Detail } from '../viewer/sequence/Detail.tsx'
+import { Sequence } from '../viewer/sequence/Sequence.tsx'
+import { StepTools } from '../viewer/sequence/StepFilter.tsx'
+import { SqlSwitch, TablesPane } from '../viewer/tables/TablesPane.tsx'
+import { Waterfall } from '../viewer/waterfall/Waterfall.tsx'
 import { Covered } from './Covered.tsx'
 
 // Their libraries weigh as much as all the rest: fetched when first looked at.
-const Charts = later(async () => (await import('../instrument/charts/Charts.tsx')).Charts)
+const Charts = later(async () => (await import('../viewer/charts/Charts.tsx')).Charts)
 const Compare = later(async () => (await import('../compare/Compare.tsx')).Compare)
 
 /** Views that are wanted now and then: behind More, where tabs are many. */
@@ -134,7 +135,7 @@ function ViewItself({ id }: { id: RunView }) {
     case 'sequence':
       return <SequenceWithDetail />
     case 'charts':
-      return <Charts />
+      return <Charts SaveMenu={ChartSaveMenu} />
     case 'trace':
       return <Waterfall />
     case 'log':
@@ -144,7 +145,7 @@ function ViewItself({ id }: { id: RunView }) {
     case 'tables':
       return <TablesPane />
     case 'checks':
-      return <Checks />
+      return <Checks onMakeCard={draftCard} />
   }
 }
 

@@ -1,16 +1,16 @@
 /** The open lab: its contents as they came, the reader's files, and what of them is shown. */
 import type { Catalogue, LabContents, LabSummary } from '../../app/contract/api.ts'
 import { hashText } from '../../app/formats/text-hash.ts'
-import { isLocked } from '../consent/locked.ts'
-import { t } from '../words/words.ts'
-import type { Address } from './address.ts'
+import { createStore } from '../create-store.ts'
+import { t } from '../i18n/translate.ts'
 import { client, hush, tell, tellFailure } from './client.ts'
-import { adopted, type Files, filesOf, mine, pattern, textOf, variantsOf } from './code.ts'
 import { Drafts } from './drafts.ts'
+import { isLocked } from './locked-code.ts'
 import { flushNotes, noteDrafts } from './own-note.ts'
 import { prefer } from './preferences.ts'
 import { chooseFor, definitionStore, fitsSettings, type Scenario } from './settings.ts'
-import { createStore } from './store.ts'
+import type { Address } from './url-state.ts'
+import { adopted, type Files, filesOf, mine, pattern, textOf, variantsOf } from './variant-files.ts'
 
 /** The catalogue, and why there is none. */
 export const catalogueStore = createStore<{ catalogue: Catalogue | null; problem: string | null }>({

@@ -5,13 +5,13 @@
 import path from 'node:path'
 import { beforeAll, expect, test } from 'vitest'
 import { Random } from '../../app/engine/random.ts'
-import { defaultLimits } from '../../app/lab/limits.ts'
-import type { RunSpec } from '../../app/lab/run.ts'
+import { defaultLimits } from '../../app/protocol/limits.ts'
+import type { RunSpec } from '../../app/protocol/run.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
-import { Host, sha256 } from '../../workers/simulation/host.ts'
-import { isProblem } from '../../workers/simulation/lab.ts'
-import { build } from '../built.ts'
-import { root } from '../sources.ts'
+import { isProblem } from '../../workers/simulation/compile-lab.ts'
+import { Host, sha256 } from '../../workers/simulation/simulation-runner.ts'
+import { build } from '../support/build.ts'
+import { root } from '../support/source-files.ts'
 
 const out = (...parts: string[]) => path.join(root, 'out', ...parts)
 let host: Host

@@ -6,10 +6,10 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { beforeAll, expect, test } from 'vitest'
-import { labIds, readLabFiles } from '../../workers/patterns.ts'
+import { labIds, readLabFiles } from '../../workers/read-labs.ts'
 import { canRun } from '../fixtures/server.ts'
-import { root } from '../sources.ts'
-import { knownOf, programsOf } from '../verdicts.ts'
+import { knownOf, programsOf } from '../support/result-cache.ts'
+import { root } from '../support/source-files.ts'
 import written from './golden.json' with { type: 'json' }
 import { buildProgram, fingerprints } from './program.mjs'
 import { differences, type Prints, seeds } from './runs.ts'

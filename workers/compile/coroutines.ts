@@ -4,10 +4,10 @@
  * there are none, since there the order in which promises are settled may be seen.
  */
 import type { AnyNode, ArrowFunctionExpression, CallExpression, Program } from 'acorn'
-import { coroutineWords } from '../../app/lab/compiled.ts'
-import type { Draft } from './draft.ts'
-import type { Meaning } from './meaning.ts'
-import { eachChild, type FunctionNode, isFunction } from './tree.ts'
+import { coroutineWords } from '../../app/protocol/compiled-module.ts'
+import { eachChild, type FunctionNode, isFunction } from './ast.ts'
+import type { Meaning } from './sdk-bindings.ts'
+import type { Draft } from './source-file.ts'
 
 /** What the one pass writes as generators. */
 export interface Coroutines {

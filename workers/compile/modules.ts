@@ -9,10 +9,10 @@ import type {
   Literal,
   Pattern,
 } from 'acorn'
-import type { Compiled } from '../../app/lab/compiled.ts'
-import { absentModules } from './absent.ts'
-import type { Draft } from './draft.ts'
-import { labWords, sdkTypes, serviceWords } from './words.ts'
+import type { Compiled } from '../../app/protocol/compiled-module.ts'
+import { labWords, sdkTypes, serviceWords } from './sdk-exports.ts'
+import type { Draft } from './source-file.ts'
+import { absentModules } from './unavailable-globals.ts'
 
 type Imports = { name: string; as: string }[]
 

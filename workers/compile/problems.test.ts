@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
-import type { CompileResult } from '../../app/lab/compiled.ts'
-import type { Problem } from '../../app/lab/run.ts'
+import type { CompileResult } from '../../app/protocol/compiled-module.ts'
+import type { Problem } from '../../app/protocol/run.ts'
 import { compileLab, compileService } from '../compile.ts'
+import { reservedNames } from './check-names.ts'
 import {
   absentInLabs,
   absentMembers,
   absentMembersInLabs,
   absentModules,
   absentNames,
-} from './absent.ts'
-import { reservedNames } from './names.ts'
+} from './unavailable-globals.ts'
 
 function problem(result: CompileResult): Problem {
   if (result.ok) throw new Error(`compiled: ${result.module.code}`)

@@ -14,12 +14,12 @@ import {
   locatedMethods,
   locatedWords,
   platformMethods,
-} from '../../app/lab/compiled.ts'
+} from '../../app/protocol/compiled-module.ts'
+import { eachChild, extent, type FunctionNode, isFunction } from './ast.ts'
 import { type Coroutines, findCoroutines, writeGenerator } from './coroutines.ts'
-import type { Draft } from './draft.ts'
-import type { Meaning } from './meaning.ts'
-import { eachChild, extent, type FunctionNode, isFunction } from './tree.ts'
-import { writtenObjects } from './writes.ts'
+import { writtenObjects } from './find-writes.ts'
+import type { Meaning } from './sdk-bindings.ts'
+import type { Draft } from './source-file.ts'
 
 /** One function while the pass is inside it. */
 interface Activation {

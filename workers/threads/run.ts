@@ -1,21 +1,21 @@
 /** One run on real threads, from its files to its result. */
 
-import { defaultLimits } from '../../app/lab/limits.ts'
-import type { Done, Problem, RunSpec } from '../../app/lab/run.ts'
-import type { RunParts } from '../../app/lab/run-parts.ts'
-import type { Threads } from '../../app/threads/hub.ts'
-import { Levers } from '../../app/threads/levers.ts'
-import type { ThreadsRun } from '../../app/threads/realm.ts'
+import { defaultLimits } from '../../app/protocol/limits.ts'
+import type { Done, Problem, RunSpec } from '../../app/protocol/run.ts'
+import type { RunParts } from '../../app/runtime/run-inputs.ts'
+import { Levers } from '../../app/threads/control-flags.ts'
+import type { Threads } from '../../app/threads/coordinator.ts'
+import type { ThreadsRun } from '../../app/threads/realm-api.ts'
 import { allocateTrace, SharedTrace } from '../../app/threads/trace-memory.ts'
 import type { Lane } from '../../app/trace/format.ts'
-import type { Host } from '../simulation/host.ts'
-import { isProblem, partsOf } from '../simulation/lab.ts'
+import { isProblem, partsOf } from '../simulation/compile-lab.ts'
 import type { ThreadMessage } from '../simulation/messages.ts'
 import { failed, recordingFor, resultOf, tellPhase } from '../simulation/run.ts'
+import type { Host } from '../simulation/simulation-runner.ts'
 import { namesAsked } from '../sql/checks.ts'
 import { originMemory, startClock, wallClock } from './clock.ts'
 import { Driver } from './driver.ts'
-import { Park } from './park.ts'
+import { Park } from './thread-manager.ts'
 
 type Tell = (message: ThreadMessage) => void
 type Ending = Omit<Done, 'type' | 'run'>

@@ -1,0 +1,81 @@
+import { expect, test } from 'vitest'
+import { Readings } from '../../../app/trace/indexes/indexed-trace.ts'
+import { drawnBy } from '../../../tests/fixtures/trace.ts'
+import { distributionsOf, histogramOf, quantile } from './distribution.ts'
+import { chartsOf } from './specs.ts'
+import { stateLines } from './states.ts'
+
+function readingsOf(text: string): Readings {
+  const readings = new Readings()
+  for (const part of drawnBy(text).parts()) readings.trace.append(part)
+  readings.fold(() => false)
+  return readings
+}
+
+test('states: a line for what changes between a few words; a crash ends what was told', () => {
+  const readings = readingsOf(`
+    service checkout
+    1000  checkout  state  breaker 'closed'
+    1000  checkout  state  failures {"n":1}
+    1000  checkout  state  name 'one'
+    4000  checkout  state  breaker 'open'
+    6000  checkout  crash
+    7000  checkout  restart
+    8000  checkout  state  breaker 'closed'
+  `)
+  expect(stateLines(readings, 10)).toEqual([
+    {
+      label: 'checkout breaker',
+      service: 'checkout',
+      stays: [
+        { fromMs: 1, toMs: 4, value: 'closed' },
+        { fromMs: 4, toMs: 6, value: 'open' },
+        { fromMs: 8, toMs: 10, value: 'closed' },
+      ],
+    },
+  ])
+})
+
+test('distribution: what callers from outside waited for, refusals left out', () => {
+  const calls = Array.from({ length: 40 }, (_, i) => {
+    const at = 100_000 * (i + 1)
+    const call = 1 + 2 * i
+    return `${at}  shop  arrive →order place\n${at + 1_000 * (i + 1)}  order reply →shop place <${call} =${call}`
+  })
+  const readings = readingsOf(`
+    load shop · service order
+    ${calls.join('\n')}
+    9000000  shop  arrive →order place
+    9000000  shop  reject →order place =81 {"code":"refused"}
+  `)
+  const [one, ...more] = distributionsOf(readings)
+  expect(more).toEqual([])
+  expect(one!.name).toBe('shop.place')
+  expect(one!.tookMs).toHaveLength(40)
+  expect([0.5, 0.95, 1].map((share) => quantile(one!.tookMs, share))).toEqual([20, 38, 40])
+  const columns = histogramOf(one!, 10)
+  expect(columns.reduce((sum, { count }) => sum + count, 0)).toBe(40)
+  expect(columns[0]!.fromMs).toBe(1)
+  expect(columns.at(-1)!.toMs).toBeCloseTo(40)
+})
+
+test('charts: percentiles that share a chart have a name and a dash each', () => {
+  const points = [{ atMs: 10, value: 3, p50: 1, p95: 2, p99: 3 }]
+  const measured = ['a.get', 'b.get'].map((name) => ({
+    name,
+    kind: 'latency' as const,
+    stepMs: 10,
+    points,
+  }))
+  const linesOf = (...series: string[]) =>
+    chartsOf(measured, [{ title: 'Waits', unit: 'ms', series }], [])[0]!.lines
+  const both = linesOf('a.get', 'b.get')
+  expect(both.map(({ label }) => label)).toEqual([
+    'a.get P50',
+    'a.get P99',
+    'b.get P50',
+    'b.get P99',
+  ])
+  expect(new Set(both.map(({ dash }) => dash)).size).toBe(4)
+  expect(linesOf('a.get.p50', 'a.get.p99').map((line) => line.points[0]!.value)).toEqual([1, 3])
+})
