@@ -1,31 +1,37 @@
-/** Costs as people read them: numbers with the digits that matter, differences with their sign. */
+/** Formats the metrics of two compared runs and the differences between them. */
 import { formatCount } from '../trace/text/format-value.ts'
 import type { CostLine } from './cost-table.ts'
 
-/** A number of the table: `13,308`, `4.12`; `–` where there is none. */
+/** Formats a metric, such as `13,308` or `4.12`. A missing value is shown as `–`. */
 export function costText(value: number | null): string {
-  return value === null ? '–' : formatCount(rounded(value))
+  return value === null ? '–' : formatCount(roundForDisplay(value))
 }
 
-/** B less A: `+12`, `−3.1`; `=` where there is none, '' where one side has no number. */
+/**
+ * Formats B minus A, such as `+12` or `−3.1`. Returns `=` for equal values, and an empty string if
+ * either value is missing.
+ */
 export function differenceText({ a, b }: CostLine): string {
   if (a === null || b === null) return ''
-  const difference = rounded(rounded(b) - rounded(a))
+  const difference = roundForDisplay(roundForDisplay(b) - roundForDisplay(a))
   if (difference === 0) return '='
   return `${difference > 0 ? '+' : '−'}${formatCount(Math.abs(difference))}`
 }
 
-/** The difference as a share of A: `+25 %`; from twice on `× 3.2`; '' where A has none. */
+/**
+ * Formats the change relative to A, such as `+25%`, or as a factor (`× 3.2`) if B is at least twice
+ * A. Returns an empty string if A is zero, a value is missing, or the values are equal.
+ */
 export function shareText({ a, b }: CostLine): string {
-  if (a === null || b === null || a === 0 || rounded(a) === rounded(b)) return ''
-  if (b / a >= 2) return `× ${formatCount(rounded(b / a))}`
+  if (a === null || b === null || a === 0 || roundForDisplay(a) === roundForDisplay(b)) return ''
+  if (b / a >= 2) return `× ${formatCount(roundForDisplay(b / a))}`
   const percent = Math.abs(((b - a) / a) * 100)
   const digits = percent < 1 ? Number(percent.toPrecision(1)) : Math.round(percent)
   return `${b > a ? '+' : '−'}${digits} %`
 }
 
-/** Whole numbers stay; of others three digits, more where they stand before the point. */
-function rounded(value: number): number {
+/** Rounds a fraction to about three significant digits. The integer part is never shortened. */
+function roundForDisplay(value: number): number {
   if (Number.isInteger(value)) return value
   const size = Math.abs(value)
   const digits = size >= 100 ? 0 : size >= 10 ? 1 : size >= 1 ? 2 : 3

@@ -1,4 +1,4 @@
-/** What a comparison found, in words that the window and the command line share. */
+/** Formats the result of a run comparison for both the UI and the command line. */
 import { EventKind } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { formatCount, formatTime, pluralize } from '../trace/text/format-value.ts'
@@ -6,7 +6,7 @@ import { type Alignment, Match, type MatchCode } from './alignment.ts'
 import type { Difference } from './differences.ts'
 import type { Divergence, RowField } from './divergence.ts'
 
-/** The sign before a line, never colour alone. */
+/** The marker that precedes each line of a diff, so that color is never the only signal. */
 export const signs: Readonly<Record<MatchCode, string>> = {
   [Match.same]: ' ',
   [Match.moved]: '~',
@@ -17,7 +17,7 @@ export const signs: Readonly<Record<MatchCode, string>> = {
   [Match.apartB]: '↕',
 }
 
-const fieldWords: Readonly<Record<RowField, string>> = {
+const fieldLabels: Readonly<Record<RowField, string>> = {
   kind: 'what happens',
   time: 'when',
   instance: 'where',
@@ -28,7 +28,7 @@ const fieldWords: Readonly<Record<RowField, string>> = {
   request: 'for which request',
   payload: 'the payload',
 }
-const differenceWords: Readonly<Record<Difference, string>> = {
+const differenceLabels: Readonly<Record<Difference, string>> = {
   time: 'another time',
   kind: 'another outcome',
   place: 'another instance',
@@ -37,13 +37,15 @@ const differenceWords: Readonly<Record<Difference, string>> = {
   payload: 'another payload',
 }
 
-/** In what two rows differ: `another instance, another payload`; their time only if it is all. */
+/** Lists how two matched rows differ. The time is mentioned only if nothing else differs. */
 export function differenceWordsOf(differences: readonly Difference[]): string {
-  const telling = differences.filter((one) => one !== 'time')
-  return (telling.length > 0 ? telling : differences).map((one) => differenceWords[one]).join(', ')
+  const significant = differences.filter((difference) => difference !== 'time')
+  return (significant.length > 0 ? significant : differences)
+    .map((difference) => differenceLabels[difference])
+    .join(', ')
 }
 
-/** Where two runs part, as a sentence; `names` are what they are called. */
+/** Describes in a sentence where two runs diverge. `names` holds the display names of the runs. */
 export function partingText(
   alignment: Alignment,
   divergence: Divergence | null,
@@ -55,37 +57,39 @@ export function partingText(
   if (ended !== null) {
     return `${names[ended]} ends after ${pluralize(row - 1, 'event')}, the other goes on.`
   }
-  const place = (at: number, timeUs: number) =>
+  const formatPosition = (at: number, timeUs: number) =>
     `event ${formatCount(at)}, at ${formatTime(timeUs)} s`
-  if (row < firstRequest(a)) {
-    // Other tables, other code at the top of a file: what comes of it shows in the requests.
+  if (row < findFirstRequestRow(a)) {
+    // The runs differ during startup (in their tables or top-level code), so the first difference
+    // within a request is more informative.
     const start = `They start differently, from event ${formatCount(row)} on`
     const line = firstRequestParting(alignment)
     if (line < 0) return `${start}, and do the same for every request.`
     const [rowA, rowB] = [alignment.rowA(line), alignment.rowB(line)]
-    const parted = rowA === 0 ? place(rowB, b.time(rowB)) : place(rowA, a.time(rowA))
-    return `${start}. In the work for requests they part at ${parted}.`
+    const position =
+      rowA === 0 ? formatPosition(rowB, b.time(rowB)) : formatPosition(rowA, a.time(rowA))
+    return `${start}. In the work for requests they part at ${position}.`
   }
-  const where = `They part at ${place(row, Math.min(a.time(row), b.time(row)))}`
-  // Of another event all the rest is another too.
+  const where = `They part at ${formatPosition(row, Math.min(a.time(row), b.time(row)))}`
+  // If the event kinds differ, the differences in the other fields add no information.
   if (fields.includes('kind')) return `${where}.`
   const isStatement = a.kind(row) === EventKind.query
-  const words = fields.map((field) =>
-    field === 'name' && isStatement ? 'the statement' : fieldWords[field],
+  const labels = fields.map((field) =>
+    field === 'name' && isStatement ? 'the statement' : fieldLabels[field],
   )
-  return `${where}, in ${words.join(', ')}.`
+  return `${where}, in ${labels.join(', ')}.`
 }
 
-/** The row at which the first request comes; one past the last if there is none. */
-function firstRequest(trace: TraceReader): number {
-  const isOfLoad = (row: number) =>
+/** Returns the row of the first request, or one past the last row if there is no request. */
+function findFirstRequestRow(trace: TraceReader): number {
+  const involvesLoad = (row: number) =>
     [trace.instance(row), trace.peer(row)].some((lane) => trace.lane(lane).kind === 'load')
   let row = 1
-  while (row <= trace.count && !isOfLoad(row)) row++
+  while (row <= trace.count && !involvesLoad(row)) row++
   return row
 }
 
-/** How many rows are the same, moved, changed, or of one run alone. */
+/** Summarizes how many rows are identical, moved, changed, or present in only one run. */
 export function countsText({ counts }: Alignment, names: { a: string; b: string }): string {
   const { same, moved, changed, onlyA, onlyB, apart } = counts
   const parts = [
@@ -99,14 +103,14 @@ export function countsText({ counts }: Alignment, names: { a: string; b: string 
   return parts.join(', ')
 }
 
-/** The first line that differs in the work for a request; −1 if none does. */
+/** Returns the first differing line that belongs to a request, or −1 if there is none. */
 export function firstRequestParting(alignment: Alignment): number {
   let line = alignment.nextParting(-1)
-  while (line >= 0 && !isOfRequest(alignment, line)) line = alignment.nextParting(line)
+  while (line >= 0 && !belongsToRequest(alignment, line)) line = alignment.nextParting(line)
   return line
 }
 
-function isOfRequest(alignment: Alignment, line: number): boolean {
+function belongsToRequest(alignment: Alignment, line: number): boolean {
   const rowA = alignment.rowA(line)
   const rowB = alignment.rowB(line)
   return (

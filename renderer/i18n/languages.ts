@@ -1,56 +1,61 @@
-/** Which languages there are, and the one that is spoken: each is a file beside `en.json`. */
+/**
+ * Lists the available languages and switches between them. Each language is a JSON file next to
+ * `en.json`.
+ */
 import { createStore } from '../create-store.ts'
 import { type SomeWords, say } from './translate.ts'
 
 const files = import.meta.glob<SomeWords>(['./*.json', '!./en.json'], { import: 'default' })
-const codeOf = (file: string) => file.slice('./'.length, -'.json'.length)
+const parseLanguageTag = (file: string) => file.slice('./'.length, -'.json'.length)
 
-/** BCP 47 tags of the languages there are, English first. */
-export const languages: readonly string[] = ['en', ...Object.keys(files).map(codeOf)]
+/** The BCP 47 tags of the available languages, with English first. */
+export const languages: readonly string[] = ['en', ...Object.keys(files).map(parseLanguageTag)]
 
-/** What is spoken now. The window is drawn anew when it changes. */
+/** The current language. The UI renders again when it changes. */
 export const languageStore = createStore({ language: 'en' })
 
-/** A language's name for itself: `Deutsch`. */
+/** Returns a language's name in that language, such as `Deutsch`. */
 export function nameOf(language: string): string {
   return new Intl.DisplayNames([language], { type: 'language' }).of(language) ?? language
 }
 
 /**
- * The language for a reader: the one they chose, else the first of the system's that there is, else
- * English. `de-AT` is served by `de`.
+ * Selects the user's chosen language, then the first available system language, and then English. A
+ * regional tag such as `de-AT` falls back to `de`.
  */
 export function languageFor(
   chosen: string | null,
   system: readonly string[],
-  there: readonly string[] = languages,
+  available: readonly string[] = languages,
 ): string {
   const wanted = chosen === null ? system : [chosen, ...system]
-  const served = wanted.map((tag) => {
+  const matches = wanted.map((tag) => {
     const parts = tag.split('-')
     const broader = parts.map((_, at) => parts.slice(0, parts.length - at).join('-'))
-    return broader.find((one) => there.includes(one))
+    return broader.find((candidate) => available.includes(candidate))
   })
-  return served.find((one) => one !== undefined) ?? 'en'
+  return matches.find((candidate) => candidate !== undefined) ?? 'en'
 }
 
 let wanted = 'en'
-let spoken = Promise.resolve()
+let pendingSwitch = Promise.resolve()
 
-/** Speaks the language for a reader; resolves when it does. */
+/**
+ * Switches to the best language for the user. The promise resolves when its messages are loaded.
+ */
 export function speak(chosen: string | null): Promise<void> {
   const language = languageFor(chosen, navigator.languages)
-  if (language === wanted) return spoken
+  if (language === wanted) return pendingSwitch
   wanted = language
-  spoken = change(language)
-  return spoken
+  pendingSwitch = loadLanguage(language)
+  return pendingSwitch
 }
 
-async function change(language: string): Promise<void> {
-  const words = (await files[`./${language}.json`]?.()) ?? {}
-  // Whoever chooses twice means the second.
+async function loadLanguage(language: string): Promise<void> {
+  const messages = (await files[`./${language}.json`]?.()) ?? {}
+  // Another language was selected while this one was loading.
   if (wanted !== language) return
-  say(language, words)
+  say(language, messages)
   document.documentElement.lang = language
   languageStore.set({ language })
 }

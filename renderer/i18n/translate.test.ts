@@ -5,23 +5,23 @@ import { completed, say, t } from './translate.ts'
 
 afterEach(() => say('en', {}))
 
-test('words: a language that lacks a text says it in English', () => {
+test('falls back to English for a missing translation', () => {
   say('de', { controls: { close: 'Schließen' } })
   expect(t('controls.close')).toBe('Schließen')
   expect(t('controls.tryAgain')).toBe('Try again')
   expect(completed({})).toEqual(english)
 })
 
-test('languages: the reader’s own, else the first of the system’s, else English', () => {
-  const there = ['en', 'de', 'pt-BR']
-  expect(languageFor('de', ['en-GB'], there)).toBe('de')
-  expect(languageFor(null, ['fr-FR', 'de-AT', 'en'], there)).toBe('de')
-  expect(languageFor(null, ['pt-BR'], there)).toBe('pt-BR')
-  expect(languageFor(null, ['pt', 'fr'], there)).toBe('en')
-  // Of a newer Orrery: it stays a preference, and the system decides.
-  expect(languageFor('fr', ['de'], there)).toBe('de')
+test('prefers the chosen language, then the system languages, then English', () => {
+  const available = ['en', 'de', 'pt-BR']
+  expect(languageFor('de', ['en-GB'], available)).toBe('de')
+  expect(languageFor(null, ['fr-FR', 'de-AT', 'en'], available)).toBe('de')
+  expect(languageFor(null, ['pt-BR'], available)).toBe('pt-BR')
+  expect(languageFor(null, ['pt', 'fr'], available)).toBe('en')
+  // A language that was chosen in a newer version is unavailable, so the system language applies.
+  expect(languageFor('fr', ['de'], available)).toBe('de')
 })
 
-test('languages: each file is one, by its own name', () => {
+test('lists each language under its native name', () => {
   expect(languages.map(nameOf)).toEqual(expect.arrayContaining(['English', 'Deutsch']))
 })

@@ -1,30 +1,36 @@
-/** What the window says: words lie in `en.json`, and {@link t} says them as the reader does. */
+/**
+ * Translates UI strings. The English strings are in `en.json`, and {@link t} returns them in the
+ * user's language.
+ */
 import { createTranslator } from 'use-intl/core'
 import english from './en.json' with { type: 'json' }
 
-/** Everything there is to say, by the part of the window that says it. */
+/** All UI strings, grouped by the part of the UI that shows them. */
 export type Words = typeof english
 
-/** What a language may lack: English stands in for it. */
+/** A translation, which can omit strings. */
 export type SomeWords = { readonly [Part in keyof Words]?: Partial<Words[Part]> }
 
-/** The words of a language, English where it has none. */
-export function completed(words: SomeWords): Words {
-  const own: Readonly<Record<string, object | undefined>> = words
-  const parts = Object.entries(english).map(([part, all]) => [part, { ...all, ...own[part] }])
+/** Fills the gaps in a translation with the English strings. */
+export function completed(messages: SomeWords): Words {
+  const translated: Readonly<Record<string, object | undefined>> = messages
+  const parts = Object.entries(english).map(([part, all]) => [
+    part,
+    { ...all, ...translated[part] },
+  ])
   return Object.fromEntries(parts) as Words
 }
 
-const translator = (locale: string, messages: Words) => createTranslator({ locale, messages })
+const buildTranslator = (locale: string, messages: Words) => createTranslator({ locale, messages })
 
 /**
- * `t('front.labs')` is a text, `t('front.done', { done: 3 })` one with values in it, and `t.rich`
- * one with elements. To be called while something is drawn or said: what a file says once as it is
- * loaded stays English.
+ * `t('front.labs')` returns a string, `t('front.done', { done: 3 })` fills in values, and `t.rich`
+ * also accepts elements. Call it while rendering, because a string that is computed when a module
+ * loads stays in English.
  */
-export let t = translator('en', english)
+export let t = buildTranslator('en', english)
 
-/** From now on {@link t} speaks this language, a BCP 47 tag. */
-export function say(language: string, words: SomeWords): void {
-  t = translator(language, completed(words))
+/** Switches {@link t} to the language with the given BCP 47 tag. */
+export function say(language: string, messages: SomeWords): void {
+  t = buildTranslator(language, completed(messages))
 }

@@ -1,4 +1,4 @@
-/** Whoever can't see it as drawn, or needs it larger, can use it too. */
+/** Tests that the UI works with assistive technology, high contrast, and zoom. */
 import AxeBuilder from '@axe-core/playwright'
 import type { Page } from '@playwright/test'
 import { clipped, tooSmall } from './layout.ts'
@@ -7,10 +7,10 @@ import { themes, wear } from './themes.ts'
 import { expect, test } from './window.ts'
 
 /**
- * What axe calls serious or critical, with its places. There are no frames to go into, and naming
- * the place of all that is right took four fifths of the time.
+ * Returns the serious and critical axe violations with their selectors. The page has no frames, and
+ * computing selectors for passing nodes would take 80% of the time.
  */
-async function faults(page: Page): Promise<string[]> {
+async function findViolations(page: Page): Promise<string[]> {
   const { violations } = await new AxeBuilder({ page })
     .setLegacyMode()
     .options({ resultTypes: ['violations'] })
@@ -21,43 +21,40 @@ async function faults(page: Page): Promise<string[]> {
 }
 
 for (const theme of themes) {
-  test(`accessible: nothing that axe finds serious, nothing tiny (${theme})`, async ({
-    context,
-    orrery,
-  }) => {
+  test(`has no serious axe violations and no tiny text (${theme})`, async ({ context, orrery }) => {
     orrery.preferTourDone()
     const page = await context.newPage()
     await wear(page, theme)
     await page.goto(await orrery.start())
     const panes = new Panes(page)
-    const sound = (where: string) =>
+    const expectAccessible = (where: string) =>
       test.step(where, async () => {
-        expect.soft(await faults(page), where).toEqual([])
+        expect.soft(await findViolations(page), where).toEqual([])
         expect.soft(await tooSmall(page), where).toEqual([])
       })
 
     await expect(panes.labs).toContainText('Traffic')
-    await sound('the catalogue')
+    await expectAccessible('the catalogue')
     await panes.open('transactional-outbox')
-    await sound('a lab')
+    await expectAccessible('a lab')
     await panes.variant('naive')
     await page.keyboard.press('ControlOrMeta+Enter')
     await panes.finished()
     await page.keyboard.press('F8')
     await expect(panes.code.locator('.mark-line').first()).toBeVisible()
-    await sound('a run, at its failed check')
+    await expectAccessible('a run, at its failed check')
     for (const view of ['Charts', 'Trace', 'Log', 'Compare']) {
       await panes.show(view)
-      await sound(view)
+      await expectAccessible(view)
     }
     await page.getByRole('button', { name: 'With pattern' }).click()
     for (const part of ['Costs', 'Checks', 'Events']) {
       await page.getByRole('button', { name: part, exact: true }).click()
-      await sound(`both runs: ${part}`)
+      await expectAccessible(`both runs: ${part}`)
     }
     await page.getByRole('button', { name: 'Compare the code' }).click()
     await expect(panes.code.locator('.monaco-diff-editor')).toBeVisible()
-    await sound('the comparison')
+    await expectAccessible('the comparison')
     for (const [key, tool] of [
       ['k', 'Experiment'],
       ['b', 'History'],
@@ -65,7 +62,7 @@ for (const theme of themes) {
       await panes.away()
       await page.keyboard.press(key)
       await expect(page.getByRole('region', { name: tool })).toBeVisible()
-      await sound(tool)
+      await expectAccessible(tool)
     }
     for (const [key, dialog] of [
       ['ControlOrMeta+b', 'the labs'],
@@ -75,30 +72,33 @@ for (const theme of themes) {
       await panes.away()
       await page.keyboard.press(key)
       await expect(page.getByRole('dialog')).toBeVisible()
-      await sound(dialog)
+      await expectAccessible(dialog)
       await page.keyboard.press('Escape')
       await expect(page.getByRole('dialog')).toHaveCount(0)
     }
-    await studied(panes, sound)
+    await checkStudyScreens(panes, expectAccessible)
   })
 }
 
-/** What somebody sees who has answered, and who comes back. */
-async function studied(panes: Panes, sound: (where: string) => Promise<void>): Promise<void> {
+/** Checks the screens that appear after the user has answered a question and returned home. */
+async function checkStudyScreens(
+  panes: Panes,
+  expectAccessible: (where: string) => Promise<void>,
+): Promise<void> {
   const { page, note } = panes
   await note.getByRole('button', { name: 'Shipping, as soon' }).click()
   await expect(note).toContainText('You said')
-  await sound('an answered question')
+  await expectAccessible('an answered question')
   await page.getByRole('link', { name: 'Orrery', exact: true }).click()
   await page.getByRole('button', { name: /^Cloud patterns/ }).click()
   await expect(page.getByRole('img', { name: /as you left it/ })).toBeVisible()
-  await sound('home')
+  await expectAccessible('home')
   await page.getByRole('button', { name: /^Answer/ }).click()
   await note.getByRole('button', { name: /^Show the answer/ }).click()
-  await sound('a card')
+  await expectAccessible('a card')
 }
 
-test('window: nothing is cut off at 1280 × 800', async ({ context, orrery }) => {
+test('clips nothing at 1280 × 800', async ({ context, orrery }) => {
   orrery.preferTourDone()
   const page = await context.newPage()
   await page.setViewportSize({ width: 1280, height: 800 })
@@ -117,30 +117,31 @@ test('window: nothing is cut off at 1280 × 800', async ({ context, orrery }) =>
   }
 })
 
-test.describe('at 200 %', () => {
+test.describe('at 200% zoom', () => {
   test.use({ viewport: { width: 640, height: 400 }, deviceScaleFactor: 2 })
 
-  test('window: it can be used at 200 %', async ({ context, orrery }) => {
+  test('remains usable', async ({ context, orrery }) => {
     orrery.preferTourDone()
     const page = await context.newPage()
     await page.goto(await orrery.start())
     const panes = new Panes(page)
-    const fits = async (where: string) => expect.soft(await clipped(page), where).toEqual([])
+    const expectNoClipping = async (where: string) =>
+      expect.soft(await clipped(page), where).toEqual([])
 
-    await fits('the first page')
+    await expectNoClipping('the first page')
     await panes.pick('transactional-outbox')
     await panes.show('Code')
     await expect(panes.lines).toContainText("from 'orrery'", { timeout: 60_000 })
     await panes.show('Note')
     await expect(panes.note.getByRole('heading', { level: 1 })).toHaveText('Transactional outbox')
-    await fits('Note')
+    await expectNoClipping('Note')
     await panes.show('Code')
     await expect(panes.lines).toContainText('publish')
-    await fits('Code')
+    await expectNoClipping('Code')
     await panes.show('Run')
     await panes.bar.getByRole('button', { name: 'Run', exact: true }).click()
     await panes.finished()
-    await fits('Run')
+    await expectNoClipping('Run')
     const { at } = await panes.event()
     await page.keyboard.press(',')
     await expect.poll(async () => (await panes.event()).at).toBe(at - 1)
@@ -148,6 +149,6 @@ test.describe('at 200 %', () => {
     await expect(panes.table('orders')).toBeVisible()
     await panes.show('Checks')
     await expect(panes.checks.locator('li').first()).toBeVisible()
-    await fits('Checks')
+    await expectNoClipping('Checks')
   })
 })

@@ -1,18 +1,21 @@
-/** Where the Chromium comes from in which the window is tested. */
+/** Locates the Chromium that runs the browser tests. */
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { chromium } from '@playwright/test'
 
-/** A browser that can be started. */
+/** A browser executable and the environment that it needs. */
 export interface Browser {
   readonly executablePath: string
   readonly environment: Readonly<Record<string, string>>
-  /** In words, for the log of a run. */
+  /** Where the browser was found, for the test log. */
   readonly from: string
 }
 
-/** Nothing that calls home; without a sandbox only where there can be none. */
+/**
+ * These flags disable background network traffic. The sandbox is disabled only for root, where it
+ * cannot run.
+ */
 export const switches: readonly string[] = [
   '--disable-gpu',
   '--disable-quic',
@@ -20,7 +23,7 @@ export const switches: readonly string[] = [
   '--disable-background-networking',
   '--disable-component-update',
   '--disable-sync',
-  // A Chrome asks its maker about the fields of every form.
+  // Chrome otherwise sends the fields of every form to its autofill server.
   '--disable-features=AutofillServerCommunication',
   ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
 ]
@@ -40,20 +43,21 @@ const installed: Partial<Record<NodeJS.Platform, readonly string[]>> = {
 }
 
 /**
- * `ORRERY_CHROMIUM` (a path, or `npm` for the one in the npm package), Playwright's own, one that
- * is installed, and on Linux the npm package's. Throws with advice where there is none.
+ * Tries `ORRERY_CHROMIUM` (a path, or `npm` for the npm package), Playwright's browser, an
+ * installed browser, and on Linux the npm package, in that order. Throws an error with advice if
+ * none is available.
  */
 export async function findBrowser(): Promise<Browser> {
   const wanted = process.env.ORRERY_CHROMIUM
   const at = (executablePath: string, from: string) => ({ executablePath, environment: {}, from })
   if (wanted && wanted !== 'npm') return at(wanted, 'ORRERY_CHROMIUM')
   if (!wanted) {
-    const own = chromium.executablePath()
-    if (own !== '' && existsSync(own)) return at(own, 'Playwright')
+    const bundled = chromium.executablePath()
+    if (bundled !== '' && existsSync(bundled)) return at(bundled, 'Playwright')
     const found = installed[process.platform]?.find((file) => existsSync(file))
     if (found) return at(found, found)
   }
-  if (process.platform === 'linux' && process.arch === 'x64') return unpackedBrowser()
+  if (process.platform === 'linux' && process.arch === 'x64') return getPackagedBrowser()
   throw new Error(
     'There is no Chromium to test in. Install Chrome, or run `npx playwright install chromium`, ' +
       'or set ORRERY_CHROMIUM to the path of one.',
@@ -63,16 +67,16 @@ export async function findBrowser(): Promise<Browser> {
 const archives = ['chromium.br', 'fonts.tar.br', 'swiftshader.tar.br', 'al2023.tar.br']
 
 /**
- * The browser of @sparticuz/chromium, unpacked once beside the packages. Its own way is a folder
- * that all users of the machine share, and it starts whatever already lies there.
+ * Unpacks the browser of @sparticuz/chromium once into `node_modules/.cache`. By default, the
+ * package uses a folder that all users share and runs whatever executable is already there.
  */
-async function unpackedBrowser(): Promise<Browser> {
+async function getPackagedBrowser(): Promise<Browser> {
   const root = fileURLToPath(new URL('../..', import.meta.url))
   const folder = path.join(root, 'node_modules', '@sparticuz', 'chromium')
   const { version } = JSON.parse(readFileSync(path.join(folder, 'package.json'), 'utf8'))
   const home = path.join(root, 'node_modules', '.cache', 'orrery-chromium', version)
   if (!existsSync(path.join(home, 'chromium'))) await unpack(path.join(folder, 'bin'), home)
-  // The machine's own libraries first: they are newer.
+  // The system libraries come first because they are newer.
   const libraries = [process.env.LD_LIBRARY_PATH, path.join(home, 'al2023', 'lib')]
   return {
     executablePath: path.join(home, 'chromium'),
@@ -89,7 +93,7 @@ async function unpack(archivesFolder: string, home: string): Promise<void> {
   mkdirSync(unfinished, { recursive: true })
   const { inflate } = await import('@sparticuz/chromium')
   const before = process.env.TMPDIR
-  // `inflate` asks for no folder: it unpacks into the one for temporary files.
+  // `inflate` has no destination parameter and always unpacks into the temporary folder.
   process.env.TMPDIR = unfinished
   try {
     await Promise.all(archives.map((name) => inflate(path.join(archivesFolder, name))))
@@ -97,18 +101,18 @@ async function unpack(archivesFolder: string, home: string): Promise<void> {
     if (before === undefined) delete process.env.TMPDIR
     else process.env.TMPDIR = before
   }
-  writeFileSync(path.join(unfinished, 'fonts.conf'), fontsConfiguration(home))
+  writeFileSync(path.join(unfinished, 'fonts.conf'), createFontConfig(home))
   try {
     renameSync(unfinished, home)
   } catch (error) {
     rmSync(unfinished, { recursive: true, force: true })
-    // Another process may have been faster, with the same files.
+    // Another process might have unpacked the same files first.
     if (!existsSync(path.join(home, 'chromium'))) throw error
   }
 }
 
-/** Without fonts text is blank, and a button as wide as its text has no width. */
-function fontsConfiguration(home: string): string {
+/** Without fonts, text is blank and a button that is sized by its text has no width. */
+function createFontConfig(home: string): string {
   return `<?xml version="1.0"?>
 <!DOCTYPE fontconfig SYSTEM "fonts.dtd">
 <fontconfig>

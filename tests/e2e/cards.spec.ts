@@ -1,9 +1,9 @@
-/** Cards that are due, from the first page on, by keyboard alone. */
+/** Tests the review of flashcards. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, test } from './window.ts'
 
-test('cards: asked, graded, taken back, and asked less often when known', async ({
+test('reviews due cards by keyboard, undoes a grade, and postpones a known card', async ({
   context,
   orrery,
 }) => {
@@ -46,7 +46,7 @@ test('cards: asked, graded, taken back, and asked less often when known', async 
   await expect(page.getByRole('region', { name: `${count - 1} cards are due` })).toBeVisible()
 })
 
-test('cards: one stands at an instant, and its run goes on as the answer', async ({
+test("pauses a card's run at an event and continues it as the answer", async ({
   context,
   orrery,
 }) => {
@@ -55,15 +55,15 @@ test('cards: one stands at an instant, and its run goes on as the answer', async
   await page.goto(`${await orrery.start()}#message-queue`)
   await page.getByRole('tab', { name: /^Cards/ }).click()
   const card = page.getByRole('article', { name: 'Card' })
-  const asked = card.getByRole('link', { name: 'acknowledge after its work' })
+  const questionLink = card.getByRole('link', { name: 'acknowledge after its work' })
   await card.getByRole('button', { name: 'Card before' }).click()
-  // What would answer it is covered …
-  await expect(asked).toHaveAttribute('aria-current', 'location')
+  // The rest of the run is hidden because it would reveal the answer.
+  await expect(questionLink).toHaveAttribute('aria-current', 'location')
   await expect(page.getByText('The rest is covered until you answer')).toBeVisible()
-  // … also while an answer is written, with the keys that would turn and grade it …
+  // Typing an answer does not trigger the shortcuts that reveal and grade the card.
   await card.getByRole('textbox').pressSequentially('up to 2')
   await expect(card.getByRole('textbox')).toHaveValue('up to 2')
-  // … until it is turned, and the run gets there.
+  // Revealing the answer continues the run.
   await card.focus()
   await page.keyboard.press('Space')
   const answer = card.getByRole('link', { name: 'a crash repeats it' })
@@ -71,7 +71,7 @@ test('cards: one stands at an instant, and its run goes on as the answer', async
   await expect(page.getByText('The rest is covered until you answer')).toBeHidden()
 })
 
-test('cards: a run that failed becomes one, and breaks again as its answer', async ({
+test('creates a card from a failed run and replays the failure as its answer', async ({
   context,
   orrery,
 }) => {
@@ -91,12 +91,12 @@ test('cards: a run that failed becomes one, and breaks again as its answer', asy
     question: 'Which order is never shipped?',
     run: { variant: 'naive', scenario: 'crash-between' },
   })
-  // In a window that has none of the runs.
+  // Reload the app so that no run is cached.
   await page.goto('about:blank')
   await page.goto(`${url}#transactional-outbox`)
   await page.getByRole('tab', { name: /^Cards/ }).click()
   const card = page.getByRole('article', { name: 'Card' })
-  // The reader's own join those of the lab once they are read.
+  // Custom cards are added to the lab's cards after they have loaded.
   await expect(page.getByRole('progressbar', { name: 'Cards' })).toHaveText('1 of 9')
   await card.getByRole('button', { name: 'Card before' }).click()
   await expect(card).toContainText('Which order is never shipped?')

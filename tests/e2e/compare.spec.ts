@@ -1,15 +1,18 @@
-/** A reader changes the code, and sees where the run parts from the pattern's and what it costs. */
+/** Tests the comparison of edited code with the reference solution. */
 import { Panes } from './panes.ts'
 import { expect, test } from './window.ts'
 
-test('compare: edited code with the pattern', async ({ context, orrery }) => {
+test('shows where edited code diverges from the pattern and compares the metrics', async ({
+  context,
+  orrery,
+}) => {
   orrery.preferTourDone()
   const page = await context.newPage()
   await page.goto(await orrery.start())
   const panes = new Panes(page)
   await panes.open('transactional-outbox')
   await panes.variant('pattern')
-  // One statement more for each order, after all that the handler does.
+  // Add one statement per order at the end of the handler.
   await panes.caretAfter("metric.count('stored')")
   await page.keyboard.press('Enter')
   await page.keyboard.insertText("await db.query('select 1')")
@@ -24,7 +27,7 @@ test('compare: edited code with the pattern', async ({ context, orrery }) => {
   await view.getByRole('button', { name: 'With pattern' }).click()
   await expect(view).toContainText(/They part at event \d+/, { timeout: 90_000 })
 
-  // The statement is in A alone, and the shared clock goes there.
+  // The statement exists only in run A, and the timeline moves to it.
   await view.getByRole('button', { name: 'go there' }).click()
   const events = view.getByRole('listbox', { name: 'Events of both runs' })
   const selected = events.getByRole('option', { selected: true })
@@ -39,9 +42,9 @@ test('compare: edited code with the pattern', async ({ context, orrery }) => {
 
   await view.getByRole('button', { name: 'Costs' }).click()
   const row = (name: string) => view.getByRole('row', { name: new RegExp(`^${name}`) })
-  // B, the pattern, has fewer.
+  // Run B, the pattern, has fewer statements.
   await expect(row('SQL statements').first()).toContainText('−')
-  // As many calls as before.
+  // The number of requests is unchanged.
   await expect(row('Requests of loads')).toContainText('=')
   await view.getByRole('button', { name: 'Checks' }).click()
   await expect(row('every stored order is announced')).toContainText(/held.*held/)

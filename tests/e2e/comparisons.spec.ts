@@ -1,8 +1,8 @@
-/** What a lab claims of several runs: judged from the window, and one of the runs opened. */
+/** Tests the checks that compare several runs of a lab. */
 import { Panes } from './panes.ts'
 import { expect, test } from './window.ts'
 
-test('comparisons: their runs are made when asked for, and each can be looked at', async ({
+test('evaluates comparisons on request and opens one of their runs', async ({
   context,
   orrery,
 }) => {
@@ -25,6 +25,6 @@ test('comparisons: their runs are made when asked for, and each can be looked at
   }
 
   await claim.getByRole('button', { name: 'open phone' }).click()
-  // Its own comparisons are others: nobody has asked for them.
+  // The opened run has different comparisons, which have not been evaluated yet.
   await expect(checks.getByRole('button', { name: 'make and compare them' })).toBeVisible()
 })

@@ -7,13 +7,13 @@ import { type Orrery, root } from './orrery.ts'
 import { Panes } from './panes.ts'
 import { expect, test } from './window.ts'
 
-const patient = { timeout: 60_000 }
+const longTimeout = { timeout: 60_000 }
 const marker = '// written by somebody else'
 const retry = path.join(root, 'patterns', 'retry')
-const shipped = (file: string): string => readFileSync(path.join(retry, file), 'utf8')
-const foreignShop = `${shipped('services/shop.ts')}${marker}\n`
+const readShipped = (file: string): string => readFileSync(path.join(retry, file), 'utf8')
+const foreignShop = `${readShipped('services/shop.ts')}${marker}\n`
 
-const barOf = (page: Page): Locator => page.getByRole('region', { name: 'View only' })
+const getApprovalBar = (page: Page): Locator => page.getByRole('region', { name: 'View only' })
 
 async function screenshot(page: Page, name: string): Promise<void> {
   const folder = process.env.ORRERY_SHOTS
@@ -27,8 +27,8 @@ function saveForeignReplay({ folder }: Orrery): string {
   mkdirSync(code)
   writeFileSync(path.join(code, 'shop.ts'), foreignShop)
   const cli = path.join(root, 'out', 'workers', 'cli.js')
-  const words = ['run', 'retry', '--variant', 'pattern', '--code', code, '--json', '--save', file]
-  execFileSync(process.execPath, [cli, ...words], { stdio: 'ignore' })
+  const args = ['run', 'retry', '--variant', 'pattern', '--code', code, '--json', '--save', file]
+  execFileSync(process.execPath, [cli, ...args], { stdio: 'ignore' })
   return file
 }
 
@@ -61,15 +61,15 @@ test('consent: a replay with code is view-only until its code is approved', asyn
   const page = await context.newPage()
   await page.goto(`${await orrery.start()}#load-balancer`)
   const panes = new Panes(page)
-  const bar = barOf(page)
+  const bar = getApprovalBar(page)
   const status = page.locator('.replay-line [role="status"]')
   const open = () => panes.giveFile(file, () => page.keyboard.press('ControlOrMeta+O'))
   await panes.opened()
 
   await test.step('the panes show the recorded events', async () => {
     await open()
-    await expect(bar).toContainText('can do anything that your own programs can do', patient)
-    await expect(status).toHaveText('recorded events, not replayed', patient)
+    await expect(bar).toContainText('can do anything that your own programs can do', longTimeout)
+    await expect(status).toHaveText('recorded events, not replayed', longTimeout)
     expect(await panes.event()).toEqual({ at: events, of: events })
     await expect(page.getByText('A replay file does not record tables.')).toBeVisible()
     await panes.dragTo(0.4)
@@ -101,7 +101,7 @@ test('consent: a replay with code is view-only until its code is approved', asyn
     await page.keyboard.press('Tab')
     await expect(dialog.getByRole('button', { name: 'Run their code' })).toBeFocused()
     await page.keyboard.press('Enter')
-    await expect(status).toHaveText('replayed: identical', patient)
+    await expect(status).toHaveText('replayed: identical', longTimeout)
     await expect(bar).toHaveCount(0)
   })
 
@@ -111,7 +111,7 @@ test('consent: a replay with code is view-only until its code is approved', asyn
     await page.goto(`${await orrery.start()}#retry`)
     await panes.opened()
     await open()
-    await expect(status).toHaveText('replayed: identical', patient)
+    await expect(status).toHaveText('replayed: identical', longTimeout)
   })
 })
 
@@ -125,8 +125,8 @@ test('consent: imported labs, workspace files, and cards wait for approval', asy
     .filter((name) => /\.(ts|md)$/.test(name))
     .map((name) => name.replaceAll(path.sep, '/'))
   const labFiles = (id: string) => ({
-    ...Object.fromEntries(names.map((name) => [`labs/${id}/${name}`, shipped(name)])),
-    [`labs/${id}/lab.ts`]: `${shipped('lab.ts')}${marker} in ${id}\n`,
+    ...Object.fromEntries(names.map((name) => [`labs/${id}/${name}`, readShipped(name)])),
+    [`labs/${id}/lab.ts`]: `${readShipped('lab.ts')}${marker} in ${id}\n`,
   })
   const { variant, scenario, seed } = JSON.parse(readFileSync(saveForeignReplay(orrery), 'utf8'))
   const code = { 'shop.ts': `${foreignShop}// on a card\n` }
@@ -135,7 +135,7 @@ test('consent: imported labs, workspace files, and cards wait for approval', asy
   const page = await context.newPage()
   await page.goto(await orrery.start())
   const panes = new Panes(page)
-  const bar = barOf(page)
+  const bar = getApprovalBar(page)
   const go = (hash: string) => page.evaluate((to) => location.assign(to), hash)
   await importFiles(page, {
     ...labFiles('my-retry'),
@@ -194,6 +194,6 @@ test('consent: imported labs, workspace files, and cards wait for approval', asy
     await expect(bar).toContainText('This card contains imported code')
     await screenshot(page, 'card')
     await bar.getByRole('button', { name: 'Run their code' }).click()
-    await expect(page.getByRole('button', { name: 'Variant: replay' })).toBeVisible(patient)
+    await expect(page.getByRole('button', { name: 'Variant: replay' })).toBeVisible(longTimeout)
   })
 })

@@ -1,4 +1,4 @@
-/** An exercise as its reader does it: a wrong answer, the place where it fails, and solved. */
+/** Tests an exercise from a wrong solution, through its failing run, to a correct solution. */
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Locator } from '@playwright/test'
@@ -18,20 +18,20 @@ const tooEarly = shipped
   .replace(`    ${marking}\n`, '')
   .replace('    await resumeTrace(trace', `    ${deleting}\n    await resumeTrace(trace`)
 
-const hands = {
+const inputMethods = {
   dark: (button: Locator) => button.click(),
   light: (button: Locator) => button.press('Enter'),
 } as const
 
-for (const [theme, press] of Object.entries(hands)) {
+for (const [theme, press] of Object.entries(inputMethods)) {
   const by = theme === 'dark' ? 'mouse' : 'keyboard'
-  test(`exercise: tried, looked at and solved (${theme}, by ${by})`, async ({
+  test(`grades a wrong and a correct solution (${theme}, by ${by})`, async ({
     context,
     orrery,
   }) => {
     orrery.preferTourDone()
     const page = await context.newPage()
-    await page.emulateMedia({ colorScheme: theme as keyof typeof hands })
+    await page.emulateMedia({ colorScheme: theme as keyof typeof inputMethods })
     await page.goto(`${await orrery.start()}#transactional-outbox`)
     const panes = new Panes(page)
     await panes.opened()

@@ -1,4 +1,7 @@
-/** `npm run shots -- --figures`: how fast the window is. Printed, not judged. */
+/**
+ * Measures UI performance for `npm run shots -- --figures`. The results are printed and not
+ * asserted.
+ */
 import type { Page } from '@playwright/test'
 import { Panes } from './panes.ts'
 import { Profile, type Start } from './starts.ts'
@@ -9,7 +12,7 @@ const lab = 'transactional-outbox'
 const starts = 5
 const warmRuns = 10
 
-test('figures: how fast the window starts', async ({ launchOptions, viewport, watch }) => {
+test('measures startup time', async ({ launchOptions, viewport, watch }) => {
   const cold: Start[] = []
   const warm: Start[] = []
   for (let round = 1; round <= starts; round++) {
@@ -17,18 +20,18 @@ test('figures: how fast the window starts', async ({ launchOptions, viewport, wa
     try {
       cold.push(await profile.start(lab))
       if (round < starts) continue
-      tellStarts('Orrery just started, nothing in the browser’s cache', cold)
-      // A browser may keep compiled code only from the second visit on.
+      printStartupTimes('Orrery just started, nothing in the browser’s cache', cold)
+      // A browser might cache compiled code only from the second visit onward.
       await profile.start(lab)
       while (warm.length < starts) warm.push(await profile.start(lab))
-      tellStarts('opened again, from the cache', warm)
+      printStartupTimes('opened again, from the cache', warm)
     } finally {
       await profile.remove()
     }
   }
 })
 
-test('figures: how fast the window answers', async ({ page, orrery }) => {
+test('measures UI response times', async ({ page, orrery }) => {
   orrery.preferTourDone()
   const panes = new Panes(page)
   await page.goto(`${await orrery.start({ isCold: false })}#${lab}`)
@@ -36,34 +39,40 @@ test('figures: how fast the window answers', async ({ page, orrery }) => {
 
   const points: number[] = []
   for (let runs = 0; runs <= warmRuns; runs++) {
-    const pointMs = await within(10, 'a click on Run changed nothing on the map', firstPoint(panes))
+    const pointMs = await within(
+      10,
+      'a click on Run changed nothing on the map',
+      measureFirstFrame(panes),
+    )
     await within(10, 'the run did not end', panes.finished())
-    // The first is not warm.
+    // The first run is a warm-up.
     if (runs > 0) points.push(pointMs)
   }
-  console.log(`Run click → the map: ${spread(points)}, best ${ms(Math.min(...points))}`)
+  console.log(`Run click → the map: ${formatPercentiles(points)}, best ${ms(Math.min(...points))}`)
 
-  const answered = await within(30, 'SQL did not answer at ten instants', answers(panes))
-  console.log(`the clock stops → the answer in SQL: ${spread(answered)}`)
+  const answered = await within(30, 'SQL did not answer at ten instants', measureQueries(panes))
+  console.log(`the clock stops → the answer in SQL: ${formatPercentiles(answered)}`)
 
   const keys = await within(40, 'Find did not answer', found(page))
-  console.log(`a key in Find → what it found: ${spread(keys)}`)
+  console.log(`a key in Find → what it found: ${formatPercentiles(keys)}`)
 
   for (const messages of [17, 340]) {
     await within(10, 'Code did not come to the front', panes.show('Code'))
     await within(10, 'the code was not replaced', panes.replaceCode(manyEvents(messages)))
-    const wholeMs = await within(60, 'the run of many events did not end', wholeRun(panes))
+    const wholeMs = await within(60, 'the run of many events did not end', measureWholeRun(panes))
     const { of: events } = await panes.event()
     console.log(`${events.toLocaleString('en')} events: made and in sight in ${ms(wholeMs)}`)
     for (const view of ['Sequence', 'Trace', 'Charts'] as const) {
       await within(10, `${view} did not come to the front`, panes.show(view))
-      const frames = spread(await within(40, 'the time bar did not follow', scrub(panes)))
+      const frames = formatPercentiles(
+        await within(40, 'the time bar did not follow', scrub(panes)),
+      )
       console.log(`  scrubbing them, with the map and ${view}: ${frames} a frame`)
     }
   }
 })
 
-/** An order service that does nothing but tick, with so many messages every ms. */
+/** Returns an order service that only publishes the given number of messages every millisecond. */
 const manyEvents = (messages: number) => `import { every, handle, publish } from 'orrery'
 
 handle('placeOrder', async () => ({ accepted: true }))
@@ -79,30 +88,30 @@ function quantile(values: readonly number[], share: number): number {
   return sorted[Math.floor(share * (sorted.length - 1))] ?? Number.NaN
 }
 
-function spread(values: readonly number[]): string {
+function formatPercentiles(values: readonly number[]): string {
   const at = (share: number) => quantile(values, share).toFixed(1)
   return `median ${at(0.5)} ms, 95 % ${at(0.95)} ms`
 }
 
-function tellStarts(how: string, all: readonly Start[]): void {
-  const tell = (what: string, key: keyof Start) => {
+function printStartupTimes(how: string, all: readonly Start[]): void {
+  const print = (what: string, key: keyof Start) => {
     const times = all.map((start) => start[key])
     const at = (share: number) => ms(quantile(times, share))
     console.log(`  ${what}: median ${at(0.5)}, from ${at(0)} to ${at(1)}`)
   }
   console.log(`${all.length} starts, ${how}`)
-  tell('first paint', 'paintMs')
-  tell('the text', 'textMs')
-  tell('the code', 'codeMs')
-  tell('editable: a click and a key, and the letter is there', 'typedMs')
+  print('first paint', 'paintMs')
+  print('the text', 'textMs')
+  print('the code', 'codeMs')
+  print('editable: a click and a key, and the letter is there', 'typedMs')
 }
 
 /**
- * From the click on Run until the map shows something of the new run. The run before is wound to
- * its beginning: the same run at the same instant is the same map, and a run that arrives between
- * two frames would change nothing in it.
+ * Measures the time from a click on Run until the map shows the new run. The previous run is
+ * rewound first, because an identical run at the same event would not change the map if it arrived
+ * between two frames.
  */
-async function firstPoint(panes: Panes): Promise<number> {
+async function measureFirstFrame(panes: Panes): Promise<number> {
   await panes.away()
   await panes.page.keyboard.press('Home')
   await panes.page.waitForTimeout(500)
@@ -125,8 +134,8 @@ async function firstPoint(panes: Panes): Promise<number> {
   })
 }
 
-/** From the key that starts a run to its end on the stage. */
-async function wholeRun(panes: Panes): Promise<number> {
+/** Measures the time from the Run shortcut until the finished run is shown. */
+async function measureWholeRun(panes: Panes): Promise<number> {
   const startedMs = Date.now()
   await panes.page.keyboard.press('ControlOrMeta+Enter')
   await panes.drawn()
@@ -134,8 +143,8 @@ async function wholeRun(panes: Panes): Promise<number> {
   return Date.now() - startedMs
 }
 
-/** From letting go of the time bar to the answer that belongs to its event. */
-async function answers(panes: Panes): Promise<number[]> {
+/** Measures the time from releasing the timeline until the query result for that event is shown. */
+async function measureQueries(panes: Panes): Promise<number[]> {
   const { page } = panes
   await panes.show('Tables')
   await page.getByRole('button', { name: 'SQL', exact: true }).click()
@@ -163,11 +172,11 @@ async function answers(panes: Panes): Promise<number[]> {
   return times
 }
 
-/** From each key of some words to the last change that it makes in the list. */
+/** Measures the time from each keystroke in the search field to the last change in the results. */
 async function found(page: Page): Promise<number[]> {
   await page.keyboard.press('ControlOrMeta+k')
   const field = page.getByRole('combobox', { name: 'Find' })
-  // The first search has all labs read.
+  // The first search loads all labs.
   await field.fill('shipments order_id')
   await page.getByRole('dialog').getByRole('option').first().waitFor()
   await page.waitForTimeout(5_000)
@@ -190,7 +199,7 @@ async function found(page: Page): Promise<number[]> {
   return times.filter((ms) => ms > 0)
 }
 
-/** Times between frames while the time bar is dragged to and fro, ms. */
+/** Measures the frame intervals, in milliseconds, while the timeline is dragged back and forth. */
 async function scrub({ page, timeBar }: Panes): Promise<number[]> {
   const box = (await timeBar.boundingBox())!
   const y = box.y + box.height / 2

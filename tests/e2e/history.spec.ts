@@ -1,15 +1,12 @@
-/** Runs of other days: in the first page's last runs and in the lab's history, opened again. */
+/** Tests reopening runs from earlier sessions on the home page and in a lab's history. */
 import { clipped } from './layout.ts'
 import { Panes } from './panes.ts'
 import { expect, test } from './window.ts'
 
-test('history: a run outlives Orrery, and is the same when it is opened again', async ({
-  context,
-  orrery,
-}) => {
+test('keeps a run across a restart and replays it identically', async ({ context, orrery }) => {
   orrery.preferTourDone()
   const page = await context.newPage()
-  // Whoever asks for a variant is shown its code, and the text makes no run of its own.
+  // With a variant in the URL, the app shows its code and the lesson does not start a run.
   await page.goto(`${await orrery.start()}#retry?variant=pattern`)
   const panes = new Panes(page)
   await panes.opened()

@@ -1,4 +1,4 @@
-/** The first page of somebody who was here before: where they were, what is next, their course. */
+/** Tests the home page for a returning user. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { Panes } from './panes.ts'
@@ -8,10 +8,7 @@ const folder = process.env.ORRERY_SHOTS
 
 test.use({ viewport: { width: 1440, height: 900 } })
 
-test('home: leads back to the paragraph that was read, and lists labs by course', async ({
-  context,
-  orrery,
-}) => {
+test('returns to the last paragraph read and lists labs by course', async ({ context, orrery }) => {
   const data = path.join(orrery.folder, 'data')
   mkdirSync(data, { recursive: true })
   const lastPlace = {
@@ -45,7 +42,7 @@ test('home: leads back to the paragraph that was read, and lists labs by course'
   await expect(lesson.locator('.current')).toBeInViewport()
 })
 
-test('home: chapters at a first start; after it the timeline as it was left', async ({
+test('shows chapters on the first start and the last timeline afterward', async ({
   page,
   orrery,
 }) => {
@@ -65,8 +62,9 @@ test('home: chapters at a first start; after it the timeline as it was left', as
   await page.keyboard.press('Enter')
   await expect(bar.getByRole('button', { name: /^The rest is covered/ })).toBeVisible()
 
-  const kept = () => readFileSync(path.join(orrery.folder, 'data', 'preferences.json'), 'utf8')
-  await expect.poll(kept).toContain('sketch')
+  const readPreferences = () =>
+    readFileSync(path.join(orrery.folder, 'data', 'preferences.json'), 'utf8')
+  await expect.poll(readPreferences).toContain('sketch')
   await page.goto('about:blank')
   await orrery.stop()
   await page.goto(await orrery.start())

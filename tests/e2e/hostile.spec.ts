@@ -1,13 +1,16 @@
-/** Code that means harm, or merely has a mistake, must not hold up the window. */
+/** Tests that malicious or buggy service code cannot block the UI. */
 import type { Page } from '@playwright/test'
 import { Panes } from './panes.ts'
 import { expect, test } from './window.ts'
 
-/** Code without an end would hold it up for good, a busy machine only for a while. */
-const mostStalledMs = 10_000
+/**
+ * The limit is generous because a busy machine stalls the UI briefly, whereas an infinite loop
+ * would block it forever.
+ */
+const maxStallMs = 10_000
 
-/** Events after which a flood is stopped. */
-const enough = 30_000
+/** The number of events after which the test stops a message flood. */
+const maxEvents = 30_000
 
 const hostile = {
   'an endless loop': "handle('placeOrder', async () => { while (true) {} })",
@@ -21,7 +24,7 @@ const hostile = {
 })`,
 }
 
-test('hostile: no code holds up the window, and Stop always works', async ({ context, orrery }) => {
+test('stays responsive with runaway code, and Stop always works', async ({ context, orrery }) => {
   orrery.preferTourDone()
   const page = await context.newPage()
   await page.goto(await orrery.start())
@@ -29,7 +32,7 @@ test('hostile: no code holds up the window, and Stop always works', async ({ con
   const run = panes.bar.getByRole('button', { name: 'Run', exact: true })
   const stop = panes.bar.getByRole('button', { name: 'Stop', exact: true })
   await panes.open('transactional-outbox')
-  // The first of them is pasted over shipped code, which begins the reader's own.
+  // The first snippet replaces shipped code, which creates the user's variant.
   const measured: string[] = []
 
   for (const [what, code] of Object.entries(hostile)) {
@@ -38,18 +41,18 @@ test('hostile: no code holds up the window, and Stop always works', async ({ con
       await watchFrames(page)
       await page.keyboard.press('ControlOrMeta+Enter')
       await expect(stop).toBeVisible()
-      // It comes to an end by itself, or there is enough of it to be a burden.
-      const isEnough = async () => (await run.isVisible()) || (await panes.event()).of > enough
+      // Wait until the run ends or has produced enough events to put load on the UI.
+      const isEnough = async () => (await run.isVisible()) || (await panes.event()).of > maxEvents
       await expect.poll(isEnough, { timeout: 90_000 }).toBe(true)
       await page.keyboard.press('ControlOrMeta+Shift+Enter')
       await expect(run).toBeVisible()
       const stalledMs = await longestFrame(page)
       measured.push(`${what}: ${Math.round(stalledMs)} ms`)
-      expect(stalledMs, what).toBeLessThan(mostStalledMs)
+      expect(stalledMs, what).toBeLessThan(maxStallMs)
     })
   }
 
-  await test.step('Stop, 50 times', async () => {
+  await test.step('stops a run 50 times', async () => {
     await watchFrames(page)
     for (let times = 0; times < 50; times++) {
       await page.keyboard.press('ControlOrMeta+Enter')
@@ -59,10 +62,10 @@ test('hostile: no code holds up the window, and Stop always works', async ({ con
     }
     const stalledMs = await longestFrame(page)
     measured.push(`Stop, 50 times: ${Math.round(stalledMs)} ms`)
-    expect(stalledMs).toBeLessThan(mostStalledMs)
+    expect(stalledMs).toBeLessThan(maxStallMs)
   })
 
-  await test.step('the next run works', async () => {
+  await test.step('the next run succeeds', async () => {
     await panes.variant('pattern')
     await page.keyboard.press('ControlOrMeta+Enter')
     await panes.finished()
@@ -71,7 +74,7 @@ test('hostile: no code holds up the window, and Stop always works', async ({ con
   console.log(`longest time without a frame: ${measured.join(', ')}`)
 })
 
-/** Begins to measure how long the window goes without drawing. */
+/** Starts measuring the intervals between frames. */
 async function watchFrames(page: Page): Promise<void> {
   await page.evaluate(() => {
     const probe = { longestMs: 0, lastMs: performance.now(), stopped: false }
@@ -87,7 +90,7 @@ async function watchFrames(page: Page): Promise<void> {
   })
 }
 
-/** The longest time without a frame since then, ms. */
+/** Returns the longest interval between frames since `watchFrames`, in milliseconds. */
 function longestFrame(page: Page): Promise<number> {
   return page.evaluate(
     () => (Reflect.get(window, 'orreryFrames') as { longestMs: number }).longestMs,

@@ -1,14 +1,11 @@
-/** What stays when a reader turns to something else, and what is said when nothing can stay. */
+/** Tests that UI state and user data persist, and that failures to save are reported. */
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Locator, Page } from '@playwright/test'
 import { Panes } from './panes.ts'
 import { expect, test } from './window.ts'
 
-test('keeping: a lab is found again as it was left, by mouse and by key', async ({
-  context,
-  orrery,
-}) => {
+test('restores the state of a lab when the user returns to it', async ({ context, orrery }) => {
   orrery.preferTourDone()
   const page = await context.newPage()
   await page.goto(`${await orrery.start()}#load-balancer`)
@@ -19,7 +16,7 @@ test('keeping: a lab is found again as it was left, by mouse and by key', async 
   const seed = bar.getByRole('textbox', { name: 'Seed' })
   await expect(seed).toHaveValue('1')
 
-  await test.step('a scenario brings the code it is meant for, and the way back', async () => {
+  await test.step('a scenario switches to its variant and offers to switch back', async () => {
     await panes.variant('pattern')
     await bar.getByRole('button', { name: /^Scenario:/ }).focus()
     await page.keyboard.press('Enter')
@@ -31,7 +28,7 @@ test('keeping: a lab is found again as it was left, by mouse and by key', async 
     await expect(page.getByRole('button', { name: 'Variant: pattern' })).toBeVisible()
   })
 
-  await test.step('the run, its seed and the shown event are there again', async () => {
+  await test.step('the run, its seed, and the selected event are restored', async () => {
     await seed.fill('7')
     await seed.press('Enter')
     await page.keyboard.press('ControlOrMeta+Enter')
@@ -41,7 +38,7 @@ test('keeping: a lab is found again as it was left, by mouse and by key', async 
     await panes.open('retry')
     await page.keyboard.press('k')
     await expect(seed).toHaveValue('1')
-    // Only what its text begins with.
+    // The history contains only the lesson's first run.
     await expect(bar.getByRole('button', { name: /^History/ })).toHaveText('History 1')
     await page.keyboard.press('ControlOrMeta+b')
     await panes.labs.locator('a[href="#load-balancer"]').press('Enter')
@@ -54,33 +51,32 @@ test('keeping: a lab is found again as it was left, by mouse and by key', async 
   })
 })
 
-test('keeping: with a folder that takes nothing it opens for reading', async ({
-  context,
-  orrery,
-}) => {
+test('opens read-only if the data folder is not writable', async ({ context, orrery }) => {
   orrery.preferTourDone()
   const data = path.join(orrery.folder, 'data')
   mkdirSync(path.join(data, 'notes'))
   writeFileSync(path.join(data, 'notes', 'retry.md'), 'Backoff.')
-  // A file where the folder should be: no user, root included, can write below it.
+  // A file in place of the folder prevents writes for every user, including root.
   writeFileSync(path.join(data, 'workspace'), '')
   const page = await context.newPage()
-  // With a variant in the address the text does not lead, and the first file stays shown.
+  // With a variant in the URL, the lesson does not control the view, so the first file stays open.
   await page.goto(`${await orrery.start()}#retry?variant=once`)
   const panes = new Panes(page)
   await panes.opened()
-  const told = (text: string) => page.locator('.notice').filter({ hasText: text })
-  await expect(told(`Nothing can be saved in ${data}: what should be its folder`)).toBeVisible()
+  const findNotice = (text: string) => page.locator('.notice').filter({ hasText: text })
+  await expect(
+    findNotice(`Nothing can be saved in ${data}: what should be its folder`),
+  ).toBeVisible()
   await panes.lines.click()
   await page.keyboard.insertText('// mine\n')
-  await expect(told('shop.ts could not be saved: what should be its folder is')).toBeVisible()
+  await expect(findNotice('shop.ts could not be saved: what should be its folder is')).toBeVisible()
   await expect(panes.status).toContainText('Not saved')
-  // Main still has it, and a window that is opened later is told as well.
+  // The main process still has the edit, and it also warns windows that open later.
   await page.reload()
   await panes.opened()
   await expect(panes.lines).toContainText('// mine')
   await expect(panes.status).toContainText('Not saved')
-  await expect(told(`Nothing can be saved in ${data}`)).toBeVisible()
+  await expect(findNotice(`Nothing can be saved in ${data}`)).toBeVisible()
 })
 
 /** Writes files below a folder, which is created if necessary. */
@@ -105,7 +101,7 @@ async function chooseImport(page: Page, content: string | Buffer): Promise<Locat
   return page.getByRole('dialog', { name: 'Import data' })
 }
 
-test('import: it shows a preview, can be canceled, and reports its backup', async ({
+test('previews an import, allows canceling it, and reports its backup', async ({
   context,
   orrery,
 }) => {
@@ -163,7 +159,7 @@ test('import: it shows a preview, can be canceled, and reports its backup', asyn
   })
 })
 
-test('export: large and numerous files make the round trip, and the rest is named', async ({
+test('exports and imports large and numerous files, and lists the omitted files', async ({
   context,
   orrery,
 }) => {

@@ -1,12 +1,12 @@
-/** The same story without a mouse: whoever can't point can do all of it. */
+/** Tests that the main workflow is possible without a mouse. */
 import type { Page } from '@playwright/test'
 import { Panes } from './panes.ts'
 import { expect, test } from './window.ts'
 
-// High enough for all lines of a file: what the editor does not show is not in the page.
+// The viewport must fit a whole file, because the editor renders only the visible lines.
 test.use({ viewport: { width: 2200, height: 1700 } })
 
-test('keyboard: the story without a mouse', async ({ context, orrery }) => {
+test('supports the main workflow without a mouse', async ({ context, orrery }) => {
   orrery.preferTourDone()
   const page = await context.newPage()
   await page.goto(await orrery.start())
@@ -20,7 +20,7 @@ test('keyboard: the story without a mouse', async ({ context, orrery }) => {
     await expect(note.getByRole('heading', { level: 1 })).toHaveText('Transactional outbox')
   })
 
-  await test.step('search chooses code and scenario', async () => {
+  await test.step('search selects a variant and a scenario', async () => {
     await panes.choose('show naive')
     await panes.choose('dies just before it publishes')
     await page.keyboard.press('ControlOrMeta+Enter')
@@ -28,7 +28,7 @@ test('keyboard: the story without a mouse', async ({ context, orrery }) => {
     await expect(checks.locator('li.failed')).toHaveCount(2)
   })
 
-  await test.step('keys wind it, and jump to what failed', async () => {
+  await test.step('shortcuts step through the run and jump to the failure', async () => {
     await page.keyboard.press('Home')
     await expect(timeBar).toHaveAttribute('aria-valuenow', '0')
     const { at } = await panes.event()
@@ -43,8 +43,8 @@ test('keyboard: the story without a mouse', async ({ context, orrery }) => {
     await expect(steps.getByRole('option', { selected: true })).toBeVisible()
   })
 
-  await test.step('F6 leads into the editor, Escape and Tab lead out', async () => {
-    await press(page, 'F6', () => status.getByText('leaves').isVisible())
+  await test.step('F6 enters the editor, and Escape followed by Tab leaves it', async () => {
+    await pressUntil(page, 'F6', () => status.getByText('leaves').isVisible())
     await page.keyboard.press('ControlOrMeta+Home')
     await page.keyboard.type('// by hand')
     await page.keyboard.press('Enter')
@@ -55,7 +55,7 @@ test('keyboard: the story without a mouse', async ({ context, orrery }) => {
     await expect(code.locator('.monaco-editor.focused')).toHaveCount(0)
   })
 
-  await test.step('compare and reset from search and keys', async () => {
+  await test.step('shortcuts and search compare and reset the code', async () => {
     await page.keyboard.press('c')
     await expect(code.locator('.monaco-diff-editor')).toBeVisible()
     await page.keyboard.press('c')
@@ -65,7 +65,7 @@ test('keyboard: the story without a mouse', async ({ context, orrery }) => {
     await expect(panes.lines).toContainText('// by hand')
   })
 
-  await test.step('? tells the keys', async () => {
+  await test.step('? lists the shortcuts', async () => {
     await page.keyboard.press('Shift+?')
     await expect(page.getByRole('dialog')).toContainText('Leave the editor')
     await page.keyboard.press('Escape')
@@ -73,8 +73,8 @@ test('keyboard: the story without a mouse', async ({ context, orrery }) => {
   })
 })
 
-/** Presses a key as often as it takes. */
-async function press(page: Page, key: string, until: () => Promise<boolean>): Promise<void> {
+/** Presses a key repeatedly until the condition is true. */
+async function pressUntil(page: Page, key: string, until: () => Promise<boolean>): Promise<void> {
   for (let presses = 0; presses < 20; presses++) {
     if (await until()) return
     await page.keyboard.press(key)
@@ -82,7 +82,7 @@ async function press(page: Page, key: string, until: () => Promise<boolean>): Pr
   throw new Error(`pressed ${key} 20 times in vain`)
 }
 
-test('keyboard: the tour covers nothing it speaks of, and no tool loses the focus', async ({
+test('keeps the tour clear of what it describes and preserves the focus across tools', async ({
   page,
   orrery,
 }) => {
@@ -94,8 +94,8 @@ test('keyboard: the tour covers nothing it speaks of, and no tool loses the focu
     const tour = page.locator('.tour', { hasText: step })
     await expect(tour.getByRole('button', { name: 'Next' })).toBeFocused()
     await expect(async () => {
-      const [own, stage] = [(await tour.boundingBox())!, (await bar.boundingBox())!]
-      expect(own.x + own.width).toBeLessThan(stage.x + 12)
+      const [tourBox, stage] = [(await tour.boundingBox())!, (await bar.boundingBox())!]
+      expect(tourBox.x + tourBox.width).toBeLessThan(stage.x + 12)
     }).toPass()
     await page.keyboard.press('Enter')
   }

@@ -1,9 +1,9 @@
-/** The window in another language: chosen by keyboard, kept, and followed by what readers hear. */
+/** Tests switching the UI language, saving the choice, and setting `lang` for screen readers. */
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, test } from './window.ts'
 
-test('language: to German and back by keyboard, the lab’s own text stays English', async ({
+test('switches to German and back by keyboard while the lesson stays in English', async ({
   context,
   orrery,
 }) => {
@@ -22,9 +22,11 @@ test('language: to German and back by keyboard, the lab’s own text stays Engli
   await expect(page.getByRole('button', { name: 'Darstellung und Hilfe' })).toBeVisible()
   await expect(root).toHaveAttribute('lang', 'de')
   await expect(heading).toBeVisible()
-  expect(await heading.evaluate((one) => one.closest('[lang]')?.getAttribute('lang'))).toBe('en')
-  const kept = path.join(orrery.folder, 'data', 'preferences.json')
-  await expect.poll(() => JSON.parse(readFileSync(kept, 'utf8')).language).toBe('de')
+  expect(await heading.evaluate((element) => element.closest('[lang]')?.getAttribute('lang'))).toBe(
+    'en',
+  )
+  const preferencesFile = path.join(orrery.folder, 'data', 'preferences.json')
+  await expect.poll(() => JSON.parse(readFileSync(preferencesFile, 'utf8')).language).toBe('de')
 
   await page.reload()
   await page.getByRole('button', { name: 'Darstellung und Hilfe' }).press('Enter')
@@ -33,7 +35,7 @@ test('language: to German and back by keyboard, the lab’s own text stays Engli
   await expect(root).toHaveAttribute('lang', 'en')
 })
 
-test('language: a first start speaks the system’s', async ({ browser, orrery }) => {
+test('uses the system language on the first start', async ({ browser, orrery }) => {
   const context = await browser.newContext({ locale: 'de-AT' })
   const page = await context.newPage()
   await page.goto(await orrery.start())

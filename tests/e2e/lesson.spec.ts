@@ -1,8 +1,8 @@
-/** The text leads the stage, the reader takes it, and a question covers what would answer it. */
+/** Tests how a lesson controls the simulation view and hides the answers to its questions. */
 import { Panes } from './panes.ts'
 import { expect, test } from './window.ts'
 
-test('lesson: is asked before the run goes on, answered by it, and followed', async ({
+test('pauses at a question, answers it with the run, and follows the lesson', async ({
   context,
   orrery,
   watch,
@@ -17,7 +17,7 @@ test('lesson: is asked before the run goes on, answered by it, and followed', as
   const follow = note.getByRole('button', { name: 'Follow' })
   const moment = (name: string) => note.getByRole('link', { name, exact: true })
 
-  await test.step('the first moment makes its run by itself, up to the question', async () => {
+  await test.step('the first step starts its run and pauses at the question', async () => {
     await expect(moment('the fifth order')).toHaveAttribute('aria-current', 'location', {
       timeout: 90_000,
     })
@@ -29,9 +29,9 @@ test('lesson: is asked before the run goes on, answered by it, and followed', as
     await expect(bar).toContainText('covered until you have')
   })
 
-  await test.step('the text that tells the answer waits too', () => readWithout(panes))
+  await test.step('the text that reveals the answer is hidden too', () => skipQuestion(panes))
 
-  await test.step('an answer lets the run decide, and is kept', async () => {
+  await test.step('answering continues the run, and the answer is saved', async () => {
     await panes.show('Checks')
     await question.getByRole('button', { name: 'Shipping, as soon' }).click()
     await expect(question.getByRole('status')).toContainText('o-5 is stored and was never')
@@ -41,7 +41,7 @@ test('lesson: is asked before the run goes on, answered by it, and followed', as
     expect(at).toBe(of)
   })
 
-  await test.step('reading on leads; whoever touches the stage has it', async () => {
+  await test.step('scrolling controls the view until the user interacts with it', async () => {
     await expect(follow).toHaveCount(0)
     await moment('in the table').scrollIntoViewIfNeeded()
     await note.getByRole('article').evaluate((text) => text.scrollBy(0, 420))
@@ -58,23 +58,21 @@ test('lesson: is asked before the run goes on, answered by it, and followed', as
     await expect(moment('the fifth order')).toHaveAttribute('aria-current', 'location')
   })
 
-  await test.step('with all panes open the text is a line, read on by key', () => readByKey(panes))
-  await test.step('after a restart the tab goes on, and knows what was said', async () => {
+  await test.step('with all panes open, the lesson is one line that shortcuts advance', () =>
+    readByKey(panes))
+  await test.step('after a restart, the tab reconnects and remembers the answer', async () => {
     await orrery.stop()
     await expect(page.getByText('Orrery does not answer').first()).toBeVisible()
     await expect(page).toHaveURL(`${await orrery.start()}#transactional-outbox`)
     await expect(question).toContainText('You said')
     await expect(moment('in the table')).toBeVisible()
-    // That it was away is said on the console.
+    // The lost connection is expected to log console errors.
     const others = watch.seen.filter((what) => !/ERR_CONNECTION_REFUSED|WebSocket/.test(what))
     watch.seen.splice(0, watch.seen.length, ...others)
   })
 })
 
-test('lesson: its address opens it without the first page flashing by', async ({
-  page,
-  orrery,
-}) => {
+test('opens a lesson URL without briefly showing the home page', async ({ page, orrery }) => {
   orrery.preferTourDone()
   await page.addInitScript(() => {
     const look = () => document.querySelector('.front') && Reflect.set(window, 'sawFront', true)
@@ -85,8 +83,10 @@ test('lesson: its address opens it without the first page flashing by', async ({
   expect(await page.evaluate(() => 'sawFront' in window)).toBe(false)
 })
 
-/** It comes by one key, and goes when the question is asked again. */
-async function readWithout({ page, note, bar }: Panes): Promise<void> {
+/**
+ * Checks that a shortcut reveals the hidden text and that resetting the question hides it again.
+ */
+async function skipQuestion({ page, note, bar }: Panes): Promise<void> {
   const answer = note.getByRole('link', { name: 'in the table', exact: true })
   await expect(answer).toBeHidden()
   await note.getByRole('heading', { name: 'The idea' }).click()
@@ -111,7 +111,7 @@ async function readByKey(panes: Panes): Promise<void> {
   await expect(note.getByRole('link', { name: 'in the table', exact: true })).toBeInViewport()
 }
 
-test('lesson: its rail leads to each moment but those that would answer a question', async ({
+test('navigates to every lesson step except those that would reveal an answer', async ({
   page,
   orrery,
 }) => {
@@ -136,13 +136,13 @@ test('lesson: its rail leads to each moment but those that would answer a questi
   await rail.press('Home')
   await expect(covered).toBeVisible()
 
-  // Once it is answered it is small, and the end shows the lost order in both tables.
-  const heightOf = async () => (await question.boundingBox())!.height
-  const asked = await heightOf()
+  // The answered question collapses, and the end of the run shows the lost order in both tables.
+  const measureHeight = async () => (await question.boundingBox())!.height
+  const unansweredHeight = await measureHeight()
   await question.getByRole('button', { name: 'Nobody, ever' }).click()
   await expect(question).toContainText('You said Nobody, ever')
   await expect(question).not.toContainText('taken back too')
-  expect(await heightOf()).toBeLessThan(asked * 0.7)
+  expect(await measureHeight()).toBeLessThan(unansweredHeight * 0.7)
   const orders = bar.locator('.map-tray', { hasText: /^orders/ })
   await expect(orders.locator('.followed', { hasText: 'o-5' })).toBeVisible()
   expect(await orders.locator('i').count()).toBeGreaterThan(10)

@@ -1,8 +1,8 @@
-/** Faults on the time bar: dragged, moved by keys, undone, given a longer end. */
+/** Tests editing faults on the timeline. */
 import { Panes } from './panes.ts'
 import { expect, test } from './window.ts'
 
-test('marks: a fault is dragged, moved by keys, undone, and its end is moved', async ({
+test('drags a fault, moves it by keyboard, undoes the change, and moves its end', async ({
   context,
   orrery,
 }) => {
@@ -16,38 +16,38 @@ test('marks: a fault is dragged, moved by keys, undone, and its end is moved', a
   await panes.finished()
 
   await panes.wholeTime()
-  // Filled where it would make another run than the shown one.
+  // The Run button is highlighted if the settings differ from those of the current run.
   const run = panes.bar.getByRole('button', { name: 'Run', exact: true })
-  const given = page.getByRole('button', { name: /^Scenario’s fault: worker#2 crashes at/ })
-  const mine = page.getByRole('button', { name: /^Your fault: worker#2 crashes at/ })
-  await test.step('dragged, and undone', async () => {
-    const box = (await given.boundingBox())!
+  const scenarioFault = page.getByRole('button', { name: /^Scenario’s fault: worker#2 crashes at/ })
+  const userFault = page.getByRole('button', { name: /^Your fault: worker#2 crashes at/ })
+  await test.step('a drag can be undone', async () => {
+    const box = (await scenarioFault.boundingBox())!
     await page.mouse.move(box.x + box.width / 2, box.y + box.height / 2)
     await page.mouse.down()
     await page.mouse.move(box.x + 80, box.y + box.height / 2, { steps: 6 })
     await page.mouse.up()
-    await expect(mine).toBeVisible()
+    await expect(userFault).toBeVisible()
     await expect(run).toHaveClass(/primary/)
     await panes.away()
     await page.keyboard.press('ControlOrMeta+z')
-    await expect(given).toBeVisible()
+    await expect(scenarioFault).toBeVisible()
     await expect(run).not.toHaveClass(/primary/)
-    await expect(mine).toHaveCount(0)
+    await expect(userFault).toHaveCount(0)
   })
 
-  await test.step('moved by keys, and taken away', async () => {
-    await given.focus()
+  await test.step('shortcuts move and delete the fault', async () => {
+    await scenarioFault.focus()
     await page.keyboard.press('ArrowRight')
-    await expect(mine).toBeVisible()
-    await mine.focus()
+    await expect(userFault).toBeVisible()
+    await userFault.focus()
     await page.keyboard.press('Delete')
-    await expect(mine).toHaveCount(0)
+    await expect(userFault).toHaveCount(0)
     await panes.away()
     await page.keyboard.press('ControlOrMeta+z')
-    await expect(mine).toBeVisible()
+    await expect(userFault).toBeVisible()
   })
 
-  await test.step('a window ends later', async () => {
+  await test.step("the end of a fault's time window can be moved", async () => {
     await panes.scenario('One worker is eight times slower than the rest')
     await page.keyboard.press('ControlOrMeta+Enter')
     await panes.finished()

@@ -1,18 +1,15 @@
-/** A note and its runs: words lead to instants, numbers are measured, questions are answered. */
+/** Tests a lesson's event links, measured numbers, and questions. */
 import type { Page } from '@playwright/test'
 import { Panes } from './panes.ts'
 import { expect, test } from './window.ts'
 
-test('note: links lead through its runs, and the run answers (mouse, dark)', async ({
-  context,
-  orrery,
-}) => {
-  const panes = await breaker(await context.newPage(), 'dark', orrery)
+test('follows lesson links and answers a question by mouse (dark)', async ({ context, orrery }) => {
+  const panes = await openCircuitBreaker(await context.newPage(), 'dark', orrery)
   const { page, note } = panes
   const selected = page.getByRole('option', { selected: true })
   const moment = (name: string) => note.getByRole('link', { name, exact: true })
 
-  await test.step('a link makes its run and stands there', async () => {
+  await test.step('a link starts its run and selects its event', async () => {
     await moment('it blows').click()
     await panes.finished()
     await expect(moment('it blows')).toHaveAttribute('aria-current', 'location')
@@ -25,7 +22,7 @@ test('note: links lead through its runs, and the run answers (mouse, dark)', asy
     await expect(selected).toContainText('charge')
   })
 
-  await test.step('a question covers its answer, then shows it', async () => {
+  await test.step('a question hides its answer and then reveals it', async () => {
     const question = note.getByRole('region', { name: 'What do you expect?' })
     await expect(question.getByRole('link', { name: 'It stays down' })).toHaveCount(0)
     await question.scrollIntoViewIfNeeded()
@@ -39,7 +36,7 @@ test('note: links lead through its runs, and the run answers (mouse, dark)', asy
     await expect(panes.checks.locator('li.failed')).toContainText(['once payments is well again'])
   })
 
-  await test.step('a knob in the text makes another run, and its numbers are marked', async () => {
+  await test.step('a parameter in the lesson starts a new run, and the changed numbers are marked', async () => {
     await note.getByRole('button', { name: /^5: Failures in a row/ }).click()
     const field = page.getByRole('textbox', { name: /Failures in a row/ })
     await field.fill('20')
@@ -51,8 +48,11 @@ test('note: links lead through its runs, and the run answers (mouse, dark)', asy
   })
 })
 
-test('note: the same without a mouse (light)', async ({ context, orrery }) => {
-  const panes = await breaker(await context.newPage(), 'light', orrery)
+test('follows lesson links and answers a question by keyboard (light)', async ({
+  context,
+  orrery,
+}) => {
+  const panes = await openCircuitBreaker(await context.newPage(), 'light', orrery)
   const { page, note } = panes
   const link = note.getByRole('link', { name: 'payments is silent' })
   await note.getByRole('article').focus()
@@ -66,14 +66,14 @@ test('note: the same without a mouse (light)', async ({ context, orrery }) => {
   await tabTo(page, 'It stays down')
   await page.keyboard.press('Enter')
   await expect(question.getByRole('status')).toContainText('So it is')
-  // The buttons are gone: the next Tab goes on from the question, not from the window's start.
+  // The buttons have been removed, so the question takes the focus and Tab continues from there.
   await expect(question).toBeFocused()
   await tabTo(page, 'It stays down')
   await page.keyboard.press('Enter')
   await expect(panes.checks.locator('li.failed')).toContainText(['once payments is well again'])
 })
 
-async function breaker(
+async function openCircuitBreaker(
   page: Page,
   colorScheme: 'dark' | 'light',
   orrery: { preferTourDone(): void; start(): Promise<string> },
@@ -86,7 +86,7 @@ async function breaker(
   return panes
 }
 
-/** Tabs to what is called so. */
+/** Presses Tab until the element with the given text has the focus. */
 async function tabTo(page: Page, text: string): Promise<void> {
   for (let presses = 0; presses < 40; presses++) {
     if ((await page.locator(':focus').innerText()).trim() === text) return

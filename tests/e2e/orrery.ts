@@ -1,19 +1,22 @@
-/** Starts and stops the app itself, as `npm start -- --web` does. */
+/** Starts and stops the app in the same way as `npm start -- --web`. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 
-/** The repository's folder. */
+/** The root folder of the repository. */
 export const root = fileURLToPath(new URL('../..', import.meta.url))
 
-/** Orrery on a data folder of its own, which outlives its processes. */
+/** An Orrery instance with a temporary data folder that survives restarts. */
 export class Orrery {
   readonly folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-e2e-'))
   #child: ChildProcess | null = null
 
-  /** Starts it and answers where it is. Unless `isCold`, it gets ready for runs as for a reader. */
+  /**
+   * Starts the app and returns its URL. Unless `isCold` is set, the app warms up as it does for a
+   * user.
+   */
   async start({ isCold = true } = {}): Promise<string> {
     const program = path.join(root, 'out', 'main', 'node.js')
     const watch = ['--require', path.join(root, 'tests', 'e2e', 'outgoing.cjs')]
@@ -31,18 +34,18 @@ export class Orrery {
     )
     this.#child = child
     return new Promise((resolve, reject) => {
-      let said = ''
+      let output = ''
       child.stdout.on('data', (bytes) => {
-        said += bytes
-        const url = /Orrery is at (\S+)/.exec(said)?.[1]
+        output += bytes
+        const url = /Orrery is at (\S+)/.exec(output)?.[1]
         if (url) resolve(url)
       })
       child.once('error', reject)
-      child.once('exit', (code) => reject(new Error(`Orrery ended with ${code}: ${said}`)))
+      child.once('exit', (code) => reject(new Error(`Orrery ended with ${code}: ${output}`)))
     })
   }
 
-  /** Ends it as a reader does who closes the terminal. */
+  /** Stops the app with SIGTERM and waits for it to exit. */
   async stop(): Promise<void> {
     const child = this.#child
     this.#child = null
@@ -52,15 +55,15 @@ export class Orrery {
     await ended
   }
 
-  /** Before a start: what a reader has who has seen the tour, and prefers `more`. */
-  preferTourDone(more: object = {}): void {
+  /** Writes preferences that skip the tour, merged with `overrides`. Call this before `start`. */
+  preferTourDone(overrides: object = {}): void {
     const folder = path.join(this.folder, 'data')
     mkdirSync(folder, { recursive: true })
-    const preferences = { tourDone: true, ...more }
+    const preferences = { tourDone: true, ...overrides }
     writeFileSync(path.join(folder, 'preferences.json'), JSON.stringify(preferences))
   }
 
-  /** Connections its processes tried to make to anywhere but this machine. */
+  /** Returns the attempted connections to hosts other than this machine. */
   outgoing(): string[] {
     if (!existsSync(this.#outgoingFile)) return []
     return readFileSync(this.#outgoingFile, 'utf8').trim().split('\n')

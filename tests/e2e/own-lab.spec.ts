@@ -1,4 +1,4 @@
-/** A lab of one's own, made and changed in the window: by mouse, then by keyboard alone. */
+/** Tests creating and editing a custom lab, by mouse and by keyboard. */
 import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Page } from '@playwright/test'
@@ -7,7 +7,7 @@ import { expect, test } from './window.ts'
 
 test.use({ viewport: { width: 1800, height: 1100 } })
 
-/** Puts a text in place of the first that is found in the open file, as a reader types it. */
+/** Replaces the first match in the open file through the editor's find widget. */
 async function replaceInCode(page: Page, found: string, text: string) {
   await page.locator('.code-view .view-lines').click()
   await page.keyboard.press('ControlOrMeta+Home')
@@ -18,7 +18,7 @@ async function replaceInCode(page: Page, found: string, text: string) {
   await page.keyboard.insertText(text)
 }
 
-/** By key alone. */
+/** Opens the custom lab dialog by keyboard. */
 async function openDialog(page: Page) {
   await page.keyboard.press('ControlOrMeta+k')
   await page.getByRole('combobox', { name: 'Find' }).fill('rename this lab')
@@ -26,13 +26,16 @@ async function openDialog(page: Page) {
   await page.keyboard.press('Enter')
 }
 
-/** Behind the dialog the editor has gone to a file that is there, and has nothing to save. */
+/**
+ * Checks that the editor behind the dialog has switched to an existing file and has no unsaved
+ * changes.
+ */
 async function expectAnotherFile({ page, status }: Panes) {
   await expect(page.locator('.code-view .view-lines')).toContainText('orrery')
   await expect(status).toContainText('Saved')
 }
 
-test('own lab: its scenarios and checks are changed, a mistake is told, a service added', async ({
+test('edits a custom lab, reports an error in it, and adds a service', async ({
   context,
   orrery,
 }) => {
@@ -44,12 +47,12 @@ test('own lab: its scenarios and checks are changed, a mistake is told, a servic
   const labs = path.join(orrery.folder, 'data', 'labs')
   const text = (file: string) => readFileSync(path.join(labs, 'my-retry', file), 'utf8')
 
-  await test.step('a copy opens, and all of it can be edited', async () => {
+  await test.step('the copy opens, and its definition is editable', async () => {
     await expect(page.getByRole('heading', { name: 'Retry' })).toBeVisible({ timeout: 90_000 })
     await page.getByRole('tab', { name: 'Sources' }).click()
     await page.getByRole('button', { name: 'Copy this lab' }).click()
     const title = page.getByRole('heading', { name: 'Retry, my way', level: 1 })
-    // It is described before, and on a first start so are all others.
+    // The copy must be evaluated first, and on the first start so must all other labs.
     await expect(title).toBeVisible({ timeout: 90_000 })
     await panes.choose('show mine')
     await page.getByRole('button', { name: /^File: / }).click()
@@ -61,7 +64,7 @@ test('own lab: its scenarios and checks are changed, a mistake is told, a servic
     expect(text('lab.ts')).toContain('A night at the opera')
   })
 
-  await test.step('a mistake is a sentence at its line, and the lab stays as it was', async () => {
+  await test.step('an error is reported at its line, and the last valid lab stays loaded', async () => {
     await replaceInCode(page, 'scenarios', 'scenaries')
     const problems = page.getByRole('region', { name: 'Problems' })
     await expect(problems).toContainText(/lab\.ts \d\d+The lab has an unknown key 'scenaries'/)
@@ -70,7 +73,7 @@ test('own lab: its scenarios and checks are changed, a mistake is told, a servic
     await expect(problems).toHaveCount(0)
   })
 
-  await test.step('a service comes and goes by keyboard', async () => {
+  await test.step('a service is added and removed by keyboard', async () => {
     await openDialog(page)
     await expect(dialog.getByRole('textbox', { name: 'Title' })).toBeFocused()
     await page.keyboard.press('ControlOrMeta+a')
@@ -90,7 +93,7 @@ test('own lab: its scenarios and checks are changed, a mistake is told, a servic
     await expectAnotherFile(panes)
   })
 
-  await test.step('it is removed after one question, and had back', async () => {
+  await test.step('the lab is deleted after a confirmation and then restored', async () => {
     await dialog.getByRole('button', { name: 'Remove this lab' }).press('Enter')
     await page.keyboard.press('Enter')
     const home = page.getByRole('navigation', { name: 'Labs' })

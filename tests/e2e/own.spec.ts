@@ -1,4 +1,4 @@
-/** What is the reader's own: results of answers, a lab of their own, and all of it as one file. */
+/** Tests user data: exercise results, custom labs, and export and import. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { root } from './orrery.ts'
@@ -7,7 +7,7 @@ import { expect, test } from './window.ts'
 
 const folder = process.env.ORRERY_SHOTS
 
-test('own: targets with their best, a star more, a copy of the lab, and all of it in a file', async ({
+test('tracks best results and stars, copies a lab, and exports and imports all data', async ({
   context,
   orrery,
 }) => {

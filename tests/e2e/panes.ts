@@ -1,22 +1,22 @@
-/** The window's parts as a reader finds them: by what they are called. */
+/** The page object for the browser tests. */
 import { expect, type FileChooser, type Locator, type Page } from '@playwright/test'
 
-/** The window's parts. */
+/** Locates the panes of the UI, mostly by their accessible names, and performs common actions. */
 export class Panes {
   readonly page: Page
   readonly labs: Locator
   readonly note: Locator
   readonly code: Locator
-  /** The stage: Run, scenario, map, views, and what winds. */
+  /** The simulation view, with the Run button, scenario, map, tabs, and timeline. */
   readonly bar: Locator
   readonly timeBar: Locator
   readonly steps: Locator
   readonly tables: Locator
   readonly checks: Locator
   readonly status: Locator
-  /** The editor's own lines: of a comparison, those of the right side. */
+  /** The editor's lines. In a diff, these are the lines of the right side. */
   readonly lines: Locator
-  /** Is there once, while the stage shows a run that has ended. */
+  /** Matches exactly one element while the simulation view shows a finished run. */
   readonly ended: Locator
 
   constructor(page: Page) {
@@ -34,14 +34,16 @@ export class Panes {
     this.ended = this.bar.getByRole('status').filter({ hasText: 'The run has ended.' })
   }
 
-  /** Whether the window is dark, told by its ground. */
+  /** Returns whether the page background is dark. */
   async isDark(): Promise<boolean> {
-    const ground = await this.page.evaluate(() => getComputedStyle(document.body).backgroundColor)
-    const [red = 255] = (ground.match(/[\d.]+/g) ?? []).map(Number)
+    const background = await this.page.evaluate(
+      () => getComputedStyle(document.body).backgroundColor,
+    )
+    const [red = 255] = (background.match(/[\d.]+/g) ?? []).map(Number)
     return red < 128
   }
 
-  /** Shows what a tab leads to; a tab may say more than its name. */
+  /** Opens the tab whose name starts with `tab`. */
   async show(tab: string): Promise<void> {
     const name = new RegExp(`^${tab}\\b`)
     const shown = this.page.getByRole('tab', { name })
@@ -55,12 +57,12 @@ export class Panes {
     await expect(this.page.getByRole('tabpanel', { name }).last()).not.toBeEmpty()
   }
 
-  /** Waits for the end of a run that was started. */
+  /** Waits for the current run to finish. */
   async finished(): Promise<void> {
     await expect(this.ended).toHaveCount(1, { timeout: 90_000 })
   }
 
-  /** Number of the shown event, and how many there are: both 0 while there is none. */
+  /** Returns the number of the selected event and the total. Both are 0 if there is no run. */
   async event(): Promise<{ at: number; of: number }> {
     const [text = ''] = await this.page.locator('.transport .readout').allInnerTexts()
     const [, at, of] = /event ([\d,]+) of ([\d,]+)/.exec(text) ?? []
@@ -68,20 +70,20 @@ export class Panes {
     return { at: number(at), of: number(of) }
   }
 
-  /** A table's rows as texts, from its section in Tables. */
+  /** Locates a table's section in the Tables pane. */
   table(name: string): Locator {
     return this.tables.locator('section.table-at', {
       has: this.page.getByText(name, { exact: true }),
     })
   }
 
-  /** How many rows a table has. */
+  /** Returns the number of rows in a table. */
   async rowsOf(name: string): Promise<number> {
     const [rows = 'none'] = (await this.table(name).innerText()).match(/\d+(?= rows?)/) ?? []
     return Number(rows)
   }
 
-  /** Chooses the code of a variant. */
+  /** Selects a variant. */
   async variant(name: string): Promise<void> {
     await this.page.getByRole('button', { name: /^Variant:/ }).click()
     const chosen = new RegExp(`^${name}\\b`)
@@ -93,7 +95,7 @@ export class Panes {
     await this.page.getByRole('menuitemradio', { name: title }).click()
   }
 
-  /** Shows the run from end to end in the timeline, not only the part around the cursor. */
+  /** Zooms the timeline out to show the whole run. */
   async wholeTime(): Promise<void> {
     if ((await this.timeBar.getAttribute('data-whole')) === 'false') {
       await this.away()
@@ -102,47 +104,47 @@ export class Panes {
     await expect(this.timeBar).toHaveAttribute('data-whole', 'true')
   }
 
-  /** Drags the time to a share of the run, as a mouse does. */
-  async dragTo(share: number): Promise<void> {
+  /** Drags the timeline cursor to a fraction of the run. */
+  async dragTo(fraction: number): Promise<void> {
     await this.wholeTime()
     const box = (await this.timeBar.boundingBox())!
     const y = box.y + box.height / 2
-    // Names stand before the lanes.
+    // The lane names occupy the left edge of the timeline.
     const x = (at: number) => box.x + 92 + at * (box.width - 108)
     await this.page.mouse.move(x(0.9), y)
     await this.page.mouse.down()
-    await this.page.mouse.move(x(share), y, { steps: 8 })
+    await this.page.mouse.move(x(fraction), y, { steps: 8 })
     await this.page.mouse.up()
     await this.drawn()
   }
 
-  /** Steps through what can be seen until something is so. */
-  async stepUntil(so: () => Promise<boolean>): Promise<void> {
+  /** Steps through the visible changes until the condition is true. */
+  async stepUntil(condition: () => Promise<boolean>): Promise<void> {
     for (let steps = 0; steps < 60; steps++) {
-      if (await so()) return
+      if (await condition()) return
       await this.page.keyboard.press('Shift+ArrowRight')
       await this.drawn()
     }
     throw new Error('60 visible changes later it is still not so')
   }
 
-  /** Waits until what a key changed is drawn. */
+  /** Waits two frames so that the effect of an input has been rendered. */
   async drawn(): Promise<void> {
     await this.page.evaluate(async () => {
       for (let frames = 0; frames < 2; frames++) await new Promise(requestAnimationFrame)
     })
   }
 
-  /** Takes the focus out of the editor and of every control. */
+  /** Removes the focus from the editor and all controls. */
   async away(): Promise<void> {
-    // Nearer to its edge the click takes hold of a separator, whose keys are its own.
+    // A click closer to the edge would focus a separator, which has its own shortcuts.
     await this.page
       .locator('.map')
       .first()
       .click({ position: { x: 12, y: 12 } })
   }
 
-  /** Presses a lab in the list of labs; at a first start its chapter before. */
+  /** Clicks a lab in the list, after expanding its chapter if necessary. */
   async pick(lab: string): Promise<void> {
     const has = this.page.locator(`a[href="#${lab}"]`)
     const link = this.labs.locator(has)
@@ -151,10 +153,10 @@ export class Panes {
     await link.click()
   }
 
-  /** Opens a lab from the first page, or from the sheet of all labs. */
+  /** Opens a lab from the home page or from the lab list. */
   async open(lab: string): Promise<void> {
     const where = this.page.getByRole('navigation', { name: 'Where you are' })
-    // Until the window is drawn there is no telling which of the two it is.
+    // The current page is unknown until the UI has rendered.
     await expect(this.labs.or(this.note).or(this.bar).first()).toBeVisible({ timeout: 60_000 })
     const before = (await where.allTextContents()).join()
     if (!(await this.labs.isVisible())) await this.page.keyboard.press('ControlOrMeta+b')
@@ -164,13 +166,14 @@ export class Panes {
   }
 
   /**
-   * Waits for the code of a lab, and for who has the stage: the reader, or the run that its text
-   * begins with, whose settings the next run has. On a first start the lab is described before.
+   * Waits for a lab's code, and until either the user controls the view or the lesson's first run
+   * has finished. The next run inherits that run's settings. On the first start, the lab must be
+   * evaluated first.
    */
   async opened(): Promise<void> {
-    const taken = this.page.getByRole('button', { name: 'Follow', exact: true })
-    await expect(taken.or(this.ended).first()).toBeAttached({ timeout: 90_000 })
-    // The text may have brought another view to the front.
+    const followButton = this.page.getByRole('button', { name: 'Follow', exact: true })
+    await expect(followButton.or(this.ended).first()).toBeAttached({ timeout: 90_000 })
+    // The lesson might have switched to another tab.
     const code = this.page.getByRole('tab', { name: /^Code\b/, selected: false })
     if (await code.isVisible()) await code.click()
     await expect(this.lines).not.toBeEmpty({ timeout: 60_000 })
@@ -192,7 +195,7 @@ export class Panes {
     await expect.poll(async () => compact(await readRows())).toContain(compact(code))
   }
 
-  /** Puts other code in place of all there is in the shown file. */
+  /** Replaces the contents of the open file. */
   async replaceCode(text: string): Promise<void> {
     await this.lines.click()
     await this.page.keyboard.press('ControlOrMeta+a')
@@ -201,30 +204,31 @@ export class Panes {
     await expect(this.status).toContainText('Saved')
   }
 
-  /** Answers what asks for a file, as soon as `ask` has it do so. */
-  async giveFile(file: Parameters<FileChooser['setFiles']>[0], ask: () => Promise<void>) {
-    // While nobody listens Playwright leaves choosers to the browser, and is at times late to stop.
+  /** Calls `openChooser` and selects the file in the file chooser that opens. */
+  async giveFile(file: Parameters<FileChooser['setFiles']>[0], openChooser: () => Promise<void>) {
+    // Without a listener, Playwright leaves file choosers to the browser, and it sometimes starts
+    // intercepting them too late.
     this.page.on('filechooser', () => {})
     await expect(async () => {
       const choosing = this.page.waitForEvent('filechooser', { timeout: 5_000 })
-      await Promise.all([choosing, ask()])
+      await Promise.all([choosing, openChooser()])
       await (await choosing).setFiles(file)
     }).toPass({ timeout: 60_000 })
   }
 
-  /** Searches for words and takes the first answer. */
-  async choose(words: string): Promise<void> {
+  /** Searches for the query and opens the first result. */
+  async choose(query: string): Promise<void> {
     await this.page.keyboard.press('ControlOrMeta+k')
     const search = this.page.getByRole('dialog')
-    await search.getByRole('combobox').fill(words)
-    // The first search reads all labs, which may just be described.
+    await search.getByRole('combobox').fill(query)
+    // The first search loads all labs, which might still be being evaluated.
     const first = search.getByRole('option').first()
-    await expect(first).toContainText(words, { ignoreCase: true, timeout: 60_000 })
+    await expect(first).toContainText(query, { ignoreCase: true, timeout: 60_000 })
     await this.page.keyboard.press('Enter')
     await expect(search).toHaveCount(0)
   }
 
-  /** Puts the editor's caret behind a line of the shown code, wherever it is. */
+  /** Moves the caret to the end of the line that contains the given code. */
   async caretAfter(line: string): Promise<void> {
     await this.choose(line)
     await expect(this.status).toContainText('leaves')

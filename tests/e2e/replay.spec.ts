@@ -1,4 +1,4 @@
-/** A run is made again, saved, opened from a file, and kept. */
+/** Tests verifying, saving, opening, and pinning replays. */
 import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Page } from '@playwright/test'
@@ -6,22 +6,22 @@ import { Panes } from './panes.ts'
 import { expect, test } from './window.ts'
 
 const address = '#transactional-outbox?variant=naive&scenario=crash-between&seed=42'
-/** A run on a busy machine. */
-const patient = { timeout: 60_000 }
+/** The timeout allows for a run on a busy machine. */
+const longTimeout = { timeout: 60_000 }
 const verdict = (page: Page) => page.locator('.replay-line [role="status"]')
 
-/** A replay that the first released version saved, of a run with a cut. */
-async function fromBefore(page: Page) {
+/** Opens a replay of a network partition that the first released version saved. */
+async function openOldReplay(page: Page) {
   await drop(page, readFileSync(path.join('tests', 'compatibility', 'with-a-cut.orrery'), 'utf8'))
   const line = page.locator('.replay-line')
-  await expect(line).toContainText('When this run was recorded, a network partition', patient)
+  await expect(line).toContainText('When this run was recorded, a network partition', longTimeout)
   await page.getByRole('button', { name: 'Both sides' }).click()
   const kept = page.getByRole('dialog').getByRole('region', { name: /^As kept/ })
   await expect(kept.locator('li.parts')).toContainText('drop')
   await page.keyboard.press('Escape')
 }
 
-test('replay: again, as a file, from a file, and kept', async ({ context, orrery }) => {
+test('verifies, saves, opens, and pins a replay', async ({ context, orrery }) => {
   orrery.preferTourDone()
   const page = await context.newPage()
   await page.goto((await orrery.start()) + address)
@@ -30,7 +30,7 @@ test('replay: again, as a file, from a file, and kept', async ({ context, orrery
   await page.keyboard.press('ControlOrMeta+Enter')
   await panes.finished()
   await page.keyboard.press('r')
-  await expect(verdict(page)).toHaveText('replayed: identical', patient)
+  await expect(verdict(page)).toHaveText('replayed: identical', longTimeout)
 
   const downloading = page.waitForEvent('download')
   await page.keyboard.press('ControlOrMeta+Shift+S')
@@ -39,11 +39,11 @@ test('replay: again, as a file, from a file, and kept', async ({ context, orrery
   const saved = JSON.parse(readFileSync(await download.path(), 'utf8'))
   expect(saved).toMatchObject({ orrery: 1, variant: 'naive', seed: 42 })
 
-  await test.step('another run shows both sides', async () => {
+  await test.step('a diverging replay shows both runs', async () => {
     const buffer = Buffer.from(JSON.stringify({ ...saved, seed: 43 }))
     const other = { name: 'other.orrery', mimeType: 'application/json', buffer }
     await panes.giveFile(other, () => page.keyboard.press('ControlOrMeta+O'))
-    await expect(verdict(page)).toHaveText(/^diverged at event \d+$/, patient)
+    await expect(verdict(page)).toHaveText(/^diverged at event \d+$/, longTimeout)
     await page.getByRole('button', { name: 'Both sides' }).click()
     const sides = page.getByRole('dialog')
     await expect(sides.locator('section li.parts')).toHaveCount(2)
@@ -53,29 +53,30 @@ test('replay: again, as a file, from a file, and kept', async ({ context, orrery
     await expect.poll(async () => (await panes.event()).at).toBe(event)
   })
 
-  await test.step('a scenario the lab no longer has leaves everything as it is', async () => {
+  await test.step('a replay of a missing scenario changes nothing', async () => {
     await drop(page, JSON.stringify({ ...saved, scenario: 'gone' }))
     await expect(page.getByText('this lab has no scenario “gone”')).toBeVisible()
     await expect(verdict(page)).toHaveText(/^diverged/)
   })
 
-  await test.step('one from before says why it is another run today', () => fromBefore(page))
+  await test.step('a replay from an older version explains why it diverges', () =>
+    openOldReplay(page))
 
-  await test.step('its code is shown beside the reader’s, which stays', async () => {
+  await test.step("the replay's code is shown without replacing the user's code", async () => {
     const order: string[] = ['// from somebody else']
     const services = path.join('patterns', 'transactional-outbox', 'naive', 'order.ts')
     const code = { 'order.ts': [...readFileSync(services, 'utf8').split('\n'), ...order] }
     await drop(page, JSON.stringify({ ...saved, code }))
     await page.getByRole('button', { name: 'Run their code' }).click()
-    // Another comment is no other run.
-    await expect(verdict(page)).toHaveText('replayed: identical', patient)
+    // A changed comment does not change the run.
+    await expect(verdict(page)).toHaveText('replayed: identical', longTimeout)
     await expect(page.getByRole('button', { name: 'Variant: replay' })).toBeVisible()
     expect(existsSync(path.join(orrery.folder, 'data', 'workspace', 'transactional-outbox'))).toBe(
       false,
     )
   })
 
-  await test.step('it is kept, and replayed from the list', async () => {
+  await test.step('the run is pinned and replayed from the list', async () => {
     await page.keyboard.press('ControlOrMeta+Shift+O')
     const dialog = page.getByRole('dialog')
     await expect(dialog).toContainText('No run is kept yet')
@@ -84,12 +85,12 @@ test('replay: again, as a file, from a file, and kept', async ({ context, orrery
     await expect(kept).toContainText('naive with edits · crash-between · seed 42')
     await kept.click()
     await expect(dialog).toHaveCount(0)
-    await expect(verdict(page)).toHaveText('replayed: identical', patient)
+    await expect(verdict(page)).toHaveText('replayed: identical', longTimeout)
     await expect(page.locator('.replay-line')).toContainText('Transactional outbox, seed 42')
   })
 })
 
-/** Drops a file on the window, as from the desktop. */
+/** Simulates dropping a file onto the window. */
 async function drop(page: Page, text: string): Promise<void> {
   const data = await page.evaluateHandle((content) => {
     const transfer = new DataTransfer()

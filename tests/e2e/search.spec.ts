@@ -1,8 +1,8 @@
-/** A search from the window: one crash is found, made small, and opened where its check fails. */
+/** Tests the fault search in the UI. */
 import { Panes } from './panes.ts'
 import { expect, test } from './window.ts'
 
-test('search: what breaks is found, told in words, and opened', async ({ context, orrery }) => {
+test('finds a failing crash, minimizes it, and opens its run', async ({ context, orrery }) => {
   orrery.preferTourDone()
   const page = await context.newPage()
   await page.goto(`${await orrery.start()}#transactional-outbox`)

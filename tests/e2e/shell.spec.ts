@@ -1,4 +1,4 @@
-/** The desktop shell, on Electron or its stand-in: open, run, edit, close, open again. */
+/** Tests the desktop shell on Electron or on the fake Electron. */
 import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
@@ -11,7 +11,7 @@ const shell = new Shell()
 test.beforeAll(() => shell.build())
 test.afterAll(() => shell.remove())
 
-test('shell: open, run, edit, close, and find it all again', async () => {
+test('runs a lab and restores an edit after a restart', async () => {
   const { started: first, page } = await shell.open()
   await page.setViewportSize({ width: 2200, height: 1700 })
   const panes = new Panes(page)
@@ -26,7 +26,7 @@ test('shell: open, run, edit, close, and find it all again', async () => {
     await expect(panes.checks.locator('li.held')).not.toHaveCount(0)
   })
 
-  await test.step('what was typed last is kept when it is told to quit', async () => {
+  await test.step('the latest edit is saved on SIGTERM', async () => {
     await panes.caretAfter("from 'orrery'")
     await page.keyboard.type(' // the last word')
     first.child.kill('SIGTERM')
@@ -34,11 +34,11 @@ test('shell: open, run, edit, close, and find it all again', async () => {
     expect(readFileSync(orders, 'utf8')).toContain('// the last word')
   })
 
-  await test.step('it is there again', async () => {
+  await test.step('the edit is restored', async () => {
     const { started: again, page: nextPage } = await shell.open()
     const next = new Panes(nextPage)
     await next.page.getByRole('link', { name: 'Read on' }).click()
-    // The code stands at the line of the instant that was left.
+    // The editor is scrolled to the line of the last selected event.
     await next.caretAfter("from 'orrery'")
     await expect(next.lines).toContainText('// the last word')
     await next.page.close()
@@ -46,7 +46,7 @@ test('shell: open, run, edit, close, and find it all again', async () => {
   })
 })
 
-test('shell: a file that is opened while it is open is replayed in its window', async () => {
+test('opens a replay file in the window of the running instance', async () => {
   const { started: first, page } = await shell.open()
   await page.setViewportSize({ width: 2200, height: 1700 })
   const file = path.join(shell.folder, 'kept.orrery')

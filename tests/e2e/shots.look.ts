@@ -1,7 +1,7 @@
 /**
- * `npm run shots`: every screen of the window in both themes and in forced colours, the lesson also
- * in other sizes, as pictures to look at. With `--lab ID,ID` those labs alone: as they open, after
- * their first run, and at its first failure.
+ * `npm run shots` takes screenshots of every screen in both themes and in forced colors, and of the
+ * lesson in several sizes. With `--lab ID,ID`, it captures only those labs: when they open, after
+ * their first run, and at the first failure.
  */
 import { mkdirSync } from 'node:fs'
 import path from 'node:path'
@@ -12,18 +12,19 @@ import { wear } from './themes.ts'
 import { expect, test } from './window.ts'
 
 const folder = process.env.ORRERY_SHOTS ?? path.join(root, 'out', 'shots')
-/** Of the README: `npm run shots -- --readme`. */
-const ofReadme = process.env.ORRERY_README === undefined ? '' : path.join(root, 'resources/screens')
+/** The folder for the README's screenshots, which `npm run shots -- --readme` updates. */
+const readmeFolder =
+  process.env.ORRERY_README === undefined ? '' : path.join(root, 'resources/screens')
 const labs = process.env.ORRERY_LAB?.split(',')
-const usual = { width: 1440, height: 900 }
-/** By the name of their picture. */
+const defaultSize = { width: 1440, height: 900 }
+/** Viewport sizes, keyed by screenshot name. */
 const sizes = {
   '4-crash-1280': { width: 1280, height: 800 },
   '4-crash-1920': { width: 1920, height: 1080 },
   '4-crash-2560': { width: 2560, height: 1440 },
   '12-small-window': { width: 900, height: 800 },
 }
-/** Systems of other shapes, and the share of their run at which most is to be seen. */
+/** Labs with different topologies, and the fraction of the run at which each map shows the most. */
 const maps = {
   'message-queue': 0.22,
   'circuit-breaker': 0.4,
@@ -34,40 +35,41 @@ const themes = labs ? (['dark', 'light'] as const) : (['dark', 'light', 'forced'
 
 type Shoot = (name: string, of?: Locator) => Promise<void>
 
-function shooter(page: Page, theme: string): Shoot {
+function createShooter(page: Page, theme: string): Shoot {
   return async (name, of) => {
-    // The pointer would light up whatever it was left on.
+    // Move the pointer away to avoid hover effects.
     await page.mouse.move(0, 0)
-    // A map is laid out beside the window, and the text leads once scrolling has rested.
+    // The map layout is computed in a worker, and the lesson updates the view only after scrolling
+    // stops.
     await page.waitForTimeout(400)
     await (of ?? page).screenshot({ path: path.join(folder, `${name}-${theme}.png`) })
-    if (ofReadme !== '' && name === '4-crash' && theme !== 'forced') {
-      await page.screenshot({ path: path.join(ofReadme, `${theme}.png`) })
+    if (readmeFolder !== '' && name === '4-crash' && theme !== 'forced') {
+      await page.screenshot({ path: path.join(readmeFolder, `${theme}.png`) })
     }
   }
 }
 
 for (const theme of themes) {
-  test(`shots: ${theme}`, async ({ context, orrery }) => {
+  test(`takes screenshots (${theme})`, async ({ context, orrery }) => {
     mkdirSync(folder, { recursive: true })
     orrery.preferTourDone()
     const page = await context.newPage()
     await wear(page, theme)
     const panes = new Panes(page)
-    const shoot = shooter(page, theme)
+    const shoot = createShooter(page, theme)
     const url = await orrery.start()
     for (const lab of labs ?? []) {
       await page.goto(`${url}#${lab}`)
-      await labOf(panes, (name) => shoot(`${lab}-${name}`))
+      await captureLab(panes, (name) => shoot(`${lab}-${name}`))
     }
     if (labs !== undefined) return
     await page.goto(url)
     await expect(page.locator('.map-card.crashed')).toBeVisible()
     await shoot('1-first-start')
     await page.getByRole('link', { name: 'Find the lost order' }).click()
-    await lesson(panes, shoot)
-    await everyPane(panes, shoot)
-    await studied(panes, shoot)
+    await captureLesson(panes, shoot)
+    await capturePanes(panes, shoot)
+    await captureStudyScreens(panes, shoot)
     for (const [lab, share] of Object.entries(maps)) {
       await page.goto('about:blank')
       await page.goto(`${url}#${lab}?variant=pattern`)
@@ -80,17 +82,17 @@ for (const theme of themes) {
   })
 }
 
-/** The text makes the run that it begins with. */
-async function mapped({ note, bar }: Panes): Promise<void> {
+/** Waits for the map of the lesson's first run. */
+async function waitForMap({ note, bar }: Panes): Promise<void> {
   await expect(note.getByRole('heading', { level: 1 })).toBeVisible()
   const map = bar.getByRole('listbox', { name: 'Map of the system' })
   await expect(map.getByRole('option').first()).toBeVisible()
 }
 
-/** As it opens, after its first run, at its first failure. */
-async function labOf(panes: Panes, shoot: Shoot): Promise<void> {
+/** Captures a lab when it opens, after its first run, and at its first failure. */
+async function captureLab(panes: Panes, shoot: Shoot): Promise<void> {
   const { page } = panes
-  await mapped(panes)
+  await waitForMap(panes)
   await shoot('1-opens')
   await page.keyboard.press('ControlOrMeta+Enter')
   await panes.finished()
@@ -100,38 +102,38 @@ async function labOf(panes: Panes, shoot: Shoot): Promise<void> {
   await shoot('3-failure')
 }
 
-async function standAt({ note }: Panes, name: string): Promise<void> {
+async function goToStep({ note }: Panes, name: string): Promise<void> {
   const moment = note.getByRole('link', { name, exact: true })
   await moment.click()
   await expect(moment).toHaveAttribute('aria-current', 'location')
 }
 
-/** The question, its answer, and moments further down; it ends at the crash. */
-async function lesson(panes: Panes, shoot: Shoot): Promise<void> {
+/** Captures the question, its answer, and later steps, and ends at the crash. */
+async function captureLesson(panes: Panes, shoot: Shoot): Promise<void> {
   const { page, note } = panes
-  await mapped(panes)
+  await waitForMap(panes)
   await shoot('3-lab-opens')
   await note.getByRole('button', { name: 'Shipping, as soon' }).click()
   await expect(note).toContainText('o-5 is stored and was never')
   await shoot('8-never-shipped')
-  await standAt(panes, 'dying')
+  await goToStep(panes, 'dying')
   await shoot('9-relay-dies')
   await panes.show('Charts')
   await panes.dragTo(0.3)
-  await note.getByRole('heading', { name: /costs/ }).evaluate((one) => one.scrollIntoView())
+  await note.getByRole('heading', { name: /costs/ }).evaluate((element) => element.scrollIntoView())
   await shoot('13-costs')
   await note.getByRole('article').evaluate((text) => text.scrollTo(0, 0))
-  await standAt(panes, 'is killed')
+  await goToStep(panes, 'is killed')
   await shoot('4-crash')
   for (const [name, size] of Object.entries(sizes)) {
     await page.setViewportSize(size)
-    await standAt(panes, 'is killed')
+    await goToStep(panes, 'is killed')
     await shoot(name)
   }
-  await page.setViewportSize(usual)
+  await page.setViewportSize(defaultSize)
 }
 
-async function everyPane(panes: Panes, shoot: Shoot): Promise<void> {
+async function capturePanes(panes: Panes, shoot: Shoot): Promise<void> {
   const { page } = panes
   for (const view of ['Log', 'Trace', 'Sequence']) {
     await panes.show(view)
@@ -156,8 +158,8 @@ async function everyPane(panes: Panes, shoot: Shoot): Promise<void> {
   }
 }
 
-/** Two variants side by side, the exercises, home after all that, and the cards that are due. */
-async function studied(panes: Panes, shoot: Shoot): Promise<void> {
+/** Captures a comparison of two variants, the exercises, the home page, and the due cards. */
+async function captureStudyScreens(panes: Panes, shoot: Shoot): Promise<void> {
   const { page, note } = panes
   await panes.away()
   await page.keyboard.press('ControlOrMeta+Enter')
@@ -174,8 +176,8 @@ async function studied(panes: Panes, shoot: Shoot): Promise<void> {
   await panes.show('Exercises')
   await shoot('part-exercises')
   await panes.show('Lesson')
-  await standAt(panes, 'is killed')
-  // The place is kept when reading has rested.
+  await goToStep(panes, 'is killed')
+  // The reading position is saved after a delay.
   await page.waitForTimeout(1_200)
   await page.getByRole('link', { name: 'Orrery', exact: true }).click()
   await expect(panes.labs).toBeVisible()

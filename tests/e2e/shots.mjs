@@ -1,7 +1,7 @@
 /**
- * `npm run shots -- [--lab ID,ID] [--readme] [--out DIR] [--figures]`: pictures of the window into
- * DIR (out/shots), of one lab or of all there is; with --readme also the README's. --figures
- * measures how fast the window is instead.
+ * `npm run shots -- [--lab ID,ID] [--readme] [--out DIR] [--figures]` writes screenshots of the
+ * given labs, or of every screen, to DIR (out/shots by default). `--readme` also updates the
+ * README's screenshots. `--figures` measures UI performance instead.
  */
 import { spawn } from 'node:child_process'
 import path from 'node:path'

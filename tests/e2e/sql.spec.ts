@@ -1,8 +1,8 @@
-/** Questions in SQL: what they answer follows the clock, and nothing they do stays. */
+/** Tests that SQL queries follow the timeline and cannot change data. */
 import { Panes } from './panes.ts'
 import { expect, test } from './window.ts'
 
-test('sql: an answer is of the shown event, and changes with the clock', async ({
+test('shows query results for the selected event and updates them with the timeline', async ({
   context,
   orrery,
 }) => {
@@ -18,28 +18,29 @@ test('sql: an answer is of the shown event, and changes with the clock', async (
   await page.getByRole('button', { name: 'SQL', exact: true }).click()
   const field = page.getByRole('textbox', { name: 'Query' })
   const answer = page.getByRole('region', { name: 'Answer' })
-  const standing = page.locator('.sql-standing')
+  const queryStatus = page.locator('.sql-standing')
   await expect(field).toBeFocused()
   await page.getByRole('combobox', { name: 'Whose tables' }).click()
   await page.getByRole('option', { name: 'order', exact: true }).click()
   await field.fill('select count(*) as stored, null as nothing from orders')
   await field.press('ControlOrMeta+Enter')
   const stored = answer.locator('tbody td').first()
-  // A Postgres is started first, which takes a busy machine its time.
+  // PostgreSQL must start first, which is slow on a busy machine.
   await expect(stored).toHaveText(/^\d+$/, { timeout: 90_000 })
   await expect(answer).toContainText('bigint')
   await expect(answer.locator('.null')).toHaveText('null')
   const atTheEnd = Number(await stored.textContent())
   expect(atTheEnd).toBeGreaterThan(2)
-  // The chord means the query here, not the lab: the run is the one it was.
+  // In the query field, the shortcut runs the query and does not start a new run.
   await panes.finished()
 
-  // The answer is of the event that the time bar shows, wherever that is.
+  // The result must belong to the event that is selected on the timeline.
   const settled = async () => {
     const { at } = await panes.event()
     const when = `Of the event ${at.toLocaleString('en')}`
     return (
-      (await standing.textContent()) === '1 row' && (await standing.getAttribute('title')) === when
+      (await queryStatus.textContent()) === '1 row' &&
+      (await queryStatus.getAttribute('title')) === when
     )
   }
   await panes.dragTo(0)
@@ -59,5 +60,5 @@ test('sql: an answer is of the shown event, and changes with the clock', async (
   await page.getByRole('option', { name: 'The whole run' }).click()
   await page.getByRole('button', { name: 'Ask', exact: true }).click()
   await expect(answer).toContainText('shipping', { timeout: 90_000 })
-  await expect(standing).toHaveAttribute('title', 'Of the whole run')
+  await expect(queryStatus).toHaveAttribute('title', 'Of the whole run')
 })

@@ -1,16 +1,13 @@
-/** What is there when: the page before its program, and the editor with all that it can. */
+/** Tests the first paint before scripts load, and the editor's features after startup. */
 import { Panes } from './panes.ts'
 import { expect, test } from './window.ts'
 
 const lab = 'transactional-outbox'
 
-test('start: the page alone is painted, in the colours that were chosen', async ({
-  page,
-  orrery,
-}) => {
+test('paints the page in the chosen theme before any script loads', async ({ page, orrery }) => {
   orrery.preferTourDone({ theme: 'dark' })
   await page.emulateMedia({ colorScheme: 'light' })
-  // Nothing but the page ever comes.
+  // Block all assets so that only the HTML loads.
   await page.route('**/assets/*', () => {})
   await page.goto(`${await orrery.start()}#${lab}`, { waitUntil: 'commit' })
   await expect
@@ -19,7 +16,7 @@ test('start: the page alone is painted, in the colours that were chosen', async 
   expect(await new Panes(page).isDark()).toBe(true)
 })
 
-test('start: the first editor wraps, completes, explains, finds and checks types', async ({
+test('provides wrapping, completion, hover help, find, and type checks in the first editor', async ({
   page,
   orrery,
 }) => {
@@ -30,7 +27,7 @@ test('start: the first editor wraps, completes, explains, finds and checks types
   await panes.opened()
   const rows = panes.lines.locator('.view-line')
 
-  await test.step('100 columns fit; in a narrower pane they go on below their indent', async () => {
+  await test.step('100 columns fit, and lines wrap with an indent in a narrower pane', async () => {
     await panes.lines.click()
     await page.keyboard.press('ControlOrMeta+a')
     await page.keyboard.insertText(`    // ${'word '.repeat(18)}end`)
@@ -40,7 +37,7 @@ test('start: the first editor wraps, completes, explains, finds and checks types
     await expect(rows).toHaveText([/^\s{4}\/\//, /^\s{6}word.*end$/])
   })
 
-  await test.step('what the types know', async () => {
+  await test.step('type information is available', async () => {
     await panes.replaceCode("import { sleep } from 'orrery'\nsleep('long')\n")
     await expect(panes.code.locator('.squiggly-error')).toHaveCount(1)
     await rows.getByText('sleep').last().hover()

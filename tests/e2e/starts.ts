@@ -1,27 +1,27 @@
-/** Starts of the window, timed from the beginning of the navigation to a lab's address. */
+/** Measures UI startup, beginning with the navigation to a lab's URL. */
 import { type BrowserContext, chromium, type Page } from '@playwright/test'
 import { Orrery } from './orrery.ts'
 import { Panes } from './panes.ts'
 import { within } from './waits.ts'
 import { expect, type Watch } from './window.ts'
 
-/** When each was first in the page. */
+/** The times at which each part of the page first appeared. */
 export interface Start {
   readonly paintMs: number
   readonly textMs: number
   readonly codeMs: number
-  /** A letter, typed after a click into the code as soon as there was any. */
+  /** The time at which a character appeared that was typed as soon as the code was visible. */
   readonly typedMs: number
 }
 
-/** Is not in the code before it is typed. */
-const letter = '~'
-/** What a browser or a page has begun is over by then. */
-const restMs = 1_500
+/** A character that does not occur in the lab's code. */
+const marker = '~'
+/** The time allowed for the startup work of the browser or page to finish. */
+const settleMs = 1_500
 
 /**
- * An Orrery, and a browser with a profile on the disk, both new. The tests' usual contexts are
- * private ones, with another cache than a reader has.
+ * A new Orrery instance and a browser with a new on-disk profile. The default test contexts are
+ * incognito, so their cache behaves differently from a user's.
  */
 export class Profile {
   readonly #orrery: Orrery
@@ -41,18 +41,21 @@ export class Profile {
     orrery.preferTourDone()
     const context = await chromium.launchPersistentContext(`${orrery.folder}/browser`, options)
     await watch.follow(context)
-    await context.addInitScript(noteTimes, letter)
+    await context.addInitScript(recordTimes, marker)
     return new Profile(orrery, context)
   }
 
-  /** Opens a lab in a new tab, the first time as soon as Orrery says where it is. */
+  /**
+   * Opens a lab in a new tab. The first call starts Orrery and navigates as soon as it prints its
+   * URL.
+   */
   async start(lab: string): Promise<Start> {
     const page = await this.#context.newPage()
-    await page.waitForTimeout(restMs)
+    await page.waitForTimeout(settleMs)
     this.#url ??= await within(10, 'Orrery did not start', this.#orrery.start({ isCold: false }))
     await page.goto(`${this.#url}#${lab}`, { waitUntil: 'commit', timeout: 10_000 })
     const start = await within(15, 'no letter could be typed into the code', type(page))
-    await within(20, 'the letter was not saved and taken back', takeBack(new Panes(page)))
+    await within(20, 'the letter was not saved and taken back', resetLab(new Panes(page)))
     await page.close()
     return start
   }
@@ -63,13 +66,13 @@ export class Profile {
   }
 }
 
-/** What {@link noteTimes} leaves in the page. */
-interface Noted {
+/** The global that {@link recordTimes} adds to the page. */
+interface TimingGlobals {
   readonly orreryStart: Record<Exclude<keyof Start, 'paintMs'>, Promise<number>>
 }
 
-/** Runs in the page, before its program. */
-function noteTimes(typed: string): void {
+/** Runs in the page before the app's scripts. */
+function recordTimes(typed: string): void {
   const first = (selector: string, text = '') =>
     new Promise<number>((resolve) => {
       const watch = new MutationObserver(() => {
@@ -84,28 +87,28 @@ function noteTimes(typed: string): void {
     codeMs: first('.view-line'),
     typedMs: first('.view-lines', typed),
   }
-  Object.assign(window, { orreryStart } satisfies Noted)
+  Object.assign(window, { orreryStart } satisfies TimingGlobals)
 }
 
 async function type(page: Page): Promise<Start> {
   const { x, y } = await page.evaluate(async () => {
-    await (window as unknown as Noted).orreryStart.codeMs
+    await (window as unknown as TimingGlobals).orreryStart.codeMs
     const { left, top } = document.querySelector('.code-view')!.getBoundingClientRect()
     return { x: left + 200, y: top + 60 }
   })
   await page.mouse.click(x, y)
-  await page.keyboard.press(letter)
+  await page.keyboard.press(marker)
   return page.evaluate(async () => {
-    const { textMs, codeMs, typedMs } = (window as unknown as Noted).orreryStart
+    const { textMs, codeMs, typedMs } = (window as unknown as TimingGlobals).orreryStart
     const times = { textMs: await textMs, codeMs: await codeMs, typedMs: await typedMs }
     const [paint] = performance.getEntriesByName('first-contentful-paint')
     return { paintMs: paint?.startTime ?? Number.NaN, ...times }
   })
 }
 
-/** The next start finds the lab as it ships. */
-async function takeBack(panes: Panes): Promise<void> {
+/** Resets the lab so that the next start sees the shipped code. */
+async function resetLab(panes: Panes): Promise<void> {
   await expect(panes.status).toContainText('Saved')
   await panes.choose('Reset all files of the lab')
-  await expect(panes.lines).not.toContainText(letter)
+  await expect(panes.lines).not.toContainText(marker)
 }

@@ -1,35 +1,38 @@
-/** What a new reader does in the first half hour, in both themes, from an empty data folder. */
+/** Tests a new user's first session in both themes, starting with an empty data folder. */
 import type { Page } from '@playwright/test'
 import { Panes } from './panes.ts'
 import { expect, test } from './window.ts'
 
 const crash = 'The order service dies just before it publishes'
 
-// High enough for all lines of a file: what the editor does not show is not in the page.
+// The viewport must fit a whole file, because the editor renders only the visible lines.
 test.use({ viewport: { width: 2200, height: 1700 } })
 
 for (const theme of ['dark', 'light'] as const) {
-  test(`story: from the catalogue to code of one's own (${theme})`, async ({ context, orrery }) => {
+  test(`takes a new user from the catalogue to their own code (${theme})`, async ({
+    context,
+    orrery,
+  }) => {
     const page = await context.newPage()
     await page.emulateMedia({ colorScheme: theme })
     await page.goto(await orrery.start())
     const panes = new Panes(page)
     await expect.poll(() => panes.isDark()).toBe(theme === 'dark')
 
-    await test.step('the catalogue leads to a lab', () => openLab(panes))
-    await test.step('the pattern holds what it promises', () => runThePattern(panes))
-    await test.step('a run winds back and forth', () => wind(panes))
+    await test.step('a lab opens from the catalogue', () => openLab(panes))
+    await test.step('the pattern passes its checks', () => runThePattern(panes))
+    await test.step('the timeline moves backward and forward', () => stepThroughRun(panes))
     await test.step('the naive code loses an order', () => runTheNaive(panes))
-    await test.step('the failed check leads to the place', () => jumpToTheCrash(panes))
-    await test.step('code of one’s own is typed', () => edit(panes))
-    await test.step('it runs, and is compared', () => runMine(panes))
-    await test.step('reset, and back', () => resetAndUndo(panes))
+    await test.step('the failed check links to the failing event', () => jumpToTheCrash(panes))
+    await test.step('the user edits the code', () => edit(panes))
+    await test.step('the edited code runs and is compared with the pattern', () => runMine(panes))
+    await test.step('a reset can be undone', () => resetAndUndo(panes))
 
     await page.close()
     await orrery.stop()
     const again = await context.newPage()
     await again.goto(await orrery.start())
-    await test.step('after a new start the edit is there', () => findTheEdit(new Panes(again)))
+    await test.step('the edit survives a restart', () => findTheEdit(new Panes(again)))
   })
 }
 
@@ -52,11 +55,11 @@ async function runThePattern(panes: Panes): Promise<void> {
   await expect(checks.locator('li.held')).not.toHaveCount(0)
   await expect(steps.getByRole('option', { selected: true })).toBeVisible()
   await expect(panes.table('orders')).toContainText(/\d\d rows/)
-  // What the pattern is for: never the one row without the other.
+  // The pattern guarantees that every order has an outbox row.
   expect(await panes.rowsOf('outbox')).toBe(await panes.rowsOf('orders'))
 }
 
-async function wind(panes: Panes): Promise<void> {
+async function stepThroughRun(panes: Panes): Promise<void> {
   const { page, bar, timeBar, steps, code } = panes
   await panes.dragTo(0)
   await expect.poll(() => panes.rowsOf('orders')).toBe(0)
@@ -77,7 +80,7 @@ async function wind(panes: Panes): Promise<void> {
   await bar.getByRole('button', { name: /^One event forwards/ }).click()
   await expect.poll(() => panes.event()).toEqual({ at: at + 1, of })
 
-  // Going on through what can be seen, an order's row and its event's come within the same handler.
+  // The same handler inserts the order row and the outbox row.
   const rows = () => panes.table('orders').locator('tr.added.fresh')
   await panes.stepUntil(() => rows().first().isVisible())
   await expect(panes.table('outbox').locator('tr')).not.toHaveCount(0)
@@ -104,7 +107,7 @@ async function jumpToTheCrash(panes: Panes): Promise<void> {
   await expect(selected).toContainText("'o-5'")
   await expect(panes.table('orders').locator('tr.added.fresh')).toContainText('o-5')
   await expect(code.locator('.mark-line').first()).toBeVisible()
-  // The very next that can be seen is what made it fail.
+  // The next visible change is the crash that caused the failure.
   await panes.page.keyboard.press('Shift+ArrowRight')
   await expect(code.locator('.mark-line.fail').first()).toBeVisible()
   await expect(code.locator('.line-note')).toContainText('crash')
@@ -133,7 +136,7 @@ async function edit(panes: Panes): Promise<void> {
   await expect(status).toContainText('Saved')
 }
 
-/** Pastes a text where the caret is, as a browser does. */
+/** Pastes text at the caret by dispatching a clipboard event. */
 async function paste(page: Page, text: string): Promise<void> {
   await page.evaluate((copied) => {
     const clipboardData = new DataTransfer()

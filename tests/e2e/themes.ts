@@ -1,10 +1,10 @@
-/** The colours a window is looked at in. */
+/** The color themes that the tests cover. */
 import type { Page } from '@playwright/test'
 
-/** Forced colours are those of a system with high contrast. */
+/** `forced` is the high-contrast mode of the operating system. */
 export const themes = ['dark', 'light', 'forced'] as const
 
-/** Has the page be in one of them, with nothing that moves. */
+/** Emulates a theme and disables animations. */
 export function wear(page: Page, theme: (typeof themes)[number]): Promise<void> {
   return page.emulateMedia({
     colorScheme: theme === 'forced' ? 'dark' : theme,

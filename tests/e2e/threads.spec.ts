@@ -1,9 +1,12 @@
-/** A run on the machine's own cores: chosen, said to be measured wherever it is shown, wound. */
+/** Tests runs on real threads. */
 import { clipped } from './layout.ts'
 import { Panes } from './panes.ts'
 import { expect, test } from './window.ts'
 
-test('threads: a measured run is called one, and can be wound', async ({ context, orrery }) => {
+test('labels a run on real threads as measured and steps through it', async ({
+  context,
+  orrery,
+}) => {
   orrery.preferTourDone()
   const page = await context.newPage()
   await page.setViewportSize({ width: 1280, height: 800 })
@@ -16,7 +19,7 @@ test('threads: a measured run is called one, and can be wound', async ({ context
   await host.click()
   await page.getByRole('menuitemradio', { name: /This machine’s cores/ }).click()
   await expect(host).toHaveAccessibleName('Runs on: This machine’s cores')
-  // Takes a second, for real.
+  // This scenario takes one second of wall-clock time.
   await panes.scenario('Two requests at one instant')
   await page.keyboard.press('ControlOrMeta+Enter')
   await panes.finished()

@@ -1,11 +1,13 @@
-/** The tests' own fixtures: the app, a window on it, and a watch over what both do. */
+/**
+ * Playwright fixtures that start the app and monitor it for errors and outgoing network traffic.
+ */
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { type BrowserContext, test as base, expect } from '@playwright/test'
 import { findBrowser, switches } from './browser.ts'
 import { Orrery } from './orrery.ts'
 
-/** What a window must not do. Empty at the end of every test. */
+/** Records page errors and external requests. The list must be empty at the end of every test. */
 export class Watch {
   readonly seen: string[] = []
 
@@ -13,15 +15,15 @@ export class Watch {
     this.seen.push(what)
   }
 
-  /** Follows all pages of a context, the sockets and workers of each included. */
+  /** Monitors all pages of a context, including their sockets and workers. */
   async follow(context: BrowserContext): Promise<void> {
-    const own = (url: string) => /^(data|blob):|^(http|ws):\/\/127\.0\.0\.1(:\d+)?\//.test(url)
+    const isLocal = (url: string) => /^(data|blob):|^(http|ws):\/\/127\.0\.0\.1(:\d+)?\//.test(url)
     context.on('request', (request) => {
-      if (!own(request.url())) this.note(`a request to ${request.url()}`)
+      if (!isLocal(request.url())) this.note(`a request to ${request.url()}`)
     })
     context.on('page', (page) => {
       page.on('websocket', (socket) => {
-        if (!own(socket.url())) this.note(`a socket to ${socket.url()}`)
+        if (!isLocal(socket.url())) this.note(`a socket to ${socket.url()}`)
       })
     })
     context.on('weberror', (error) => this.note(`an error: ${error.error().message}`))
@@ -36,24 +38,24 @@ export class Watch {
   }
 }
 
-/** Where a Chrome or Edge asks for its maker's news, whatever page is open. */
-const makers = /(^|\.)(google|googleapis|gvt1|gvt2|microsoft|msn|bing)\.com(:\d+)?$/
+/** The vendor hosts that Chrome and Edge contact regardless of the open page. */
+const vendorHosts = /(^|\.)(google|googleapis|gvt1|gvt2|microsoft|msn|bing)\.com(:\d+)?$/
 
 /**
- * A proxy that leads nowhere. Loopback goes past it, so what comes here wanted to leave: also from
- * where a page's requests can't be seen.
+ * A proxy that rejects and records every request. Loopback traffic bypasses it, so it sees only
+ * external requests, including those that page events do not report.
  */
-class DeadEnd {
+class BlockingProxy {
   readonly asked: string[] = []
   readonly #server: Server = createServer((request, response) => {
     const { host } = new URL(request.url ?? '', 'http://nowhere')
-    if (!makers.test(host)) this.asked.push(`${request.method} ${request.url}`)
+    if (!vendorHosts.test(host)) this.asked.push(`${request.method} ${request.url}`)
     response.writeHead(502).end()
   })
 
   async open(): Promise<string> {
     this.#server.on('connect', (request, socket) => {
-      if (!makers.test(request.url ?? '')) this.asked.push(`CONNECT ${request.url}`)
+      if (!vendorHosts.test(request.url ?? '')) this.asked.push(`CONNECT ${request.url}`)
       socket.on('error', () => {})
       socket.end('HTTP/1.1 502 Refused\r\n\r\n')
     })
@@ -67,20 +69,20 @@ class DeadEnd {
   }
 }
 
-interface OfTest {
+interface TestFixtures {
   orrery: Orrery
   watch: Watch
 }
-interface OfWorker {
+interface WorkerFixtures {
   deadEnd: { url: string; asked: readonly string[] }
 }
 
-/** Every test has an app of its own, stopped and removed at its end, and is watched. */
-export const test = base.extend<OfTest, OfWorker>({
+/** Gives each test its own monitored app, which is stopped and removed afterward. */
+export const test = base.extend<TestFixtures, WorkerFixtures>({
   deadEnd: [
-    // biome-ignore lint/correctness/noEmptyPattern: what Playwright reads a fixture's needs from
+    // biome-ignore lint/correctness/noEmptyPattern: Playwright reads fixture dependencies from here.
     async ({}, use) => {
-      const deadEnd = new DeadEnd()
+      const deadEnd = new BlockingProxy()
       await use({ url: await deadEnd.open(), asked: deadEnd.asked })
       deadEnd.close()
     },
@@ -111,7 +113,7 @@ export const test = base.extend<OfTest, OfWorker>({
     },
     { auto: true },
   ],
-  // biome-ignore lint/correctness/noEmptyPattern: what Playwright reads a fixture's needs from
+  // biome-ignore lint/correctness/noEmptyPattern: Playwright reads fixture dependencies from here.
   orrery: async ({}, use) => {
     const orrery = new Orrery()
     await use(orrery)

@@ -1,73 +1,75 @@
 /**
- * What `contextBridge` puts between the preload's world and the page's: functions on either side
- * become functions on the other, values are copied. The worlds share their document, and an event
- * carries a text from one to the other at once.
+ * Emulates `contextBridge` between the preload's world and the page's world. Functions are proxied
+ * and other values are copied. The worlds share a document, so a DOM event can carry a string
+ * between them synchronously.
  */
 import { fromText, toText } from './values.ts'
 
 type Listener = (...values: unknown[]) => unknown
 
-/** One side of the bridge; `here` and `there` name the two. */
+/**
+ * One side of the bridge. `here` is the name of this side, and `there` is the name of the other.
+ */
 export class Bridge {
   readonly #there: string
-  readonly #given = new Map<number, Listener>()
-  readonly #waiting = new Map<number, { resolve: Listener; reject: Listener }>()
+  readonly #functions = new Map<number, Listener>()
+  readonly #pendingCalls = new Map<number, { resolve: Listener; reject: Listener }>()
   #next = 1
 
   constructor(here: string, there: string) {
     this.#there = there
     document.addEventListener(`bridge:${here}`, (event) => {
-      this.#hear(fromText((event as CustomEvent<string>).detail) as Message)
+      this.#onMessage(fromText((event as CustomEvent<string>).detail) as Message)
     })
   }
 
-  #say(message: Message): void {
+  #send(message: Message): void {
     document.dispatchEvent(new CustomEvent(`bridge:${this.#there}`, { detail: toText(message) }))
   }
 
-  #hear({ kind, id, of, values }: Message): void {
+  #onMessage({ kind, id, of, values }: Message): void {
     if (kind === 'call') {
       Promise.resolve()
-        .then(() => this.#given.get(of)?.(...values.map((value) => this.taken(value))))
+        .then(() => this.#functions.get(of)?.(...values.map((value) => this.taken(value))))
         .then(
-          (value) => this.#say({ kind: 'answer', id, of, values: [this.given(value)] }),
-          (error: Error) => this.#say({ kind: 'failure', id, of, values: [error.message] }),
+          (value) => this.#send({ kind: 'answer', id, of, values: [this.given(value)] }),
+          (error: Error) => this.#send({ kind: 'failure', id, of, values: [error.message] }),
         )
       return
     }
-    const waiting = this.#waiting.get(id)
-    this.#waiting.delete(id)
+    const waiting = this.#pendingCalls.get(id)
+    this.#pendingCalls.delete(id)
     if (kind === 'answer') waiting?.resolve(this.taken(values[0]))
     else waiting?.reject(new Error(String(values[0])))
   }
 
-  /** A value as it crosses: functions are left here, with a number for the other side. */
+  /** Encodes a value for the other side, replacing each function with an ID. */
   given(value: unknown): unknown {
     if (typeof value === 'function') {
       const of = this.#next++
-      this.#given.set(of, value as Listener)
+      this.#functions.set(of, value as Listener)
       return { bridged: of }
     }
     if (Object.getPrototypeOf(value ?? 0) !== Object.prototype) return value
     return Object.fromEntries(
-      Object.entries(value as object).map(([name, own]) => [name, this.given(own)]),
+      Object.entries(value as object).map(([name, member]) => [name, this.given(member)]),
     )
   }
 
-  /** A value as it arrives. */
+  /** Decodes a value from the other side, replacing each function ID with a proxy. */
   taken(value: unknown): unknown {
     if (Object.getPrototypeOf(value ?? 0) !== Object.prototype) return value
     const { bridged: of } = value as { bridged?: number }
     if (of === undefined) {
       return Object.fromEntries(
-        Object.entries(value as object).map(([name, own]) => [name, this.taken(own)]),
+        Object.entries(value as object).map(([name, member]) => [name, this.taken(member)]),
       )
     }
     return (...values: unknown[]) =>
       new Promise((resolve, reject) => {
         const id = this.#next++
-        this.#waiting.set(id, { resolve, reject })
-        this.#say({ kind: 'call', id, of, values: values.map((one) => this.given(one)) })
+        this.#pendingCalls.set(id, { resolve, reject })
+        this.#send({ kind: 'call', id, of, values: values.map((argument) => this.given(argument)) })
       })
   }
 }
@@ -75,7 +77,7 @@ export class Bridge {
 interface Message {
   readonly kind: 'call' | 'answer' | 'failure'
   readonly id: number
-  /** Whose function. */
+  /** The ID of the function to call. */
   readonly of: number
   readonly values: readonly unknown[]
 }

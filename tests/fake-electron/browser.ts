@@ -1,4 +1,4 @@
-/** The Chromium behind the stand-in's windows, and the pages that `app://` is served to. */
+/** Runs the Chromium that hosts the fake Electron's windows, and serves `app://` to them. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { createServer } from 'node:http'
@@ -6,7 +6,10 @@ import type { AddressInfo } from 'node:net'
 import path from 'node:path'
 import { Devtools, type Fields } from './devtools.ts'
 
-/** What the test says: a program, its variables and switches, and the scripts of both worlds. */
+/**
+ * The settings from the test: the executable, its environment and flags, and the folder with the
+ * scripts of both worlds.
+ */
 interface Settings {
   readonly executablePath: string
   readonly environment: Readonly<Record<string, string>>
@@ -14,15 +17,15 @@ interface Settings {
   readonly scripts: string
 }
 
-/** A preload and the arguments that Electron gives to its page. */
+/** A preload script and the arguments that Electron passes to it. */
 interface Preload {
   readonly file: string
   readonly words: readonly string[]
 }
 
-/** A browser without a window of its own. */
+/** A headless Chromium. */
 export class Browser {
-  /** How the program knows its pages. */
+  /** The origin that the app uses for its pages. */
   readonly origin = 'app://orrery'
   isAllowed: (url: string) => Promise<boolean> = async () => true
   answer: (request: Request) => Promise<Response> = async () => new Response(null, { status: 404 })
@@ -37,19 +40,21 @@ export class Browser {
     const { executablePath, environment, switches } = this.#settings
     // Unlike Electron, a full Chromium exits at once if another process has its profile open.
     const profile = path.join(userData, String(process.pid))
-    const own = ['--headless', '--remote-debugging-port=0', `--user-data-dir=${profile}`]
-    const child = spawn(executablePath, [...switches, ...own, '--window-size=1440,900'], {
+    const flags = ['--headless', '--remote-debugging-port=0', `--user-data-dir=${profile}`]
+    const child = spawn(executablePath, [...switches, ...flags, '--window-size=1440,900'], {
       env: { ...process.env, ...environment },
       stdio: ['ignore', 'ignore', 'pipe'],
     })
     this.#child = child
     process.once('exit', () => this.kill())
     const url = await new Promise<string>((resolve, reject) => {
-      let said = ''
-      child.once('exit', (code) => reject(new Error(`Chromium exited with code ${code}: ${said}`)))
+      let output = ''
+      child.once('exit', (code) =>
+        reject(new Error(`Chromium exited with code ${code}: ${output}`)),
+      )
       child.stderr.on('data', (bytes) => {
-        said += bytes
-        const found = /DevTools listening on (\S+)/.exec(said)?.[1]
+        output += bytes
+        const found = /DevTools listening on (\S+)/.exec(output)?.[1]
         if (found) resolve(found)
       })
     })
@@ -61,12 +66,14 @@ export class Browser {
     this.#child?.kill('SIGKILL')
   }
 
-  /** The address that stands for one of `app://`. */
+  /** Maps an `app://` URL to the local HTTP server. */
   addressOf(url: string): string {
     return url.replace(this.origin, this.#address)
   }
 
-  /** A page with its preload in a world of its own; `closed` is called when it is gone. */
+  /**
+   * Opens a page with its preload in an isolated world. `closed` is called when the page closes.
+   */
   async open({ file, words }: Preload, closed: () => void): Promise<Devtools> {
     const { targetId } = await this.#devtools.send('Target.createTarget', { url: 'about:blank' })
     const page = await this.#devtools.attach(targetId)
@@ -95,7 +102,7 @@ export class Browser {
     return page
   }
 
-  /** `app://`, from a port of this machine: a scheme of one's own is Electron's. */
+  /** Serves `app://` on a local port, because only Electron supports custom schemes. */
   async #serve(): Promise<string> {
     const server = createServer(async ({ url, method = 'GET' }, response) => {
       const answer = await this.answer(new Request(`${this.origin}${url}`, { method }))

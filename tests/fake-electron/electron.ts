@@ -1,12 +1,12 @@
 /**
- * A stand-in for the `electron` module, over Node and the Chromium that the tests have. It runs
- * `main/electron/electron.ts` as it was built, preload and window included.
+ * A fake `electron` module that is built on Node and the tests' Chromium. It runs the built
+ * `main/electron/electron.ts`, including the preload and the window.
  *
- * It proves that the shell starts, serves `app://`, talks, closes and saves in the order in which
- * Electron tells of these things, and that its utility processes are started and heard in
- * Electron's way. Only a real Electron can prove what its own native half does: the sandbox, the
- * fuses, menus and their keys, dialogs, the system's file associations, `app://` as an origin of
- * its own (here a port of this machine stands for it), and packaging.
+ * It verifies that the shell starts, serves `app://`, exchanges messages, closes, and saves when
+ * events arrive in Electron's order, and that utility processes start and communicate as they do in
+ * Electron. Only real Electron can verify the native parts: the sandbox, fuses, menus and their
+ * shortcuts, dialogs, file associations, `app://` as a separate origin (a local port replaces it
+ * here), and packaging.
  */
 import { EventEmitter } from 'node:events'
 import { Browser } from './browser.ts'
@@ -15,10 +15,10 @@ import { fromText, toText } from './values.ts'
 
 export { utilityProcess } from './utility-process.ts'
 
-type Act = (...values: Fields[]) => unknown
+type Handler = (...values: Fields[]) => unknown
 
-/** An event whose default can be prevented. */
-function preventable(emitter: EventEmitter, name: string, ...values: unknown[]): boolean {
+/** Emits a cancelable event and returns whether a listener prevented its default action. */
+function emitCancelable(emitter: EventEmitter, name: string, ...values: unknown[]): boolean {
   const event = {
     defaultPrevented: false,
     preventDefault: () => {
@@ -42,7 +42,7 @@ class App extends EventEmitter {
 
   constructor() {
     super()
-    // Only after the program's own module was evaluated.
+    // The app becomes ready only after its main module has been evaluated.
     this.#ready = new Promise((resolve) => {
       setImmediate(async () => {
         await browser.start(this.#paths.get('userData')!)
@@ -50,7 +50,7 @@ class App extends EventEmitter {
         this.emit('ready')
       })
     })
-    // The first asks, what follows is the system's own way.
+    // The first signal requests a graceful quit. A repeated signal has its default effect.
     for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
       process.once(signal, () => this.quit())
     }
@@ -64,13 +64,13 @@ class App extends EventEmitter {
   }
 
   quit(): void {
-    if (this.#isQuitting || preventable(this, 'before-quit')) return
+    if (this.#isQuitting || emitCancelable(this, 'before-quit')) return
     this.#isQuitting = true
     if (windows.size === 0) this.#end()
     for (const window of windows) window.close()
   }
 
-  /** A window has closed: without any the app decides whether it goes on. */
+  /** Handles a closed window. After the last one, the app decides whether to keep running. */
   closed(window: BrowserWindow): void {
     windows.delete(window)
     if (windows.size > 0) return
@@ -79,11 +79,11 @@ class App extends EventEmitter {
   }
 
   #end(): void {
-    if (preventable(this, 'will-quit')) this.#isQuitting = false
+    if (emitCancelable(this, 'will-quit')) this.#isQuitting = false
     else this.exit(0)
   }
 
-  /** Asks nobody: pages do not hear of it. */
+  /** Exits immediately without notifying the pages. */
   exit(code = 0): void {
     this.emit('quit', {}, code)
     browser.kill()
@@ -105,7 +105,7 @@ export const session = {
     setPermissionCheckHandler: () => {},
     setDevicePermissionHandler: () => {},
     webRequest: {
-      onBeforeRequest: (listener: Act) => {
+      onBeforeRequest: (listener: Handler) => {
         browser.isAllowed = (url) =>
           new Promise((resolve) => {
             listener({ url }, ({ cancel }: { cancel: boolean }) => resolve(!cancel))
@@ -120,44 +120,44 @@ export const session = {
   },
 }
 
-/** Electron's `shell`: what would be opened is said. */
+/** Electron's `shell`. It logs the URL instead of opening it. */
 export const shell = {
   openExternal: async (url: string) => void process.stderr.write(`opens ${url}\n`),
 }
 
-/** Electron's `Menu`: kept, and seen by nobody. */
+/** Electron's `Menu`. The menu is never displayed. */
 export const Menu = { buildFromTemplate: (template: unknown) => template, setApplicationMenu() {} }
 
 // ---- main and its windows ---------------------------------------------------------------------
 
-const handlers = new Map<string, Act>()
+const handlers = new Map<string, Handler>()
 /** Electron's `ipcMain`. */
 export const ipcMain = {
-  handle: (channel: string, handler: Act) => void handlers.set(channel, handler),
+  handle: (channel: string, handler: Handler) => void handlers.set(channel, handler),
 }
 
 class WebContents extends EventEmitter {
   readonly mainFrame = { origin: browser.origin }
   page: Devtools | null = null
-  /** The preload's world of the page that is shown. */
+  /** The execution context ID of the current page's preload. */
   #world: number | null = null
   #isDestroyed = false
-  #openWindow: Act = () => {}
+  #openWindow: Handler = () => {}
 
   isDestroyed(): boolean {
     return this.#isDestroyed
   }
-  setWindowOpenHandler(handler: Act): void {
+  setWindowOpenHandler(handler: Handler): void {
     this.#openWindow = handler
   }
   send(channel: string, ...values: unknown[]): void {
-    this.#tell({ channel, values })
+    this.#sendToPreload({ channel, values })
   }
   reload(): void {
     void this.page?.send('Page.reload')
   }
 
-  /** Follows a page that was just made. */
+  /** Subscribes to the events of a new page. */
   async follow(page: Devtools): Promise<void> {
     this.page = page
     page.on('Runtime.executionContextCreated', ({ context }) => {
@@ -169,27 +169,27 @@ class WebContents extends EventEmitter {
       this.emit('did-start-navigation', { isMainFrame: true, isSameDocument })
     })
     page.on('Page.windowOpen', ({ url }) => this.#openWindow({ url }))
-    page.on('Runtime.bindingCalled', ({ payload }) => void this.#answer(payload))
+    page.on('Runtime.bindingCalled', ({ payload }) => void this.#handleInvoke(payload))
     await page.send('Runtime.enable')
     await page.send('Page.enable')
     await page.send('Runtime.addBinding', { name: 'toMain', executionContextName: 'preload' })
   }
 
-  async #answer(text: string): Promise<void> {
+  async #handleInvoke(text: string): Promise<void> {
     const { id, channel, values } = fromText(text) as Fields
     try {
       const value = await handlers.get(channel)!({ senderFrame: this.mainFrame }, ...values)
-      this.#tell({ id, value })
+      this.#sendToPreload({ id, value })
     } catch (error) {
       const failure = `Error invoking remote method '${channel}': ${error}`
-      this.#tell({ id, failure })
+      this.#sendToPreload({ id, failure })
     }
   }
 
-  #tell(message: object): void {
+  #sendToPreload(message: object): void {
     if (this.#world === null || this.#isDestroyed) return
     const expression = `fromMain('${toText(message)}')`
-    // A page that is just leaving hears nothing more.
+    // Sending fails if the page is unloading, which is harmless.
     this.page?.send('Runtime.evaluate', { expression, contextId: this.#world }).catch(() => {})
   }
 
@@ -221,7 +221,7 @@ export class BrowserWindow extends EventEmitter {
     await page.send('Page.navigate', { url: browser.addressOf(url) })
   }
 
-  /** The page hears that it goes, and may still say something. */
+  /** Closes the page, which can still send messages while it unloads. */
   close(): void {
     void this.webContents.page?.send('Page.close')
   }

@@ -1,4 +1,4 @@
-/** As much of Node's emitter as a sandboxed preload is given. */
+/** The subset of Node's EventEmitter that a sandboxed preload can use. */
 export class EventEmitter {
   readonly #listeners = new Map<string, ((...values: unknown[]) => void)[]>()
 

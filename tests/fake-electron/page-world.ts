@@ -1,4 +1,7 @@
-/** In the page's own world, before its scripts: takes what the preload exposes. */
+/**
+ * Runs in the page's main world before its scripts, and installs the values that the preload
+ * exposes.
+ */
 import { Bridge } from './bridge.ts'
 import { fromText } from './values.ts'
 

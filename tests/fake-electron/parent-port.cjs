@@ -1,9 +1,9 @@
-// Before a utility process's own program: its line to main is a port, not Node's.
+// Preloaded into a utility process to replace Node's IPC channel with Electron's `parentPort`.
 const { EventEmitter } = require('node:events')
 
 const { isMainThread } = require('node:worker_threads')
 
-// Threads are given the same options, and have no port.
+// Worker threads inherit this preload, but they have no port.
 if (isMainThread) {
   const send = process.send.bind(process)
   const port = new EventEmitter()

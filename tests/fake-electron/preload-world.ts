@@ -1,21 +1,27 @@
-/** In a world of its own, before the preload: the two modules it may ask for, and its arguments. */
+/**
+ * Runs in an isolated world before the preload, and provides the `electron` module that the preload
+ * requires.
+ */
 
 import { Bridge } from './bridge.ts'
 import { EventEmitter } from './emitter.ts'
 import { fromText, toText } from './values.ts'
 
-/** Put there by the debugging protocol: a text to main. */
+/** Sends a string to the main process. The DevTools protocol installs this binding. */
 declare function toMain(text: string): void
 
 const bridge = new Bridge('preload', 'page')
-const waiting = new Map<number, { resolve(value: unknown): void; reject(error: Error): void }>()
+const pendingCalls = new Map<
+  number,
+  { resolve(value: unknown): void; reject(error: Error): void }
+>()
 let next = 1
 
 const ipcRenderer = Object.assign(new EventEmitter(), {
   invoke: (channel: string, ...values: unknown[]) =>
     new Promise((resolve, reject) => {
       const id = next++
-      waiting.set(id, { resolve, reject })
+      pendingCalls.set(id, { resolve, reject })
       toMain(toText({ id, channel, values }))
     }),
 })
@@ -27,18 +33,18 @@ const contextBridge = {
   },
 }
 
-/** Called by main. */
+/** Receives a message from the main process. */
 function fromMain(text: string): void {
-  const said = fromText(text) as
+  const message = fromText(text) as
     | { channel: string; values: unknown[] }
     | { id: number; value: unknown }
     | { id: number; failure: string }
-  if ('channel' in said) ipcRenderer.emit(said.channel, {}, ...said.values)
+  if ('channel' in message) ipcRenderer.emit(message.channel, {}, ...message.values)
   else {
-    const { resolve, reject } = waiting.get(said.id)!
-    waiting.delete(said.id)
-    if ('failure' in said) reject(new Error(said.failure))
-    else resolve(said.value)
+    const { resolve, reject } = pendingCalls.get(message.id)!
+    pendingCalls.delete(message.id)
+    if ('failure' in message) reject(new Error(message.failure))
+    else resolve(message.value)
   }
 }
 

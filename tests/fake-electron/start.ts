@@ -1,6 +1,6 @@
 /**
- * Starts the built shell: on the stand-in, or on a real Electron whose program `ORRERY_ELECTRON`
- * names.
+ * Starts the built desktop shell on the fake Electron, or on the real executable that
+ * `ORRERY_ELECTRON` specifies.
  */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
@@ -12,17 +12,17 @@ import { build } from 'vite'
 import { findBrowser, switches } from '../e2e/browser.ts'
 import { root } from '../e2e/orrery.ts'
 
-const real = process.env.ORRERY_ELECTRON
+const realElectron = process.env.ORRERY_ELECTRON
 
-/** A data folder, and the app on it as often as it is started. */
+/** Starts the app any number of times with the same temporary data folder. */
 export class Shell {
   readonly folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-shell-'))
   readonly #children = new Set<ChildProcess>()
 
-  /** Builds what the programs of others need: one file each. */
+  /** Bundles the fake Electron and the scripts of both worlds, each into one file. */
   async build(): Promise<void> {
-    if (real) return
-    const own = (name: string) => path.join(root, 'tests', 'fake-electron', name)
+    if (realElectron) return
+    const resolveSource = (name: string) => path.join(root, 'tests', 'fake-electron', name)
     const common = { configFile: false, root, logLevel: 'silent' } as const
     for (const name of ['electron.ts', 'page-world.ts', 'preload-world.ts']) {
       const format = name === 'electron.ts' ? 'es' : 'iife'
@@ -32,12 +32,12 @@ export class Shell {
         ssr: { noExternal: true },
         build: {
           ...{ ssr: true, outDir: this.folder, emptyOutDir: false, target: 'node20' },
-          rolldownOptions: { input: own(name), output },
+          rolldownOptions: { input: resolveSource(name), output },
         },
       })
     }
     writeFileSync(path.join(this.folder, 'package.json'), '{ "type": "module" }')
-    // Whoever asks for `electron` gets the stand-in.
+    // A module hook resolves `electron` to the fake.
     const electron = pathToFileURL(path.join(this.folder, 'electron.js')).href
     const hook = `export const resolve = (name, context, next) =>
       name === 'electron' ? { url: ${JSON.stringify(electron)}, shortCircuit: true } : next(name, context)`
@@ -48,13 +48,16 @@ export class Shell {
     )
   }
 
-  /** Opens the app and answers it with its window. */
-  async open(...words: readonly string[]): Promise<{ started: Started; page: Page }> {
-    if (real) {
-      const app = await electron.launch({ executablePath: real, args: [...this.#words(words)] })
+  /** Starts the app and returns its process and its window. */
+  async open(...args: readonly string[]): Promise<{ started: Started; page: Page }> {
+    if (realElectron) {
+      const app = await electron.launch({
+        executablePath: realElectron,
+        args: [...this.#buildArgs(args)],
+      })
       return { started: this.#follow(app.process()), page: await app.firstWindow() }
     }
-    const started = await this.start(...words)
+    const started = await this.start(...args)
     const browser = await chromium.connectOverCDP(await started.says(/window at (\S+)/))
     const [context] = browser.contexts()
     const isOurs = (page: Page) => page.url().endsWith('/index.html')
@@ -62,13 +65,13 @@ export class Shell {
     return { started, page: context!.pages().find(isOurs)! }
   }
 
-  /** Starts the app, whatever becomes of it. */
-  async start(...words: readonly string[]): Promise<Started> {
-    if (real) return this.#follow(spawn(real, this.#words(words)))
+  /** Starts the app without waiting for a window. */
+  async start(...args: readonly string[]): Promise<Started> {
+    if (realElectron) return this.#follow(spawn(realElectron, this.#buildArgs(args)))
     const { executablePath, environment } = await findBrowser()
     const hook = pathToFileURL(path.join(this.folder, 'hook.js')).href
     const settings = { executablePath, environment, switches, scripts: this.folder }
-    const child = spawn(process.execPath, ['--import', hook, ...this.#words(words)], {
+    const child = spawn(process.execPath, ['--import', hook, ...this.#buildArgs(args)], {
       detached: true,
       env: {
         ...process.env,
@@ -79,10 +82,10 @@ export class Shell {
     return this.#follow(child)
   }
 
-  /** The program as Electron is given it, and what follows. */
-  #words(words: readonly string[]): string[] {
+  /** Builds the command-line arguments for Electron. */
+  #buildArgs(args: readonly string[]): string[] {
     const program = path.join(root, 'out', 'main', 'electron.js')
-    return [program, '--data', path.join(this.folder, 'data'), ...words]
+    return [program, '--data', path.join(this.folder, 'data'), ...args]
   }
 
   #follow(child: ChildProcess): Started {
@@ -96,16 +99,16 @@ export class Shell {
   }
 }
 
-/** Ends what is left of a start, its browser too. */
+/** Kills the remaining processes of an app instance, including its browser. */
 function killGroup({ pid }: ChildProcess): void {
   try {
     process.kill(-pid!, 'SIGKILL')
   } catch {
-    // Nothing is left: it ended well.
+    // All processes have already exited.
   }
 }
 
-/** A start of the app. */
+/** A running instance of the app. */
 export class Started {
   readonly child: ChildProcess
   readonly ended: Promise<number | null>
@@ -122,16 +125,16 @@ export class Started {
     }
   }
 
-  /** Waits until it has said something, and answers what a group of the pattern found. */
+  /** Waits until the output matches the pattern, and returns the first group or the whole match. */
   says(pattern: RegExp): Promise<string> {
     return new Promise((resolve, reject) => {
-      const look = () => {
+      const checkOutput = () => {
         const found = pattern.exec(this.said)
         if (found) resolve(found[1] ?? found[0])
       }
-      this.child.on('said', look)
+      this.child.on('said', checkOutput)
       void this.ended.then((code) => reject(new Error(`ended with ${code}: ${this.said}`)))
-      look()
+      checkOutput()
     })
   }
 }

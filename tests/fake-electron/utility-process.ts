@@ -1,4 +1,4 @@
-/** `utilityProcess` over Node's fork, with Electron's ways of starting, talking and ending. */
+/** Implements Electron's `utilityProcess` with Node's `fork`. */
 import { type ChildProcess, fork } from 'node:child_process'
 import { EventEmitter } from 'node:events'
 import os from 'node:os'
@@ -19,15 +19,15 @@ class UtilityProcess extends EventEmitter {
   readonly stderr: PassThrough | null
   #child: ChildProcess | null
 
-  constructor(program: string, words: readonly string[], { execArgv = [], env, stdio }: Options) {
+  constructor(program: string, args: readonly string[], { execArgv = [], env, stdio }: Options) {
     super()
     const errors = stdio?.[2] ?? 'inherit'
     this.stderr = errors === 'pipe' ? new PassThrough() : null
-    // Chromium's switches are taken, of which one is for the language; Node's own are not known.
-    const flags = execArgv.flatMap((word) => /^--js-flags=(.*)/.exec(word)?.[1]?.split(' ') ?? [])
-    const child = fork(program, [...words], {
+    // Electron accepts Chromium flags, of which `--js-flags` configures V8. It ignores Node flags.
+    const flags = execArgv.flatMap((arg) => /^--js-flags=(.*)/.exec(arg)?.[1]?.split(' ') ?? [])
+    const child = fork(program, [...args], {
       execArgv: [...flags, '--require', process.env.ORRERY_PARENT_PORT!],
-      // None at all means: like main's own.
+      // A missing or empty environment means that the child inherits the parent's.
       env: env === undefined || Object.keys(env).length === 0 ? process.env : env,
       stdio: ['ignore', stdio?.[1] ?? 'inherit', errors, 'ipc'],
       serialization: 'advanced',
@@ -36,7 +36,7 @@ class UtilityProcess extends EventEmitter {
     if (this.stderr) child.stderr!.pipe(this.stderr)
     child.on('message', (message) => this.emit('message', message))
     child.once('spawn', () => this.emit('spawn'))
-    // Not when all is read, but as soon as it has ended.
+    // Electron emits `exit` as soon as the process ends, even if output is still unread.
     child.once('exit', (code, signal) => {
       this.#child = null
       try {
@@ -64,6 +64,6 @@ class UtilityProcess extends EventEmitter {
 
 /** Electron's `utilityProcess`. */
 export const utilityProcess = {
-  fork: (program: string, words: readonly string[] = [], options: Options = {}) =>
-    new UtilityProcess(program, words, options),
+  fork: (program: string, args: readonly string[] = [], options: Options = {}) =>
+    new UtilityProcess(program, args, options),
 }

@@ -1,20 +1,19 @@
-/** Values on their way between worlds and processes, which pass texts only. */
+/** Serializes values for channels between worlds and processes that carry only strings. */
 import { pack, unpack } from '../../app/contract/codec.ts'
 
-const stretch = 0x8000
+const chunkSize = 0x8000
 
-/** A value as text, bytes and `undefined` included. */
+/** Serializes a value, including byte arrays and `undefined`. */
 export function toText(value: unknown): string {
   const bytes = pack([value])
   let binary = ''
-  for (let i = 0; i < bytes.length; i += stretch) {
-    binary += String.fromCharCode(...bytes.subarray(i, i + stretch))
+  for (let i = 0; i < bytes.length; i += chunkSize) {
+    binary += String.fromCharCode(...bytes.subarray(i, i + chunkSize))
   }
   return btoa(binary)
 }
 
-/** The value of a text. */
 export function fromText(text: string): unknown {
-  const bytes = Uint8Array.from(atob(text), (letter) => letter.charCodeAt(0))
+  const bytes = Uint8Array.from(atob(text), (character) => character.charCodeAt(0))
   return (unpack(bytes) as [unknown])[0]
 }

@@ -6,34 +6,35 @@ const tokenSource = readFileSync(
   'utf8',
 )
 
-test('tokens: ink on every surface has a contrast of 4.5, marks have 3, in both themes', () => {
+test('text has a contrast ratio of at least 4.5 and graphics of at least 3 in both themes', () => {
   const tokens = new Map<string, [light: string, dark: string]>()
   for (const [, name, light, dark] of tokenSource.matchAll(
     /--([\w-]+): light-dark\((#\w{6}), (#\w{6})\)/g,
   )) {
     tokens.set(name!, [light!, dark!])
   }
-  const poor: string[] = []
-  const demand = (mark: string, surface: string, atLeast: number) => {
+  const violations: string[] = []
+  const requireContrast = (mark: string, surface: string, atLeast: number) => {
     for (const theme of [0, 1] as const) {
       const got = contrast(tokens.get(mark)![theme], tokens.get(surface)![theme])
-      if (got < atLeast) poor.push(`${mark} on ${surface} (${theme ? 'dark' : 'light'}): ${got}`)
+      if (got < atLeast)
+        violations.push(`${mark} on ${surface} (${theme ? 'dark' : 'light'}): ${got}`)
     }
   }
   for (const surface of ['chrome', 'paper', 'raised', 'hover', 'select']) {
-    for (const ink of ['ink', 'ink2', 'ink3']) demand(ink, surface, 4.5)
+    for (const ink of ['ink', 'ink2', 'ink3']) requireContrast(ink, surface, 4.5)
   }
-  for (const surface of ['chrome', 'paper', 'raised']) demand('fail', surface, 4.5)
+  for (const surface of ['chrome', 'paper', 'raised']) requireContrast('fail', surface, 4.5)
   for (const code of ['keyword', 'string', 'number', 'comment', 'type']) {
-    demand(`code-${code}`, 'paper', 4.5)
+    requireContrast(`code-${code}`, 'paper', 4.5)
   }
-  demand('on-accent', 'accent', 4.5)
-  demand('accent', 'paper', 4.5)
-  for (let service = 0; service <= 8; service += 1) demand(`s${service}`, 'paper', 3)
-  expect(poor).toEqual([])
+  requireContrast('on-accent', 'accent', 4.5)
+  requireContrast('accent', 'paper', 4.5)
+  for (let service = 0; service <= 8; service += 1) requireContrast(`s${service}`, 'paper', 3)
+  expect(violations).toEqual([])
 })
 
-/** WCAG 2 contrast of two sRGB colours. */
+/** Returns the WCAG 2 contrast ratio of two sRGB colors. */
 function contrast(a: string, b: string): number {
   const luminance = (hex: string) => {
     const [r, g, bl] = [1, 3, 5].map((at) => {

@@ -1,4 +1,4 @@
-/** The house rules that a test can say. What it can't say is in the review of a change. */
+/** Enforces the coding conventions that can be checked automatically. */
 import path from 'node:path'
 import { expect, test } from 'vitest'
 import {
@@ -14,13 +14,13 @@ const isTest = (file: string) => /\.test\.tsx?$/.test(file)
 const programs = sourceFiles.filter((file) => !isTest(file))
 const typed = programs.filter((file) => /\.tsx?$/.test(file))
 
-/** Findings as `file:line what`, over some files. */
-function findings(
+/** Applies a rule to the files and returns its findings as `file:line description`. */
+function collectFindings(
   files: readonly string[],
-  look: (file: string, text: string) => Iterable<readonly [line: number, what: string]>,
+  rule: (file: string, text: string) => Iterable<readonly [line: number, what: string]>,
 ): string[] {
   return files.flatMap((file) =>
-    [...look(file, textOf(file))].map(([line, what]) => `${file}:${line} ${what}`),
+    [...rule(file, textOf(file))].map(([line, what]) => `${file}:${line} ${what}`),
   )
 }
 
@@ -30,79 +30,81 @@ function* linesMatching(text: string, pattern: RegExp): Generator<[number, strin
   }
 }
 
-test('tidy: lines are at most 100 characters wide', () => {
+test('lines are at most 100 characters wide', () => {
   const files = [...sourceFiles, ...filesEnding('.css')]
-  const wide = findings(files, function* (file, text) {
+  const wide = collectFindings(files, function* (file, text) {
     const lines = text.split('\n')
     const long = lines.flatMap((line, index) => ([...line].length > 100 ? [index + 1] : []))
     if (long.length === 0) return
-    const held = file.endsWith('.css') ? new Set() : linesHeldTogether(file, text)
+    const unbreakable = file.endsWith('.css') ? new Set() : findUnbreakableLines(file, text)
     for (const line of long) {
-      if (!held.has(line)) yield [line, `${[...lines[line - 1]!].length} characters`]
+      if (!unbreakable.has(line)) yield [line, `${[...lines[line - 1]!].length} characters`]
     }
   })
   expect(wide).toEqual([])
 })
 
-/** Lines that a long text or pattern makes wide, which nothing could break. */
-function linesHeldTogether(file: string, text: string): ReadonlySet<number> {
-  const held = new Set<number>()
+/** Returns the lines that contain a long string or regular expression, which cannot be wrapped. */
+function findUnbreakableLines(file: string, text: string): ReadonlySet<number> {
+  const unbreakable = new Set<number>()
   for (const node of nodesOf(parsed(file, text).program)) {
     if (!/^(Literal|TemplateLiteral|JSXText)$/.test(node.type) || node.end - node.start < 40)
       continue
     const last = lineAt(text, node.end)
-    for (let line = lineAt(text, node.start); line <= last; line++) held.add(line)
+    for (let line = lineAt(text, node.start); line <= last; line++) unbreakable.add(line)
   }
-  return held
+  return unbreakable
 }
 
-test('tidy: default exports only where a tool or a lab needs them', () => {
+test('default exports appear only where a tool or a lab needs them', () => {
   const allowed =
     /(^|\/)(\w+\.)*config\.ts$|^(patterns|tests\/fixtures)\/[^/]+\/(lab|checks|exercises)\.ts$/
   const files = programs.filter((file) => !allowed.test(file))
-  const wrong = findings(files, function* (file, text) {
+  const violations = collectFindings(files, function* (file, text) {
     for (const { entries, start } of parsed(file, text).module.staticExports) {
       if (entries.some((entry) => entry.exportName.kind === 'Default')) {
         yield [lineAt(text, start), 'a default export']
       }
     }
   })
-  expect(wrong).toEqual([])
+  expect(violations).toEqual([])
 })
 
-test('tidy: nothing is left to do, skipped, or promised', () => {
-  // Written in pieces, so that this file does not find itself.
-  const words = [
+test('no placeholder comments or skipped tests remain', () => {
+  // The markers are split so that this file does not match them.
+  const markers = [
     ['TO', 'DO'],
     ['FIX', 'ME'],
     ['XX', 'X\\b'],
     ['coming ', 'soon'],
     ['not ', 'implemented'],
   ].map((pieces) => pieces.join(''))
-  const calls = ['only', 'skip', 'todo', 'fails'].map((it) => `\\b(test|it|describe)\\.${it}\\(`)
-  const pattern = new RegExp([...words.map((word) => `\\b${word}`), ...calls].join('|'))
+  const calls = ['only', 'skip', 'todo', 'fails'].map(
+    (modifier) => `\\b(test|it|describe)\\.${modifier}\\(`,
+  )
+  const pattern = new RegExp([...markers.map((marker) => `\\b${marker}`), ...calls].join('|'))
   const files = [...sourceFiles, ...filesEnding('.md', '.css', '.html')]
-  expect(findings(files, (_file, text) => linesMatching(text, pattern))).toEqual([])
+  expect(collectFindings(files, (_file, text) => linesMatching(text, pattern))).toEqual([])
 })
 
-test('tidy: nothing names a machine or its folders', () => {
+test('no file contains a machine-specific path', () => {
   const pattern = new RegExp(
     ['/wor', 'k/|/ho', 'me/\\w|/Use', 'rs/\\w|\\bC:\\\\Use', 'rs'].join(''),
   )
   const files = [...sourceFiles, ...filesEnding('.md', '.json', '.css', '.html', '.yml')]
-  expect(findings(files, (_file, text) => linesMatching(text, pattern))).toEqual([])
+  expect(collectFindings(files, (_file, text) => linesMatching(text, pattern))).toEqual([])
 })
 
-test('tidy: a name says the thing', () => {
-  const nothing = /^(index|utils?|helpers?|common|misc|shared|stuff)$/
-  const wrong = sourceFiles.filter((file) => {
-    return file.split('/').some((part) => nothing.test(path.basename(part, path.extname(part))))
+test('no file or folder has a generic name', () => {
+  const genericName = /^(index|utils?|helpers?|common|misc|shared|stuff)$/
+  const violations = sourceFiles.filter((file) => {
+    return file.split('/').some((part) => genericName.test(path.basename(part, path.extname(part))))
   })
-  expect(wrong).toEqual([])
+  expect(violations).toEqual([])
 })
 
-test('tidy: imports of our own files name them in full', () => {
-  const wrong = findings(typed, function* (file, text) {
+test('relative imports include the file extension', () => {
+  const violations = collectFindings(typed, function* (file, text) {
     for (const { moduleRequest, start } of parsed(file, text).module.staticImports) {
       const { value } = moduleRequest
       if (value.startsWith('.') && !/\.(ts|tsx|mjs|json|css)(\?\w+)?$/.test(value)) {
@@ -110,15 +112,15 @@ test('tidy: imports of our own files name them in full', () => {
       }
     }
   })
-  expect(wrong).toEqual([])
+  expect(violations).toEqual([])
 })
 
-test('tidy: `any` is only where the SDK declares it', () => {
+test('`any` appears only in the SDK declarations', () => {
   const files = typed.filter((file) => !/^app\/sdk\/\w+\.d\.ts$/.test(file))
-  const wrong = findings(files, function* (file, text) {
+  const violations = collectFindings(files, function* (file, text) {
     for (const node of nodesOf(parsed(file, text).program)) {
       if (node.type === 'TSAnyKeyword') yield [lineAt(text, node.start), 'any']
     }
   })
-  expect(wrong).toEqual([])
+  expect(violations).toEqual([])
 })

@@ -1,6 +1,6 @@
 /**
- * What the installers are made by is sound: electron-builder's own schema reads its configuration,
- * and what that names is there. The schema is `scheme.json` of its package `app-builder-lib`.
+ * Validates the installer configuration against electron-builder's schema (`scheme.json` in
+ * `app-builder-lib`), and checks that the files it refers to exist.
  */
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
@@ -17,32 +17,32 @@ const packed = readFileSync(path.join(root, `tests/fixtures/electron-builder-${v
 const schema = z.fromJSONSchema(JSON.parse(gunzipSync(packed).toString()))
 const configuration = parse(textOf('electron-builder.yml'))
 
-test('installers: their configuration is right by electron-builder’s own schema', () => {
+test('the configuration matches the electron-builder schema', () => {
   expect(schema.safeParse(configuration).error?.issues ?? []).toEqual([])
 })
 
-test('installers: the schema refuses a misspelt word', () => {
+test('the schema rejects a misspelled key', () => {
   const { linux, ...others } = configuration
   const wrong = schema.safeParse({ ...others, linux: { ...linux, categorie: 'Education' } })
   expect(wrong.error?.issues[0]).toMatchObject({ path: ['linux'], keys: ['categorie'] })
 })
 
-test('installers: icons and folders that the configuration names are there', () => {
+test('the configured icons and folders exist', () => {
   const { directories, linux, mac, win, extraResources } = configuration
   const icons = [linux, mac, win].map(({ icon }) => path.join(directories.buildResources, icon))
   const named = [...icons, ...extraResources.map(({ from }: { from: string }) => from)]
   expect(named.filter((file) => !existsSync(path.join(root, file)))).toEqual([])
 })
 
-test('installers: the release page names each file, its system and its checksum', () => {
+test('the release page lists each file with its platform and checksum', () => {
   const folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-release-'))
   try {
     for (const name of ['Orrery.AppImage', 'orrery-0.1.0.tgz', 'builder-debug.yml']) {
       writeFileSync(path.join(folder, name), 'abc')
     }
     const sums = writeRelease(folder)
-    const ofAbc = 'ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad'
-    expect(sums).toBe(`${ofAbc}  Orrery.AppImage\n${ofAbc}  orrery-0.1.0.tgz\n`)
+    const abcChecksum = 'ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad'
+    expect(sums).toBe(`${abcChecksum}  Orrery.AppImage\n${abcChecksum}  orrery-0.1.0.tgz\n`)
     const page = readFileSync(path.join(folder, 'release.md'), 'utf8')
     expect(page).toContain(sums)
     expect(page).toMatch(/\| `Orrery\.AppImage` \| Linux, .* \| 1 MB \|/)

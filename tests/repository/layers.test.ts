@@ -1,22 +1,25 @@
 /**
- * Who may import whom: `patterns → app ← workers ← main | renderer`. The table below is the rule;
- * a file that no row covers fails, so that a new folder is thought about.
+ * Enforces the import rules, `patterns → app ← workers ← main | renderer`, as defined in the table
+ * below. A file that no row covers fails the test, so every new folder needs a decision.
  */
 import path from 'node:path'
 import { expect, test } from 'vitest'
 import { parsed, sourceFiles, textOf } from '../support/source-files.ts'
 
 interface Layer {
-  /** Files whose path begins so; the longest match decides. */
+  /** The path prefix of the files in this layer. The longest matching prefix applies. */
   readonly files: string
-  /** Beginnings of paths that may be imported; `.` is the importing lab's own folder. */
+  /** The path prefixes that can be imported. `.` means the importing lab's folder. */
   readonly from: readonly string[]
-  /** Packages; `node:` for all of Node's own. `*` for any. */
+  /**
+   * The packages that can be imported. `node:` allows all built-in modules, and `*` allows
+   * everything.
+   */
   readonly packages: readonly string[]
 }
 
 const layers: readonly Layer[] = [
-  // What remains without Electron, React, threads and Postgres: no clock, no platform.
+  // The core is independent of Electron, React, threads, PostgreSQL, the clock, and the platform.
   { files: 'app/', from: ['app/'], packages: [] },
   { files: 'app/contract/', from: ['app/'], packages: ['nanoevents', 'zod'] },
   { files: 'app/protocol/', from: ['app/'], packages: ['zod'] },
@@ -24,19 +27,19 @@ const layers: readonly Layer[] = [
   { files: 'app/study/', from: ['app/'], packages: ['ts-fsrs'] },
   { files: 'app/search/', from: ['app/'], packages: ['minisearch'] },
   { files: 'app/note/', from: ['app/'], packages: ['marked'] },
-  // Threads and processes that host it.
+  // Workers are the threads and processes that host the core.
   {
     files: 'workers/',
     from: ['app/', 'workers/'],
     packages: ['node:', 'acorn', 'amaro', 'magic-string', '@electric-sql/pglite'],
   },
-  // The window's other half. It reaches workers by path only: none of their code runs in it.
+  // The main process starts workers by path and does not run their code itself.
   {
     files: 'main/',
     from: ['app/', 'main/', 'package.json', 'workers/fork-lab-process.ts'],
     packages: ['node:', 'electron', 'ws', 'zod'],
   },
-  // The window: no Node, and of the application only what crosses to it.
+  // The renderer cannot use Node, and it imports only the listed parts of the core.
   {
     files: 'renderer/',
     from: [
@@ -60,9 +63,9 @@ const layers: readonly Layer[] = [
       'app/replay/replay.ts',
       'app/replay/rows-codec.ts',
       'app/replay/verdict.ts',
-      // Which lab holds which section of a course: texts, and nothing else.
+      // This file contains only data that maps course sections to labs.
       'patterns/courses.ts',
-      // What the first page shows at work, as text.
+      // The home page displays the source text of these services.
       'patterns/transactional-outbox/naive/order.ts',
       'patterns/transactional-outbox/services/shipping.ts',
     ],
@@ -79,10 +82,10 @@ const layers: readonly Layer[] = [
       'use-intl',
     ],
   },
-  // A lab knows the SDK's words and itself. What is beside the labs serves their authors.
+  // A lab imports only the SDK and its own files. The files next to the labs are tools for authors.
   { files: 'patterns/', from: ['patterns/'], packages: ['node:'] },
   { files: 'patterns/*/', from: ['.'], packages: ['orrery'] },
-  // Questions about the whole, and what builds it.
+  // Tests, benchmarks, and build scripts can import anything.
   { files: 'tests/', from: [''], packages: ['*'] },
   { files: 'bench/', from: [''], packages: ['*'] },
   ...['scripts/', 'vitest.config.ts', 'electron.vite.config.ts', 'playwright.config.ts'].map(
@@ -90,47 +93,53 @@ const layers: readonly Layer[] = [
   ),
 ]
 
-/** The row for a file; a lab's folder is any folder of `patterns`. Tests may look at everything. */
-function layerOf(file: string): Layer | undefined {
+/**
+ * Returns the layer of a file. Every subfolder of `patterns` is a lab, and test files can import
+ * anything.
+ */
+function findLayer(file: string): Layer | undefined {
   if (/\.test\.tsx?$/.test(file)) return layers.find((layer) => layer.files === 'tests/')
   const general = file.replace(/^patterns\/[^/]+\//, 'patterns/*/')
   const covering = layers.filter(({ files }) => general.startsWith(files) || file === files)
   return covering.sort((a, b) => b.files.length - a.files.length)[0]
 }
 
-const packageOf = (name: string) =>
+const getPackageName = (name: string) =>
   name
     .split('/')
     .slice(0, name.startsWith('@') ? 2 : 1)
     .join('/')
 
-/** What is wrong with an import, in a sentence; nothing if it is allowed. */
-function violation(file: string, imported: string): string | undefined {
-  const layer = layerOf(file)
+/** Describes why an import is not allowed, or returns undefined if it is allowed. */
+function findViolation(file: string, imported: string): string | undefined {
+  const layer = findLayer(file)
   if (layer === undefined)
     return `${file} is in no row of the table in tests/repository/layers.test.ts.`
   if (imported.startsWith('.')) {
-    // A query (`?worker`) is the bundler's.
+    // A query such as `?worker` is an instruction for the bundler.
     const target = path.posix.join(path.posix.dirname(file), imported.split('?')[0]!)
-    const own = file.split('/').slice(0, 2).join('/')
-    const allowed = layer.from.map((from) => (from === '.' ? `${own}/` : from))
+    const labFolder = file.split('/').slice(0, 2).join('/')
+    const allowed = layer.from.map((from) => (from === '.' ? `${labFolder}/` : from))
     if (allowed.some((from) => target.startsWith(from))) return undefined
     return `${file} imports ${target}, but ${layer.files} may import only ${allowed.join(', ')}.`
   }
   const { packages } = layer
-  const name = imported.startsWith('node:') ? 'node:' : packageOf(imported)
+  const name = imported.startsWith('node:') ? 'node:' : getPackageName(imported)
   if (packages.includes('*') || packages.includes(name)) return undefined
   const known = packages.length === 0 ? 'no package' : `only ${packages.join(', ')}`
   return `${file} imports ${imported}, but ${layer.files} may import ${known}.`
 }
 
-/** What a file imports, as it is written; `values`: not what it needs for its types only. */
-function importsOf(file: string, values = false): readonly string[] {
+/** Returns a file's import specifiers. If `valuesOnly` is set, type-only imports are omitted. */
+function listImports(file: string, valuesOnly = false): readonly string[] {
   const text = textOf(file)
   const { module } = parsed(file, text)
   const found = module.staticImports
-    .filter(({ entries }) => !values || entries.length === 0 || entries.some((it) => !it.isType))
-    .map((it) => it.moduleRequest.value)
+    .filter(
+      ({ entries }) =>
+        !valuesOnly || entries.length === 0 || entries.some((entry) => !entry.isType),
+    )
+    .map((entry) => entry.moduleRequest.value)
   for (const { entries } of module.staticExports) {
     for (const { moduleRequest } of entries)
       if (moduleRequest !== null) found.push(moduleRequest.value)
@@ -142,39 +151,39 @@ function importsOf(file: string, values = false): readonly string[] {
   return found
 }
 
-test('layers: every file imports only what its row allows', () => {
+test('every file imports only what its layer allows', () => {
   const wrong = sourceFiles.flatMap((file) => {
-    if (layerOf(file) === undefined) return [violation(file, '')]
-    return importsOf(file)
-      .map((imported) => violation(file, imported))
+    if (findLayer(file) === undefined) return [findViolation(file, '')]
+    return listImports(file)
+      .map((imported) => findViolation(file, imported))
       .filter(Boolean)
   })
   expect(wrong).toEqual([])
 })
 
-test('layers: the table refuses what it should', () => {
-  const told = (file: string, imported: string) => violation(file, imported) ?? 'allowed'
-  expect(told('app/engine/x.ts', '../sdk/words.ts')).toBe('allowed')
-  expect(told('app/contract/x.ts', 'nanoevents')).toBe('allowed')
-  expect(told('app/contract/x.ts', 'node:fs')).toBe(
+test('the rules reject forbidden imports', () => {
+  const check = (file: string, imported: string) => findViolation(file, imported) ?? 'allowed'
+  expect(check('app/engine/x.ts', '../sdk/words.ts')).toBe('allowed')
+  expect(check('app/contract/x.ts', 'nanoevents')).toBe('allowed')
+  expect(check('app/contract/x.ts', 'node:fs')).toBe(
     'app/contract/x.ts imports node:fs, but app/contract/ may import only nanoevents, zod.',
   )
-  expect(told('app/lab/x.ts', '../../workers/cli.ts')).toBe(
+  expect(check('app/lab/x.ts', '../../workers/cli.ts')).toBe(
     'app/lab/x.ts imports workers/cli.ts, but app/ may import only app/.',
   )
-  expect(told('main/x.ts', '../../workers/compile.ts')).toMatch(/main\/ may import only app\//)
-  expect(told('renderer/x.tsx', '../../app/engine/scheduler/scheduler.ts')).toMatch(
+  expect(check('main/x.ts', '../../workers/compile.ts')).toMatch(/main\/ may import only app\//)
+  expect(check('renderer/x.tsx', '../../app/engine/scheduler/scheduler.ts')).toMatch(
     /^renderer\/x.tsx imports/,
   )
-  expect(told('patterns/a/services/x.ts', '../../b/lab.ts')).toBe(
+  expect(check('patterns/a/services/x.ts', '../../b/lab.ts')).toBe(
     'patterns/a/services/x.ts imports patterns/b/lab.ts, but patterns/*/ may import only patterns/a/.',
   )
-  expect(told('patterns/a/services/x.ts', 'orrery')).toBe('allowed')
-  expect(told('somewhere/x.ts', 'react')).toMatch(/is in no row/)
+  expect(check('patterns/a/services/x.ts', 'orrery')).toBe('allowed')
+  expect(check('somewhere/x.ts', 'react')).toMatch(/is in no row/)
 })
 
-/** Files that import one another in a circle, as a chain that ends where it began; none: `[]`. */
-function circleIn(imports: ReadonlyMap<string, readonly string[]>): readonly string[] {
+/** Returns an import cycle as a path that ends at its first file, or `[]` if there is none. */
+function findCycle(imports: ReadonlyMap<string, readonly string[]>): readonly string[] {
   const done = new Set<string>()
   const chain: string[] = []
   const walk = (file: string): readonly string[] => {
@@ -183,51 +192,51 @@ function circleIn(imports: ReadonlyMap<string, readonly string[]>): readonly str
     if (done.has(file)) return []
     chain.push(file)
     for (const next of imports.get(file) ?? []) {
-      const circle = walk(next)
-      if (circle.length > 0) return circle
+      const cycle = walk(next)
+      if (cycle.length > 0) return cycle
     }
     chain.pop()
     done.add(file)
     return []
   }
   for (const file of imports.keys()) {
-    const circle = walk(file)
-    if (circle.length > 0) return circle
+    const cycle = walk(file)
+    if (cycle.length > 0) return cycle
   }
   return []
 }
 
-test('layers: no file imports itself by way of others; in tests, types may', () => {
+test('files have no import cycles, except for type-only cycles in tests', () => {
   const files = new Set(sourceFiles)
   const imports = sourceFiles.map((file) => {
     const isTest = file.startsWith('tests/')
-    const targets = importsOf(file, isTest)
+    const targets = listImports(file, isTest)
       .filter((imported) => imported.startsWith('.'))
       .map((imported) => path.posix.join(path.posix.dirname(file), imported.split('?')[0]!))
     return [file, targets.filter((target) => files.has(target))] as const
   })
   expect(imports.flatMap(([, targets]) => targets).length).toBeGreaterThan(2_000)
-  expect(circleIn(new Map(imports)).join(' → ')).toBe('')
+  expect(findCycle(new Map(imports)).join(' → ')).toBe('')
 })
 
-test('layers: the subfolders of app, workers, main, and renderer have no import cycles', () => {
+test('the subfolders of app, workers, main, and renderer have no import cycles', () => {
   const folderOf = (file: string) => /^((?:app|workers|main|renderer)\/[^/]+)\//.exec(file)?.[1]
   const imports = new Map<string, string[]>()
   for (const file of sourceFiles.filter((name) => !/\.test\.tsx?$/.test(name))) {
     const folder = folderOf(file)
     if (folder === undefined) continue
-    const targets = importsOf(file)
+    const targets = listImports(file)
       .filter((imported) => imported.startsWith('.'))
       .flatMap((imported) => folderOf(path.posix.join(path.posix.dirname(file), imported)) ?? [])
       .filter((target) => target !== folder)
     imports.set(folder, [...new Set([...(imports.get(folder) ?? []), ...targets])])
   }
   expect(imports.size).toBeGreaterThan(40)
-  expect(circleIn(imports).join(' → ')).toBe('')
+  expect(findCycle(imports).join(' → ')).toBe('')
 })
 
-test('layers: a circle is found and told', () => {
+test('detects an import cycle and returns its path', () => {
   const imports = { a: ['b', 'd'], b: ['c'], c: [], d: ['e', 'c'], e: ['f'], f: ['d'] }
-  expect(circleIn(new Map(Object.entries(imports)))).toEqual(['d', 'e', 'f', 'd'])
-  expect(circleIn(new Map(Object.entries({ ...imports, f: [] })))).toEqual([])
+  expect(findCycle(new Map(Object.entries(imports)))).toEqual(['d', 'e', 'f', 'd'])
+  expect(findCycle(new Map(Object.entries({ ...imports, f: [] })))).toEqual([])
 })

@@ -1,9 +1,11 @@
-/** What the broker does by its rules, in words: copies, places in a log, declarations. */
+/**
+ * Describes the broker's own events: routing, log offsets, partition assignments, and declarations.
+ */
 import { EventKind } from '../format.ts'
 import type { TraceReader } from '../reader.ts'
 import { formatValue } from './format-value.ts'
 
-/** Payload of such a row. */
+/** The payload of a `declare` event. */
 export interface Declared {
   readonly exchange?: { readonly type: string }
   readonly queue?: Readonly<Record<string, boolean>>
@@ -13,7 +15,9 @@ export interface Declared {
   readonly refused?: string
 }
 
-/** What such a row tells; undefined for rows of other kinds. */
+/**
+ * Describes a `route`, `offset`, `assign`, or `declare` event. Returns undefined for other kinds.
+ */
 export function ofBroker(trace: TraceReader, row: number): string | undefined {
   const value = trace.value(row)
   const name = trace.name(row)
@@ -25,23 +29,23 @@ export function ofBroker(trace: TraceReader, row: number): string | undefined {
     case EventKind.assign:
       return `reads on from record ${value}`
     case EventKind.declare:
-      return declared((trace.payload(row) ?? {}) as Declared)
+      return describeDeclaration((trace.payload(row) ?? {}) as Declared)
     default:
       return undefined
   }
 }
 
-function declared({ exchange, queue, bind, unbind, by, refused }: Declared): string {
-  const asked =
+function describeDeclaration({ exchange, queue, bind, unbind, by, refused }: Declared): string {
+  const declaration =
     exchange !== undefined
       ? `exchange of type ${exchange.type}`
       : queue !== undefined
         ? ['queue', ...Object.keys(queue).map((name) => `${name}: ${queue[name]}`)].join(', ')
         : `${bind === undefined ? 'no longer gets' : 'gets'} ${wanted(by)} from ${bind ?? unbind}`
-  return refused === undefined ? asked : `${asked}: refused, ${refused}`
+  return refused === undefined ? declaration : `${declaration}: refused, ${refused}`
 }
 
-/** What a binding lets through. */
+/** Describes the routing key or headers that a binding matches. */
 export function wanted({ key, headers }: NonNullable<Declared['by']> = {}): string {
   if (key !== undefined) return `'${key}'`
   return headers === undefined ? 'all' : formatValue(headers)

@@ -4,8 +4,8 @@ import { sentence } from './describe-event.ts'
 import { rowText, traceText } from './format-trace.ts'
 import { formatDuration, formatTime, formatValue, statement } from './format-value.ts'
 
-test('text: an order that is committed and never announced', () => {
-  // The order is durable at 10 118 and the process is gone in the same microsecond.
+test('formats an order that is committed but never published', () => {
+  // The order becomes durable at 10,118 µs, and the process crashes in the same microsecond.
   const trace = drawn(`
     load shop · broker broker
     8000   shop   send     →order placeOrder #1 {"id":"o-118","item":"lens"}
@@ -39,7 +39,7 @@ test('text: an order that is committed and never announced', () => {
   `)
 })
 
-test('text: a message the broker gives twice', () => {
+test('formats a message that the broker delivers twice', () => {
   const trace = drawn(`
     broker broker
     1000  order  publish  →broker order.created {"id":"o-1"}
@@ -73,7 +73,7 @@ test('text: a message the broker gives twice', () => {
   `)
 })
 
-test('text: lanes with long names widen the column for all', () => {
+test('widens the lane column to fit the longest name', () => {
   const trace = drawn('1 payments-gateway#12 ready\n2 a ready')
   expect(
     traceText(trace)
@@ -83,7 +83,7 @@ test('text: lanes with long names widen the column for all', () => {
   expect(rowText(trace, 2, 3)).toBe('   0.000 002 s  a    ready    code loaded')
 })
 
-test('literal: values as code, on one line, cut where the room ends', () => {
+test('formats values as code on one line and truncates them', () => {
   expect(formatValue({ id: 'o-1', 'two words': [1, null, true] })).toBe(
     "{ id: 'o-1', 'two words': [1, null, true] }",
   )
@@ -98,7 +98,7 @@ test('literal: values as code, on one line, cut where the room ends', () => {
   expect(long).toBe('[7, 7, 7, 7, 7, 7, …')
 })
 
-test('statement: parameters stand where their numbers did', () => {
+test('substitutes parameters into a SQL statement', () => {
   expect(statement('insert into t\n  values ($1, $2, $10)', ["it's", null])).toBe(
     "insert into t values ('it''s', null, $10)",
   )
@@ -106,7 +106,7 @@ test('statement: parameters stand where their numbers did', () => {
   expect(statement('select 1', undefined)).toBe('select 1')
 })
 
-test('times: seconds with grouped micros; durations in the unit that suits', () => {
+test('formats timestamps and durations in a suitable unit', () => {
   expect(formatTime(1_210_118)).toBe('1.210 118')
   expect(formatTime(0)).toBe('0.000 000')
   expect(formatTime(61_000_007)).toBe('61.000 007')
@@ -119,7 +119,7 @@ test('times: seconds with grouped micros; durations in the unit that suits', () 
   ])
 })
 
-test('sentence: who, what and why in one line', () => {
+test('describes an event on one line', () => {
   const trace = drawn(`5 order crash 'after commit'`)
   expect(sentence(trace, 1)).toBe('order crash after commit')
 })

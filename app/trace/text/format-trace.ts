@@ -1,8 +1,6 @@
 /**
- * The trace as text, one aligned line a row. The CLI prints it and ordering tests keep it as a
- * snapshot, so its form is part of our word to the reader:
- *
- *    1.210 118 s  order     crash    after commit, before publish #118
+ * Formats a trace as text, with one aligned line per event. The CLI prints this format and ordering
+ * tests store it in snapshots, so it should remain stable.
  */
 
 import type { TraceReader } from '../reader.ts'
@@ -12,30 +10,30 @@ import { formatTime } from './format-value.ts'
 const timeWidth = 12
 const kindWidth = 8
 
-/** Room for the lanes' names, at least the room of `minimum` characters. */
+/** Returns the width of the longest lane name, but at least `minimum`. */
 export function laneWidthOf(trace: TraceReader, minimum = 8): number {
   let width = minimum
   for (const { name } of trace.lanes) width = Math.max(width, name.length)
   return width
 }
 
-/** One row as a line. Give the lane width where many are printed, so that they align. */
+/** Formats one event as a line. Pass `laneWidth` to avoid recomputing it for each of many lines. */
 export function rowText(
   trace: TraceReader,
   row: number,
   laneWidth = laneWidthOf(trace),
-  room = 160,
+  maxLength = 160,
 ): string {
   const time = `${formatTime(trace.time(row)).padStart(timeWidth)} s`
   const lane = trace.lane(trace.instance(row)).name.padEnd(laneWidth)
   const kind = trace.kindName(row).padEnd(kindWidth)
-  const rest = [partnersOf(trace, row), describeEventDetail(trace, row, room)].filter(
+  const rest = [partnersOf(trace, row), describeEventDetail(trace, row, maxLength)].filter(
     (part) => part !== '',
   )
   return `${time}  ${lane}  ${kind} ${rest.join(' ')}`.trimEnd()
 }
 
-/** Rows `from` to `to`, both included, as lines. */
+/** Formats the rows from `from` to `to`, inclusive. */
 export function traceText(trace: TraceReader, from = 1, to = trace.count): string {
   const width = laneWidthOf(trace)
   const lines: string[] = []

@@ -1,31 +1,34 @@
-/**
- * Values, statements and times as one short line of text, the same in every pane and in the CLI.
- */
+/** Formats values, SQL statements, and times on one line, for both the UI and the command line. */
 
 const plainKey = /^[A-Za-z_$][\w$]*$/
 
-/** A value as code would write it, on one line, cut with `…` after about `room` characters. */
-export function formatValue(value: unknown, room = 200): string {
-  const text = written(value, room)
-  return text.length <= room ? text : `${text.slice(0, Math.max(1, room - 1))}…`
+/**
+ * Formats a value as a one-line JavaScript literal, truncated with `…` to `maxLength` characters.
+ */
+export function formatValue(value: unknown, maxLength = 200): string {
+  const text = formatLiteral(value, maxLength)
+  return text.length <= maxLength ? text : `${text.slice(0, Math.max(1, maxLength - 1))}…`
 }
 
-function written(value: unknown, room: number): string {
+function formatLiteral(value: unknown, maxLength: number): string {
   switch (typeof value) {
     case 'string':
-      return quoted(value.length > room ? value.slice(0, room + 1) : value)
+      return quoteString(value.length > maxLength ? value.slice(0, maxLength + 1) : value)
     case 'bigint':
       return `${value}n`
     case 'object':
       if (value === null) return 'null'
-      if (Array.isArray(value)) return members(value, '[', ']', room, (item) => written(item, room))
-      if (value instanceof Date) return Number.isNaN(value.getTime()) ? 'no date' : dated(value)
-      return members(
+      if (Array.isArray(value))
+        return formatMembers(value, '[', ']', maxLength, (item) => formatLiteral(item, maxLength))
+      if (value instanceof Date)
+        return Number.isNaN(value.getTime()) ? 'no date' : formatDate(value)
+      return formatMembers(
         Object.entries(value),
         '{ ',
         ' }',
-        room,
-        ([key, item]) => `${plainKey.test(key) ? key : quoted(key)}: ${written(item, room)}`,
+        maxLength,
+        ([key, item]) =>
+          `${plainKey.test(key) ? key : quoteString(key)}: ${formatLiteral(item, maxLength)}`,
       )
     default:
       return Object.is(value, -0) ? '-0' : String(value)
@@ -33,26 +36,26 @@ function written(value: unknown, room: number): string {
 }
 
 /**
- * Stops writing once the line is full: a payload of a million entries costs no more than a short
- * one.
+ * Stops as soon as the line is full, so that the remaining items of a large payload are never
+ * formatted.
  */
-function members<T>(
+function formatMembers<T>(
   items: readonly T[],
   open: string,
   close: string,
-  room: number,
+  maxLength: number,
   write: (item: T) => string,
 ): string {
   if (items.length === 0) return open.trim() + close.trim()
   let text = open
   for (let i = 0; i < items.length; i++) {
     text += (i === 0 ? '' : ', ') + write(items[i]!)
-    if (text.length > room) return text
+    if (text.length > maxLength) return text
   }
   return text + close
 }
 
-function dated(date: Date): string {
+function formatDate(date: Date): string {
   return date.toISOString().replace('T', ' ').replace('Z', '')
 }
 
@@ -65,29 +68,31 @@ const escapes: Readonly<Record<string, string>> = {
   "'": "\\'",
 }
 
-function quoted(text: string): string {
+function quoteString(text: string): string {
   return `'${text.replace(unprintable, (character) => escapes[character]!)}'`
 }
 
-/** A statement on one line, its parameters in place of `$1`, `$2`, …. */
-export function statement(sql: string, params: unknown, room = 400): string {
+/**
+ * Formats a SQL statement on one line, with its parameters substituted for `$1`, `$2`, and so on.
+ */
+export function statement(sql: string, params: unknown, maxLength = 400): string {
   const values = Array.isArray(params) ? params : []
   const line = sql.replace(/\s+/g, ' ').trim()
-  const filled = line.replace(/\$(\d+)/g, (place, digits: string) => {
+  const filled = line.replace(/\$(\d+)/g, (placeholder, digits: string) => {
     const at = Number(digits) - 1
-    return at < values.length ? sqlLiteral(values[at], 80) : place
+    return at < values.length ? formatSqlLiteral(values[at], 80) : placeholder
   })
-  return filled.length <= room ? filled : `${filled.slice(0, room - 1)}…`
+  return filled.length <= maxLength ? filled : `${filled.slice(0, maxLength - 1)}…`
 }
 
-function sqlLiteral(value: unknown, room: number): string {
+function formatSqlLiteral(value: unknown, maxLength: number): string {
   if (value === null || value === undefined) return 'null'
   if (typeof value === 'string') {
-    const text = value.length > room ? `${value.slice(0, room)}…` : value
+    const text = value.length > maxLength ? `${value.slice(0, maxLength)}…` : value
     return `'${text.replaceAll("'", "''")}'`
   }
   if (typeof value === 'bigint') return String(value)
-  return typeof value === 'object' ? `'${formatValue(value, room)}'` : String(value)
+  return typeof value === 'object' ? `'${formatValue(value, maxLength)}'` : String(value)
 }
 
 /** Virtual time in seconds with thin-grouped microseconds: `1.210 118`. */
@@ -98,26 +103,26 @@ export function formatTime(timeUs: number): string {
   return `${seconds}.${micros.slice(0, 3)} ${micros.slice(3)}`
 }
 
-/** A span of time in the unit that suits it, three digits: `412 µs`, `3.2 ms`, `1.5 s`. */
+/** Formats a duration with about three significant digits: `412 µs`, `3.2 ms`, `1.5 s`. */
 export function formatDuration(us: number): string {
-  if (us < 1_000) return `${trimmed(us)} µs`
-  if (us < 1_000_000) return `${trimmed(us / 1_000)} ms`
-  return `${trimmed(us / 1_000_000)} s`
+  if (us < 1_000) return `${formatSignificant(us)} µs`
+  if (us < 1_000_000) return `${formatSignificant(us / 1_000)} ms`
+  return `${formatSignificant(us / 1_000_000)} s`
 }
 
-function trimmed(value: number): string {
+function formatSignificant(value: number): string {
   const digits = value >= 100 ? 0 : value >= 10 ? 1 : 2
   return String(Number(value.toFixed(digits)))
 }
 
 const grouping = new Intl.NumberFormat('en-US')
 
-/** A whole number with its thousands apart: `13,308`. */
+/** Formats a number with thousands separators: `13,308`. */
 export function formatCount(count: number): string {
   return grouping.format(count)
 }
 
-/** `1 row`, `2 rows`; a plural other than with `s` is given. */
-export function pluralize(count: number, one: string, many = `${one}s`): string {
-  return `${formatCount(count)} ${count === 1 ? one : many}`
+/** Formats a count with its noun: `1 row`, `2 rows`. Pass `plural` for an irregular noun. */
+export function pluralize(count: number, singular: string, plural = `${singular}s`): string {
+  return `${formatCount(count)} ${count === 1 ? singular : plural}`
 }
