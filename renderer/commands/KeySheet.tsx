@@ -8,12 +8,12 @@ import { actions } from './command-table.ts'
 
 const groups = ['Run', 'Time', 'Code', 'Window', 'Help'] as const
 
-/** Every action that has a key, printed from the table that starts them. */
+/** A dialog that lists every keyboard shortcut in the command table. */
 export function KeySheet({ open, onClose }: { open: boolean; onClose: () => void }) {
   const singleKeys = usePreference('singleKeys')
   return (
     <Dialog open={open} onClose={onClose} title={t('keys.keys')} className="key-sheet">
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, by key too */}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be keyboard accessible */}
       <section className="key-groups" tabIndex={0} aria-label={t('keys.actionsAndTheirKeys')}>
         {groups.map((group) => (
           <section key={group}>

@@ -1,9 +1,9 @@
-/** Keys as the table writes them, as a keyboard sends them, and as a reader sees them. */
+/** Converts keyboard events to chords such as `Mod+K`, and formats chords for display. */
 
 import { t } from '../i18n/translate.ts'
 import type { Action } from './command-table.ts'
 
-/** What of a keyboard event a chord is made of. */
+/** The fields of a keyboard event that determine a chord. */
 export interface Press {
   key: string
   ctrlKey: boolean
@@ -12,21 +12,24 @@ export interface Press {
   shiftKey: boolean
 }
 
-/** The chord of a key press: `Mod+Shift+Enter`. Letters are upper case beside Mod or Alt. */
+/**
+ * Returns the chord for a key press, such as `Mod+Shift+Enter`. Letters are uppercase when a
+ * modifier is held.
+ */
 export function chordOf(press: Press, mac: boolean): string {
   const mod = mac ? press.metaKey : press.ctrlKey
-  // The other of the two is no key of ours; with it held, nothing may start.
-  const foreign = mac ? press.ctrlKey : press.metaKey
+  // No shortcut uses Ctrl on macOS or Meta elsewhere, so holding that key must prevent a match.
+  const hasUnusedModifier = mac ? press.ctrlKey : press.metaKey
   const key = press.key === ' ' ? 'Space' : press.key
-  const held = [...(foreign ? ['Foreign'] : []), ...(mod ? ['Mod'] : [])]
-  // Shift is part of what a sign already says: `?`, `+`.
-  if (press.shiftKey && (key.length > 1 || /[a-z]/i.test(key))) held.push('Shift')
-  if (press.altKey) held.push('Alt')
-  if (held.length > 0 && key.length === 1) return [...held, key.toUpperCase()].join('+')
-  return [...held, key].join('+')
+  const modifiers = [...(hasUnusedModifier ? ['Foreign'] : []), ...(mod ? ['Mod'] : [])]
+  // Shift is omitted for symbols such as `?` and `+`, which already imply it.
+  if (press.shiftKey && (key.length > 1 || /[a-z]/i.test(key))) modifiers.push('Shift')
+  if (press.altKey) modifiers.push('Alt')
+  if (modifiers.length > 0 && key.length === 1) return [...modifiers, key.toUpperCase()].join('+')
+  return [...modifiers, key].join('+')
 }
 
-const signs: Readonly<Record<string, string>> = {
+const keySymbols: Readonly<Record<string, string>> = {
   ArrowRight: '→',
   ArrowLeft: '←',
   ArrowUp: '↑',
@@ -34,9 +37,9 @@ const signs: Readonly<Record<string, string>> = {
   Enter: '↵',
 }
 
-const macSigns: Readonly<Record<string, string>> = { Mod: '⌘', Alt: '⌥', Shift: '⇧' }
-/** Keys that have a name, which differs between keyboards. */
-const named = {
+const macKeySymbols: Readonly<Record<string, string>> = { Mod: '⌘', Alt: '⌥', Shift: '⇧' }
+/** Translation keys for the keys whose names depend on the keyboard's language. */
+const keyNames = {
   Mod: 'keys.ctrl',
   Alt: 'keys.alt',
   Shift: 'keys.shift',
@@ -47,35 +50,40 @@ const named = {
   End: 'keys.end',
 } as const
 
-/** A chord as it is printed beside an action: `Ctrl K`, on a Mac `⌘K`. */
+/** Formats a chord for display: `Ctrl K`, or `⌘K` on macOS. */
 export function printChord(chord: string, mac: boolean): string {
   const [first = '', second] = chord.split(' ').map((part) => {
     const keys = part.split(/\+(?=.)/).map((key) => {
-      if (mac && key in macSigns) return macSigns[key]
-      return signs[key] ?? (key in named ? t(named[key as keyof typeof named]) : key.toUpperCase())
+      if (mac && key in macKeySymbols) return macKeySymbols[key]
+      return (
+        keySymbols[key] ??
+        (key in keyNames ? t(keyNames[key as keyof typeof keyNames]) : key.toUpperCase())
+      )
     })
     return keys.join(mac ? '' : ' ')
   })
   return second === undefined ? first : t('keys.then', { first, second })
 }
 
-/** A key that types a character, which a reader may switch off. */
+/**
+ * Returns whether the chord is a single printable character. The user can disable these shortcuts.
+ */
 export function isSingleKey(chord: string): boolean {
   return [...chord].length === 1
 }
 
 /**
- * The action a press starts. `typing`: the focus is where text goes. `taken`: a control has used
- * the key already.
+ * Finds the command that a chord triggers. `typing` means that a text field has focus, and `taken`
+ * means that a control has already handled the key.
  */
 export function actionFor(
   table: readonly Action[],
   chord: string,
-  at: { typing: boolean; taken: boolean; singleKeys: boolean },
+  context: { typing: boolean; taken: boolean; singleKeys: boolean },
 ): Action | undefined {
   const action = table.find(({ keys, where }) => where !== 'told' && keys.includes(chord))
   if (!action) return undefined
   if (action.where === 'anywhere') return action
-  if (at.typing || at.taken) return undefined
-  return isSingleKey(chord) && !at.singleKeys ? undefined : action
+  if (context.typing || context.taken) return undefined
+  return isSingleKey(chord) && !context.singleKeys ? undefined : action
 }

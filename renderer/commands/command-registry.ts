@@ -1,78 +1,83 @@
-/** Who does an action now: panes register what they can do while they are there. */
+/** Maps commands to their current handlers. A pane registers its handlers while it is mounted. */
 import { useEffect, useRef } from 'react'
 import { createStore } from '../create-store.ts'
 import { preferencesStore } from '../store/preferences.ts'
 import { actionFor, chordOf, printChord } from './chord.ts'
 import { type ActionId, actionOf, actions } from './command-table.ts'
 
-/** Action → what does it. */
 export type Doers = Partial<Record<ActionId, () => void>>
 
-/** What can be done now; the palette lists these. */
+/** The handlers of the commands that are currently available. The command palette lists these. */
 export const doersStore = createStore<{ doers: ReadonlyMap<ActionId, () => void> }>({
   doers: new Map(),
 })
 
-/** Registers what a pane does, as long as it is drawn. The last one registered has the action. */
-export function useActions(doers: Doers): void {
-  const latest = useRef(doers)
-  latest.current = doers
-  const ids = Object.keys(doers).join(' ')
+/**
+ * Registers handlers while the component is mounted. The most recent registration for a command
+ * wins.
+ */
+export function useActions(handlers: Doers): void {
+  const latest = useRef(handlers)
+  latest.current = handlers
+  const ids = Object.keys(handlers).join(' ')
   useEffect(() => {
-    const mine = new Map<ActionId, () => void>()
+    const registered = new Map<ActionId, () => void>()
     for (const id of (ids === '' ? [] : ids.split(' ')) as ActionId[])
-      mine.set(id, () => latest.current[id]?.())
-    doersStore.set(({ doers }) => ({ doers: new Map([...doers, ...mine]) }))
+      registered.set(id, () => latest.current[id]?.())
+    doersStore.set(({ doers: handlers }) => ({ doers: new Map([...handlers, ...registered]) }))
     return () => {
-      doersStore.set(({ doers }) => ({
-        doers: new Map([...doers].filter(([id, run]) => mine.get(id) !== run)),
+      doersStore.set(({ doers: handlers }) => ({
+        doers: new Map([...handlers].filter(([id, run]) => registered.get(id) !== run)),
       }))
     }
   }, [ids])
 }
 
-/** Does an action, if anything can. */
+/** Runs a command, and returns false if it has no handler. */
 export function runCommand(id: ActionId): boolean {
   const run = doersStore.get().doers.get(id)
   run?.()
   return run !== undefined
 }
 
-/** True where Cmd is the key for commands. */
+/** True on macOS, where shortcuts use Cmd instead of Ctrl. */
 export const onMac = typeof navigator !== 'undefined' && /Mac/.test(navigator.platform)
 
-/** The keys of an action as they are printed beside it, if it has any. */
+/** Formats a command's primary shortcut, or returns undefined if it has none. */
 export function formatShortcut(id: ActionId): string | undefined {
   const chord = actionOf(id).keys[0]
   return chord === undefined ? undefined : printChord(chord, onMac)
 }
 
-const typed = 'input:not([type=range]), textarea, select, [contenteditable], .monaco-editor'
-/** Where arrow keys, Home, End and Space already mean something. */
-const busy = '[role=slider], [role=tab], [role=menu], [role=listbox], [role=separator], [role=grid]'
+const textInputSelector =
+  'input:not([type=range]), textarea, select, [contenteditable], .monaco-editor'
+/** Matches controls that handle the arrow keys, Home, and End themselves. */
+const navigableControlSelector =
+  '[role=slider], [role=tab], [role=menu], [role=listbox], [role=separator], [role=grid]'
 
-/** Listens to the keyboard until the returned function is called. */
+/** Handles keyboard shortcuts until the returned function is called. */
 export function listenToKeys(): () => void {
-  const hear = (event: KeyboardEvent, early: boolean) => {
+  const handleKeyDown = (event: KeyboardEvent, isCapturePhase: boolean) => {
     const chord = chordOf(event, onMac)
     const target = event.target instanceof Element ? event.target : document.body
-    // A field may have a use of its own for a key that acts anywhere else.
-    const own = target.closest('[data-chords]')?.getAttribute('data-chords')?.split(' ')
-    if (own?.includes(chord)) return
+    // A field can reserve chords in `data-chords`, which overrides even global shortcuts.
+    const reservedChords = target.closest('[data-chords]')?.getAttribute('data-chords')?.split(' ')
+    if (reservedChords?.includes(chord)) return
     const action = actionFor(actions, chord, {
-      typing: target.closest(typed) !== null,
-      taken: event.defaultPrevented || uses(target, chord),
+      typing: target.closest(textInputSelector) !== null,
+      taken: event.defaultPrevented || isHandledByControl(target, chord),
       singleKeys: preferencesStore.get().singleKeys,
     })
-    if (!action || event.isComposing || (action.where === 'anywhere') !== early) return
+    if (!action || event.isComposing || (action.where === 'anywhere') !== isCapturePhase) return
     if (runCommand(action.id as ActionId)) {
       event.preventDefault()
       event.stopPropagation()
     }
   }
-  // What acts anywhere is heard before the editor hears it, the rest when nobody else used it.
-  const capture = (event: KeyboardEvent) => hear(event, true)
-  const bubble = (event: KeyboardEvent) => hear(event, false)
+  // Global shortcuts use the capture phase so that they run before the editor sees the key. Other
+  // shortcuts use the bubble phase and run only if no control handled the key.
+  const capture = (event: KeyboardEvent) => handleKeyDown(event, true)
+  const bubble = (event: KeyboardEvent) => handleKeyDown(event, false)
   window.addEventListener('keydown', capture, { capture: true })
   window.addEventListener('keydown', bubble)
   return () => {
@@ -81,11 +86,11 @@ export function listenToKeys(): () => void {
   }
 }
 
-/** A control that has the focus and uses such a key itself. */
-function uses(target: Element, chord: string): boolean {
+/** Returns whether the focused control handles the chord itself. */
+function isHandledByControl(target: Element, chord: string): boolean {
   if (target.closest('[role=dialog]') !== null) return true
-  const moves = /Arrow|Home|End/.test(chord)
-  if (moves && target.closest(busy) !== null) return true
-  const presses = chord === 'Space' || chord === 'Enter'
-  return presses && target.closest('button, a, summary, [role=button], [role=tab]') !== null
+  const isNavigationKey = /Arrow|Home|End/.test(chord)
+  if (isNavigationKey && target.closest(navigableControlSelector) !== null) return true
+  const isActivationKey = chord === 'Space' || chord === 'Enter'
+  return isActivationKey && target.closest('button, a, summary, [role=button], [role=tab]') !== null
 }

@@ -1,23 +1,28 @@
-/** Every action, written once: its keys, the palette and the `?` sheet come from here. */
+/**
+ * Defines every command. Keyboard shortcuts, the command palette, and the shortcuts dialog all use
+ * this table.
+ */
 import { saveActions } from './save-actions.ts'
 import { studyActions } from './study-actions.ts'
 
 /**
- * Where a key acts. `anywhere`: also while text is typed. `window`: not in a text field, the
- * editor, or a control that uses the key itself. `told`: only said on the sheet, done elsewhere.
+ * Where a shortcut is active.
+ * - `anywhere`: everywhere, including text fields.
+ * - `window`: outside text fields, the editor, and controls that handle the key themselves.
+ * - `told`: listed in the shortcuts dialog, but handled elsewhere.
  */
 export type Where = 'anywhere' | 'window' | 'told'
 
-/** One action. What it is called stands in the catalogue of words, under `actions`. */
+/** A command. Its label is the translation of `actions.<id>`. */
 export interface Action {
   id: string
   group: 'Run' | 'Time' | 'Code' | 'Window' | 'Help'
-  /** `Mod` is Ctrl, on a Mac Cmd. The first is the one that is shown beside the action. */
+  /** `Mod` is Ctrl, or Cmd on macOS. The first chord is the one displayed next to the command. */
   keys: readonly string[]
   where: Where
 }
 
-/** The table. Ids are what code that does an action registers under. */
+/** Handlers are registered under these IDs. */
 export const actions = [
   { id: 'run', group: 'Run', keys: ['Mod+Enter'], where: 'anywhere' },
   { id: 'stop', group: 'Run', keys: ['Mod+Shift+Enter'], where: 'anywhere' },
@@ -253,12 +258,10 @@ export const actions = [
   { id: 'about', group: 'Help', keys: [], where: 'window' },
 ] as const satisfies readonly Action[]
 
-/** An action's id. */
 export type ActionId = (typeof actions)[number]['id']
 
 const byId = new Map<string, Action>(actions.map((action) => [action.id, action]))
 
-/** The row of an action. */
 export function actionOf(id: ActionId): Action {
   return byId.get(id)!
 }

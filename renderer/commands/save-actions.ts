@@ -1,8 +1,7 @@
-/** What can be saved of a run; part of the one table of actions. */
+/** The commands that export a run. They are included in the command table. */
 
-const silent = { group: 'Run', keys: [], where: 'window' } as const
+const withoutShortcut = { group: 'Run', keys: [], where: 'window' } as const
 
-/** Rows of the table. */
 export const saveActions = [
   {
     id: 'save-view',
@@ -10,16 +9,16 @@ export const saveActions = [
     keys: ['s'],
     where: 'window',
   },
-  { id: 'save-svg', ...silent },
-  { id: 'save-png', ...silent },
-  { id: 'copy-picture', ...silent },
-  { id: 'save-time-bar', ...silent },
-  { id: 'save-otlp', ...silent },
-  { id: 'save-otlp-metrics', ...silent },
-  { id: 'save-otlp-logs', ...silent },
-  { id: 'save-chrome', ...silent },
-  { id: 'save-json', ...silent },
-  { id: 'save-csv', ...silent },
-  { id: 'save-metrics', ...silent },
-  { id: 'save-tables', ...silent },
+  { id: 'save-svg', ...withoutShortcut },
+  { id: 'save-png', ...withoutShortcut },
+  { id: 'copy-picture', ...withoutShortcut },
+  { id: 'save-time-bar', ...withoutShortcut },
+  { id: 'save-otlp', ...withoutShortcut },
+  { id: 'save-otlp-metrics', ...withoutShortcut },
+  { id: 'save-otlp-logs', ...withoutShortcut },
+  { id: 'save-chrome', ...withoutShortcut },
+  { id: 'save-json', ...withoutShortcut },
+  { id: 'save-csv', ...withoutShortcut },
+  { id: 'save-metrics', ...withoutShortcut },
+  { id: 'save-tables', ...withoutShortcut },
 ] as const

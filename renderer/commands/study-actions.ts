@@ -1,4 +1,6 @@
-/** Actions of cards, and of all that a reader has. */
+/**
+ * The commands for flashcards, user data, and custom labs. They are included in the command table.
+ */
 export const studyActions = [
   { id: 'cards', group: 'Window', keys: ['a'], where: 'window' },
   {

@@ -5,26 +5,26 @@ import { t } from '../i18n/translate.ts'
 import type { Comparable, RunDiff } from './compute-comparison.ts'
 import type { Names } from './run-labels.ts'
 
-/** The checks of both runs: those whose outcome differs first. */
+/** Lists the checks of both runs, starting with those whose outcomes differ. */
 export function CheckTable(props: {
   found: RunDiff
   names: Names
-  /** Leads to a line of the events. */
+  /** Navigates to a line of the aligned event list. */
   onSeek: (line: number) => void
 }) {
-  const { found, names, onSeek } = props
-  const { a, b, alignment } = found
-  const all = new Map(
+  const { found: diff, names, onSeek } = props
+  const { a, b, alignment } = diff
+  const kindsByName = new Map(
     [...a.result.checks, ...b.result.checks].map((check) => [check.name, check.kind]),
   )
-  const rows = [...all].map(([name, kind]) => {
-    const inA = checkOf(a, name)
-    const inB = checkOf(b, name)
-    return { name, kind, inA, inB, differs: wordOf(inA) !== wordOf(inB) }
+  const rows = [...kindsByName].map(([name, kind]) => {
+    const inA = findCheck(a, name)
+    const inB = findCheck(b, name)
+    return { name, kind, inA, inB, differs: formatOutcome(inA) !== formatOutcome(inB) }
   })
   rows.sort((x, y) => Number(y.differs) - Number(x.differs))
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be keyboard accessible
     <section className="scroll" tabIndex={0} aria-label={t('compare.checksOfBothRuns')}>
       <table className="costs compare-checks">
         <thead>
@@ -64,13 +64,13 @@ export function CheckTable(props: {
   )
 }
 
-const wordOf = (check: CheckResult | undefined) => check && verdictWord(check)
+const formatOutcome = (check: CheckResult | undefined) => check && verdictWord(check)
 
-function checkOf({ result }: Comparable, name: string): CheckResult | undefined {
+function findCheck({ result }: Comparable, name: string): CheckResult | undefined {
   return result.checks.find((check) => check.name === name)
 }
 
-/** Held or failed; a witness leads to its event. */
+/** Shows a check's outcome, with a link to its witness event if it has one. */
 function Verdict(props: {
   check: CheckResult | undefined
   rows: number
@@ -79,7 +79,7 @@ function Verdict(props: {
   const { check, rows, onSeek } = props
   if (check === undefined) return <span className="dim">{t('compare.notChecked')}</span>
   const { held, kind, witness } = check
-  const words = t('checks.verdict', { word: verdictWord(check) })
+  const label = t('checks.verdict', { word: verdictWord(check) })
   const event = Math.min(witness?.event ?? 0, rows)
   return (
     <span className={isViolated(check) ? 'compare-verdict failed' : 'compare-verdict'}>
@@ -91,11 +91,11 @@ function Verdict(props: {
           title={witness?.because ?? ''}
           onClick={() => onSeek(event)}
         >
-          {words}
+          {label}
           <Icon name="jump" size={12} />
         </button>
       ) : (
-        words
+        label
       )}
     </span>
   )

@@ -18,21 +18,24 @@ import { ChooseOther, VariantButtons } from './RunPicker.tsx'
 import { namesOf } from './run-labels.ts'
 import './compare.css'
 
-type Part = 'events' | 'costs' | 'checks'
+type Section = 'events' | 'costs' | 'checks'
 
-/** The shown run beside another: where they part, both traces aligned, costs and checks. */
+/**
+ * Compares the current run with another: the point of divergence, aligned traces, costs, and
+ * checks.
+ */
 export function Compare() {
-  const { found } = useStore(comparison.store, (state) => state)
+  const { found: diff } = useStore(comparison.store, (state) => state)
   useEffect(() => comparison.follow(), [])
   return (
     <section className="col" aria-label={t('compare.comparison')}>
-      {found === null ? <NotYet /> : <Compared found={found} />}
+      {diff === null ? <ComparisonPlaceholder /> : <ComparisonResult found={diff} />}
     </section>
   )
 }
 
-/** What will appear, and how; or how far it is. */
-function NotYet() {
+/** Shows the comparison's progress, or explains how to start one. */
+function ComparisonPlaceholder() {
   const { phase, problem, choice } = useStore(comparison.store, (state) => state)
   const run = useRun((state) => state.phase)
   const isMeasured = useRun(({ result }) => result?.host === 'threads')
@@ -81,27 +84,27 @@ function NotYet() {
   )
 }
 
-function Compared({ found }: { found: RunDiff }) {
-  const [part, setPart] = useState<Part>('events')
-  const go = (move: () => void) => () => {
-    setPart('events')
+function ComparisonResult({ found: diff }: { found: RunDiff }) {
+  const [section, setSection] = useState<Section>('events')
+  const inEventsSection = (move: () => void) => () => {
+    setSection('events')
     move()
   }
   const moves = {
-    parting: go(() => comparison.goToParting()),
-    'next-difference': go(() => comparison.goToDifference(1)),
-    'previous-difference': go(() => comparison.goToDifference(-1)),
+    parting: inEventsSection(() => comparison.goToParting()),
+    'next-difference': inEventsSection(() => comparison.goToDifference(1)),
+    'previous-difference': inEventsSection(() => comparison.goToDifference(-1)),
   }
   useActions(moves)
-  const names = namesOf(found)
+  const names = namesOf(diff)
   return (
     <>
       <div className="log-bar compare-head">
         <ChooseOther />
         <Segments
           label={t('compare.partOfTheComparison')}
-          value={part}
-          onChange={setPart}
+          value={section}
+          onChange={setSection}
           options={[
             { value: 'events', label: t('compare.events') },
             { value: 'costs', label: t('compare.costs') },
@@ -109,23 +112,23 @@ function Compared({ found }: { found: RunDiff }) {
           ]}
         />
         <span className="grow" />
-        <Moves found={found} moves={moves} />
+        <DifferenceNavigation found={diff} moves={moves} />
       </div>
-      <Parting
-        found={found}
+      <DivergenceSummary
+        found={diff}
         onGo={moves.parting}
-        onRequest={go(() => comparison.go(found.requestParting))}
+        onRequest={inEventsSection(() => comparison.go(diff.requestParting))}
       />
       <div className="rest">
-        {part === 'events' ? (
-          <Events found={found} names={names} />
-        ) : part === 'costs' ? (
-          <CostTable found={found} names={names} />
+        {section === 'events' ? (
+          <Events found={diff} names={names} />
+        ) : section === 'costs' ? (
+          <CostTable found={diff} names={names} />
         ) : (
           <CheckTable
-            found={found}
+            found={diff}
             names={names}
-            onSeek={(line) => go(() => comparison.go(line))()}
+            onSeek={(line) => inEventsSection(() => comparison.go(line))()}
           />
         )}
       </div>
@@ -133,13 +136,13 @@ function Compared({ found }: { found: RunDiff }) {
   )
 }
 
-/** How many events differ, and the way from one to the next. */
-function Moves(props: {
+/** Shows the number of differing events, with buttons to step through them. */
+function DifferenceNavigation(props: {
   found: RunDiff
   moves: Record<'next-difference' | 'previous-difference', () => void>
 }) {
-  const { found, moves } = props
-  const { changed, onlyA, onlyB } = found.alignment.counts
+  const { found: diff, moves } = props
+  const { changed, onlyA, onlyB } = diff.alignment.counts
   const differ = changed + onlyA + onlyB
   return (
     <>
@@ -164,12 +167,12 @@ function Moves(props: {
   )
 }
 
-/** Where they part, in a sentence that leads there. */
-function Parting(props: { found: RunDiff; onGo: () => void; onRequest: () => void }) {
-  const { found, onGo, onRequest } = props
-  const { alignment, divergence, requestParting, a, b } = found
-  const names = namesOf(found)
-  const others = scheduleDifferences(a.spec, b.spec)
+/** Describes where the runs diverge and links to that event. */
+function DivergenceSummary(props: { found: RunDiff; onGo: () => void; onRequest: () => void }) {
+  const { found: diff, onGo, onRequest } = props
+  const { alignment, divergence, requestParting, a, b } = diff
+  const names = namesOf(diff)
+  const otherDifferences = scheduleDifferences(a.spec, b.spec)
   return (
     <p className="compare-parting">
       {partingText(alignment, divergence, names)}{' '}
@@ -188,8 +191,11 @@ function Parting(props: { found: RunDiff; onGo: () => void; onRequest: () => voi
           </button>
         </>
       )}
-      {others.length > 0 && (
-        <span className="dim"> {t('compare.bHasNotOnly', { others: others.join(', ') })}</span>
+      {otherDifferences.length > 0 && (
+        <span className="dim">
+          {' '}
+          {t('compare.bHasNotOnly', { others: otherDifferences.join(', ') })}
+        </span>
       )}
     </p>
   )

@@ -5,16 +5,16 @@ import { t } from '../i18n/translate.ts'
 import type { RunDiff } from './compute-comparison.ts'
 import type { Names } from './run-labels.ts'
 
-/** What each run cost, side by side. */
-export function CostTable({ found, names }: { found: RunDiff; names: Names }) {
-  const { costs: lines, a, b } = found
-  const cut = a.result.truncated || b.result.truncated
+/** Shows the costs of both runs side by side. */
+export function CostTable({ found: diff, names }: { found: RunDiff; names: Names }) {
+  const { costs: lines, a, b } = diff
+  const isTruncated = a.result.truncated || b.result.truncated
   const isMeasured = a.result.host === 'threads' || b.result.host === 'threads'
   const groups = [...new Set(lines.map(({ group }) => group))]
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be keyboard accessible
     <section className="scroll" tabIndex={0} aria-label={t('compare.costs')}>
-      {cut && <p className="compare-parting dim">{t('compare.aLimitCutOne')}</p>}
+      {isTruncated && <p className="compare-parting dim">{t('compare.aLimitCutOne')}</p>}
       <table className="costs">
         <thead>
           <tr>
@@ -42,7 +42,7 @@ export function CostTable({ found, names }: { found: RunDiff; names: Names }) {
               {lines
                 .filter((line) => line.group === group)
                 .map((line) => (
-                  <Line key={`${line.label} ${line.of}`} line={line} />
+                  <CostRow key={`${line.label} ${line.of}`} line={line} />
                 ))}
             </Fragment>
           ))}
@@ -52,7 +52,7 @@ export function CostTable({ found, names }: { found: RunDiff; names: Names }) {
   )
 }
 
-function Line({ line }: { line: CostLine }) {
+function CostRow({ line }: { line: CostLine }) {
   const difference = differenceText(line)
   const isPart = line.of !== '' && line.label !== 'Sent' && line.group !== 'Seen by loads'
   return (

@@ -18,7 +18,7 @@ import type { RunDiff } from './compute-comparison.ts'
 import { shownLines } from './lines.ts'
 import type { Names } from './run-labels.ts'
 
-const spoken = (): Readonly<Record<MatchCode, string>> => ({
+const getMatchLabels = (): Readonly<Record<MatchCode, string>> => ({
   [Match.same]: t('compare.theSame'),
   [Match.moved]: t('compare.atAnotherTime'),
   [Match.changed]: 'differs',
@@ -28,11 +28,14 @@ const spoken = (): Readonly<Record<MatchCode, string>> => ({
   [Match.apartB]: t('compare.inAnotherOrder'),
 })
 
-/** Both traces aligned: what both have on one line, what one has alone on a line of its own. */
-export function Events({ found, names }: { found: RunDiff; names: Names }) {
+/**
+ * Lists both traces aligned. Matching events share a line, and an event that occurs in only one run
+ * has its own line.
+ */
+export function Events({ found: diff, names }: { found: RunDiff; names: Names }) {
   const [onlyDifferences, setOnlyDifferences] = useState(false)
   const request = useRun((run) => run.filter.request)
-  const { alignment } = found
+  const { alignment } = diff
   const lines = useMemo(
     () => shownLines(alignment, { onlyDifferences, request }),
     [alignment, onlyDifferences, request],
@@ -55,18 +58,18 @@ export function Events({ found, names }: { found: RunDiff; names: Names }) {
           </Switch>
         </span>
       </div>
-      <Lines alignment={alignment} lines={lines} />
+      <AlignedLineList alignment={alignment} lines={lines} />
     </div>
   )
 }
 
-function Lines({ alignment, lines }: { alignment: Alignment; lines: Int32Array }) {
+function AlignedLineList({ alignment, lines }: { alignment: Alignment; lines: Int32Array }) {
   useStore(comparison.store, (state) => state.chosen)
   const line = comparison.lineAt(useRun((run) => run.cursorRow))
   const cursor = countUpTo(lines, line) - 1
   const isAt = cursor >= 0 && lines[cursor] === line
-  const coloursA = useColours(alignment.a)
-  const coloursB = useColours(alignment.b)
+  const coloursA = useLaneColors(alignment.a)
+  const coloursB = useLaneColors(alignment.b)
   return (
     <LongList
       label={t('compare.eventsOfBothRuns')}
@@ -78,19 +81,19 @@ function Lines({ alignment, lines }: { alignment: Alignment; lines: Int32Array }
         `compare-line match-${alignment.match(lines[index]!)}${isAt && index === cursor ? ' now' : ''}`
       }
     >
-      {(index) => <Line {...{ alignment, line: lines[index]!, coloursA, coloursB }} />}
+      {(index) => <AlignedLine {...{ alignment, line: lines[index]!, coloursA, coloursB }} />}
     </LongList>
   )
 }
 
-function useColours(trace: TraceReader): readonly string[] {
+function useLaneColors(trace: TraceReader): readonly string[] {
   return useMemo(() => {
     const services = servicesOf(trace)
     return trace.lanes.map((lane) => laneColour(services, lane))
   }, [trace])
 }
 
-const Line = memo(function Line(props: {
+const AlignedLine = memo(function AlignedLine(props: {
   alignment: Alignment
   line: number
   coloursA: readonly string[]
@@ -104,14 +107,24 @@ const Line = memo(function Line(props: {
       <span className="compare-sign" aria-hidden="true">
         {signs[match]}
       </span>
-      <span className="hidden-text">{spoken()[match]}</span>
-      <Half trace={a} row={alignment.rowA(line)} colours={coloursA} note={noteA(alignment, line)} />
-      <Half trace={b} row={alignment.rowB(line)} colours={coloursB} note={noteB(alignment, line)} />
+      <span className="hidden-text">{getMatchLabels()[match]}</span>
+      <EventCell
+        trace={a}
+        row={alignment.rowA(line)}
+        colours={coloursA}
+        note={formatNoteA(alignment, line)}
+      />
+      <EventCell
+        trace={b}
+        row={alignment.rowB(line)}
+        colours={coloursB}
+        note={formatNoteB(alignment, line)}
+      />
     </>
   )
 })
 
-function Half(props: {
+function EventCell(props: {
   trace: TraceReader
   row: number
   colours: readonly string[]
@@ -133,13 +146,13 @@ function Half(props: {
   )
 }
 
-function noteA(alignment: Alignment, line: number): string {
+function formatNoteA(alignment: Alignment, line: number): string {
   if (alignment.match(line) !== Match.apartA) return ''
   return t('compare.bEvent', { event: formatCount(alignment.mateOfA(alignment.rowA(line))) })
 }
 
-/** In what B differs from A, beside what it says. */
-function noteB(alignment: Alignment, line: number): string {
+/** Describes how the event in run B differs from the one in run A. */
+function formatNoteB(alignment: Alignment, line: number): string {
   const rowA = alignment.rowA(line)
   const rowB = alignment.rowB(line)
   switch (alignment.match(line)) {

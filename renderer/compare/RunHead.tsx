@@ -5,11 +5,13 @@ import { t } from '../i18n/translate.ts'
 import type { RunDiff } from './compute-comparison.ts'
 import { namesOf } from './run-labels.ts'
 
-/** Above the lanes of one of two runs: whose they are, what its checks said, what it cost. */
-export function RunHead({ found, of }: { found: RunDiff; of: 'a' | 'b' }) {
-  const { checks } = found[of].result
+/**
+ * The header above the lanes of a compared run. It shows the run's name, failed checks, and costs.
+ */
+export function RunHead({ found: diff, of }: { found: RunDiff; of: 'a' | 'b' }) {
+  const { checks } = diff[of].result
   const failed = checks.filter(isViolated).map(({ name }) => name)
-  const { counts } = found.costsOf[of]
+  const { counts } = diff.costsOf[of]
   const sum = (count: Count) => [...(counts.get(count)?.values() ?? [])].reduce((a, b) => a + b, 0)
   const costs = [
     ['compare.statements', sum('statements')],
@@ -18,7 +20,7 @@ export function RunHead({ found, of }: { found: RunDiff; of: 'a' | 'b' }) {
   ] as const
   return (
     <p className="run-head">
-      <b className="cut">{namesOf(found)[of]}</b>
+      <b className="cut">{namesOf(diff)[of]}</b>
       <span className={failed.length > 0 ? 'cut failed' : 'cut'}>
         <Icon name={failed.length > 0 ? 'cross' : 'check'} size={12} />
         {failed.length > 0 ? failed.join(', ') : t('compare.everyCheckHeld')}

@@ -12,40 +12,43 @@ import { runCacheKey } from '../store/settings.ts'
 import { pattern, userVariant, variantsOf } from '../store/variant-files.ts'
 import { type Choice, comparison, withVariant } from './comparison-store.ts'
 
-/** Variants whose run would not be the shown one, the reader's own code among them. */
+/**
+ * Returns the variants, including the user's code, that would produce a run other than the current
+ * one.
+ */
 function useVariants(): readonly string[] {
   const contents = useStore(labStore, (state) => state.contents)
   const edits = useStore(labStore, (state) => state.edits)
   const spec = useRun((run) => run.spec)
   if (contents === null || spec === null || contents.summary.id !== spec.lab) return []
-  const shown = runCacheKey(spec)
-  const hasOwn = Object.keys(edits).length > 0
-  const isOther = (variant: string, of: Params<'startRun'>) =>
-    runCacheKey(withVariant(of, variant, edits)) !== shown
-  // What one compares with most comes first.
+  const currentKey = runCacheKey(spec)
+  const hasEdits = Object.keys(edits).length > 0
+  const isOther = (variant: string, request: Params<'startRun'>) =>
+    runCacheKey(withVariant(request, variant, edits)) !== currentKey
+  // The most common comparison targets come first.
   const all = [...new Set([pattern, userVariant, ...variantsOf(contents)])]
-  return all.filter((variant) => isOther(variant, spec) && (variant !== userVariant || hasOwn))
+  return all.filter((variant) => isOther(variant, spec) && (variant !== userVariant || hasEdits))
 }
 
-function useEarlier(): readonly RunRecord[] {
+function useEarlierRuns(): readonly RunRecord[] {
   const runs = useStore(finishedRuns.store, (state) => state.runs)
   const result = useRun((run) => run.result)
-  // Nothing can be laid beside the events of a measured run.
+  // The events of a run on real threads cannot be aligned with another run.
   return runs.filter((run) => run.result !== result && run.result.host === 'simulation')
 }
 
-const textOf = (choice: Choice) =>
+const serializeTarget = (choice: Choice) =>
   choice.kind === 'variant' ? `variant ${choice.variant}` : `kept ${choice.id}`
 
-function choiceOf(text: string): Choice {
+function parseTarget(text: string): Choice {
   const [kind, rest] = text.split(' ') as [string, string]
   return kind === 'kept' ? { kind, id: Number(rest) } : { kind: 'variant', variant: rest }
 }
 
-/** Beside each other, while nothing is chosen yet. */
+/** Offers the comparison targets as a row of buttons before one is selected. */
 export function VariantButtons() {
   const variants = useVariants()
-  const earlier = useEarlier()
+  const earlier = useEarlierRuns()
   return (
     <p className="compare-choices">
       {variants.map((variant) => (
@@ -58,29 +61,29 @@ export function VariantButtons() {
         </Button>
       ))}
       {earlier.length > 0 && (
-        <OtherMenu label={t('compare.withAnEarlierRun')} variants={[]} earlier={earlier} />
+        <TargetMenu label={t('compare.withAnEarlierRun')} variants={[]} earlier={earlier} />
       )}
     </p>
   )
 }
 
-/** What the shown run is compared with, and the choice of another. */
+/** Shows the current comparison target in a menu that lets the user change it. */
 export function ChooseOther() {
   const variants = useVariants()
-  const earlier = useEarlier()
+  const earlier = useEarlierRuns()
   const choice = useStore(comparison.store, (state) => state.choice)
-  const known = earlier.find(({ id }) => choice?.kind === 'kept' && id === choice.id)
+  const selectedRun = earlier.find(({ id }) => choice?.kind === 'kept' && id === choice.id)
   const label =
-    choice?.kind === 'variant' ? choice.variant : (known?.title ?? t('compare.anotherRun'))
-  // The chosen one is offered also where it is the shown one by now.
+    choice?.kind === 'variant' ? choice.variant : (selectedRun?.title ?? t('compare.anotherRun'))
+  // The selected variant stays in the menu even if it has since become the current run.
   const all =
     choice?.kind === 'variant' && !variants.includes(choice.variant)
       ? [...variants, choice.variant]
       : variants
-  return <OtherMenu label={t('compare.with', { other: label })} variants={all} earlier={earlier} />
+  return <TargetMenu label={t('compare.with', { other: label })} variants={all} earlier={earlier} />
 }
 
-function OtherMenu(props: {
+function TargetMenu(props: {
   label: string
   variants: readonly string[]
   earlier: readonly RunRecord[]
@@ -99,17 +102,17 @@ function OtherMenu(props: {
       }
     >
       <MenuChoice
-        value={choice === null ? '' : textOf(choice)}
-        onChange={(text) => comparison.choose(choiceOf(text))}
+        value={choice === null ? '' : serializeTarget(choice)}
+        onChange={(text) => comparison.choose(parseTarget(text))}
         options={[
           ...variants.map((variant) => ({
-            value: textOf({ kind: 'variant', variant }),
+            value: serializeTarget({ kind: 'variant', variant }),
             label: variant,
             about:
               variant === userVariant ? t('compare.yourCodeAsIt') : t('compare.onTheSameSchedule'),
           })),
           ...earlier.map((run) => ({
-            value: textOf({ kind: 'kept', id: run.id }),
+            value: serializeTarget({ kind: 'kept', id: run.id }),
             label: run.title,
             about: t('compare.anEarlierRun', { verdict: verdictText(run.result.checks) }),
           })),

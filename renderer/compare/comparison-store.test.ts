@@ -10,7 +10,7 @@ import { Comparison } from './comparison-store.ts'
 import { scheduleDifferences } from './compute-comparison.ts'
 import { shownLines } from './lines.ts'
 
-const spec = (variant: string, seed = 1) =>
+const createRequest = (variant: string, seed = 1) =>
   ({
     lab: 'outbox',
     variant,
@@ -35,8 +35,8 @@ const pattern = `
   1650 order query   "insert" <3 #1
   1750 order reply   →shop place <4 #1 =1`
 
-/** Two runs at once over one main, and frames that come when asked for. */
-class World {
+/** Two run stores that share a fake main process, with manually triggered frames. */
+class Fixture {
   frames: ((nowMs: number) => void)[] = []
   started: Params<'startRun'>[] = []
   stopped: number[] = []
@@ -85,114 +85,114 @@ class World {
   send(event: string, payload: unknown): void {
     for (const listener of this.listeners.get(event) ?? []) listener(payload as never)
   }
-  /** Brings a run to its end. */
-  async end(run: number, story: string, error: RunResult['error'] = null): Promise<void> {
+  /** Delivers a run's trace and its completion report. */
+  async end(run: number, traceText: string, error: RunResult['error'] = null): Promise<void> {
     await Promise.resolve()
     await Promise.resolve()
-    for (const part of drawnBy(story).parts()) this.send('trace', { ...part, run })
+    for (const part of drawnBy(traceText).parts()) this.send('trace', { ...part, run })
     const result = { fingerprint: `f${run}`, checks: [], metrics: {}, events: 5, error }
     const done = { type: 'done', run, result, series: [], shapes: [], changes: [] }
     this.send('done', done as unknown as RunDoneReport)
     this.settle()
   }
-  /** Shows a run of some code. */
-  async show(of: Params<'startRun'>, story: string): Promise<void> {
-    void this.runs.start(of)
-    await this.end(this.started.length, story)
+  /** Starts and completes a run, which becomes the current run. */
+  async show(request: Params<'startRun'>, traceText: string): Promise<void> {
+    void this.runs.start(request)
+    await this.end(this.started.length, traceText)
   }
 }
 
-let world: World
+let fixture: Fixture
 beforeEach(() => {
-  world = new World()
+  fixture = new Fixture()
 })
 
-test('comparison: other code is run on the same schedule, compared, and kept', async () => {
-  await world.show(spec('naive', 7), naive)
-  world.comparison.choose({ kind: 'variant', variant: 'pattern' })
-  expect(world.state.phase).toBe('running')
-  await world.end(2, pattern)
-  expect(world.started[1]).toEqual(spec('pattern', 7))
-  expect(world.state.phase).toBe('done')
-  const { alignment, divergence } = world.state.found!
+test('runs another variant on the same schedule, compares it, and stores the run', async () => {
+  await fixture.show(createRequest('naive', 7), naive)
+  fixture.comparison.choose({ kind: 'variant', variant: 'pattern' })
+  expect(fixture.state.phase).toBe('running')
+  await fixture.end(2, pattern)
+  expect(fixture.started[1]).toEqual(createRequest('pattern', 7))
+  expect(fixture.state.phase).toBe('done')
+  const { alignment, divergence } = fixture.state.found!
   expect(divergence).toMatchObject({ row: 3 })
   expect(alignment.counts).toMatchObject({ same: 2, moved: 2, onlyA: 0, onlyB: 1 })
-  // The panes go on showing what they showed, and the other run is there to be shown.
-  expect(world.runs.state.spec!.variant).toBe('naive')
-  expect(world.kept.state.runs.map((run) => run.spec.variant)).toEqual(['naive', 'pattern'])
-  expect(world.kept.shown!.spec.variant).toBe('naive')
+  // The panes still show the original run, and the other run is available for selection.
+  expect(fixture.runs.state.spec!.variant).toBe('naive')
+  expect(fixture.kept.state.runs.map((run) => run.spec.variant)).toEqual(['naive', 'pattern'])
+  expect(fixture.kept.shown!.spec.variant).toBe('naive')
 })
 
-test('comparison: a run that was made before is not made again', async () => {
-  await world.show(spec('pattern'), pattern)
-  await world.show(spec('naive'), naive)
-  world.comparison.choose({ kind: 'variant', variant: 'pattern' })
-  world.settle()
-  expect([world.state.phase, world.started.length]).toEqual(['done', 2])
-  world.comparison.choose({ kind: 'kept', id: 1 })
-  world.settle()
-  expect(world.state.found!.b.spec.variant).toBe('pattern')
-  world.comparison.choose({ kind: 'kept', id: 99 })
-  expect(world.state).toMatchObject({ choice: null, phase: 'none', found: null })
+test('reuses a finished run instead of running it again', async () => {
+  await fixture.show(createRequest('pattern'), pattern)
+  await fixture.show(createRequest('naive'), naive)
+  fixture.comparison.choose({ kind: 'variant', variant: 'pattern' })
+  fixture.settle()
+  expect([fixture.state.phase, fixture.started.length]).toEqual(['done', 2])
+  fixture.comparison.choose({ kind: 'kept', id: 1 })
+  fixture.settle()
+  expect(fixture.state.found!.b.spec.variant).toBe('pattern')
+  fixture.comparison.choose({ kind: 'kept', id: 99 })
+  expect(fixture.state).toMatchObject({ choice: null, phase: 'none', found: null })
 })
 
-test('comparison: it follows the shown run, and says when both would be the same', async () => {
-  await world.show(spec('naive'), naive)
-  world.comparison.choose({ kind: 'variant', variant: 'pattern' })
-  await world.end(2, pattern)
-  void world.runs.start(spec('naive', 2))
-  expect(world.state).toMatchObject({ phase: 'waiting', found: null })
-  await world.end(3, naive)
-  expect(world.state.phase).toBe('running')
-  await world.end(4, pattern)
-  expect(world.started[3]).toEqual(spec('pattern', 2))
-  expect(world.state.found!.a.spec.seed).toBe(2)
-  await world.show(spec('pattern', 2), pattern)
-  expect(world.state).toMatchObject({ phase: 'same', found: null })
+test('follows the current run and reports when both runs would be identical', async () => {
+  await fixture.show(createRequest('naive'), naive)
+  fixture.comparison.choose({ kind: 'variant', variant: 'pattern' })
+  await fixture.end(2, pattern)
+  void fixture.runs.start(createRequest('naive', 2))
+  expect(fixture.state).toMatchObject({ phase: 'waiting', found: null })
+  await fixture.end(3, naive)
+  expect(fixture.state.phase).toBe('running')
+  await fixture.end(4, pattern)
+  expect(fixture.started[3]).toEqual(createRequest('pattern', 2))
+  expect(fixture.state.found!.a.spec.seed).toBe(2)
+  await fixture.show(createRequest('pattern', 2), pattern)
+  expect(fixture.state).toMatchObject({ phase: 'same', found: null })
 })
 
-test('comparison: the reader’s code is what it is when it is chosen', async () => {
-  world.edits = { 'order.ts': 'one' }
-  await world.show(spec('pattern'), pattern)
-  world.comparison.choose({ kind: 'variant', variant: 'mine' })
-  await world.end(2, naive)
-  expect(world.started[1]).toEqual({ ...spec('mine'), code: { 'order.ts': 'one' } })
-  world.edits = { 'order.ts': 'two' }
-  world.comparison.choose({ kind: 'variant', variant: 'mine' })
-  await world.end(3, naive)
-  expect(world.started[2]!.code).toEqual({ 'order.ts': 'two' })
+test('uses the user’s code as it is at the time of selection', async () => {
+  fixture.edits = { 'order.ts': 'one' }
+  await fixture.show(createRequest('pattern'), pattern)
+  fixture.comparison.choose({ kind: 'variant', variant: 'mine' })
+  await fixture.end(2, naive)
+  expect(fixture.started[1]).toEqual({ ...createRequest('mine'), code: { 'order.ts': 'one' } })
+  fixture.edits = { 'order.ts': 'two' }
+  fixture.comparison.choose({ kind: 'variant', variant: 'mine' })
+  await fixture.end(3, naive)
+  expect(fixture.started[2]!.code).toEqual({ 'order.ts': 'two' })
 })
 
-test('comparison: code that does not compile is told, not compared', async () => {
-  await world.show(spec('naive'), naive)
-  world.comparison.choose({ kind: 'variant', variant: 'mine' })
+test('reports a compile error instead of comparing', async () => {
+  await fixture.show(createRequest('naive'), naive)
+  fixture.comparison.choose({ kind: 'variant', variant: 'mine' })
   const message = 'order.ts:1: a bracket is missing.'
-  await world.end(2, '', { code: 'syntax', message })
-  expect(world.state).toMatchObject({ phase: 'failed', problem: message, found: null })
+  await fixture.end(2, '', { code: 'syntax', message })
+  expect(fixture.state).toMatchObject({ phase: 'failed', problem: message, found: null })
 })
 
-test('comparison: given up, the other run is stopped', async () => {
-  await world.show(spec('naive'), naive)
-  world.comparison.choose({ kind: 'variant', variant: 'pattern' })
+test('stops the other run when the comparison is canceled', async () => {
+  await fixture.show(createRequest('naive'), naive)
+  fixture.comparison.choose({ kind: 'variant', variant: 'pattern' })
   await Promise.resolve()
   await Promise.resolve()
-  world.comparison.choose(null)
-  expect(world.stopped).toEqual([2])
-  await world.end(2, pattern)
-  expect(world.state).toMatchObject({ phase: 'none', found: null })
+  fixture.comparison.choose(null)
+  expect(fixture.stopped).toEqual([2])
+  await fixture.end(2, pattern)
+  expect(fixture.state).toMatchObject({ phase: 'none', found: null })
 })
 
-test('comparison: one clock, moved by what is looked at in either run', async () => {
-  await world.show(spec('naive'), naive)
-  world.comparison.choose({ kind: 'variant', variant: 'pattern' })
-  await world.end(2, pattern)
-  const { comparison, runs } = world
+test('keeps the shared cursor and the selected line in sync', async () => {
+  await fixture.show(createRequest('naive'), naive)
+  fixture.comparison.choose({ kind: 'variant', variant: 'pattern' })
+  await fixture.end(2, pattern)
+  const { comparison, runs } = fixture
   comparison.goToParting()
-  // B begins a transaction where A inserts at once: A stands before it.
+  // B begins a transaction where A inserts immediately, so A's cursor stays on the preceding event.
   expect([runs.state.cursorRow, comparison.lineAt(runs.state.cursorRow)]).toEqual([2, 2])
   comparison.goToDifference(-1)
   expect(comparison.lineAt(2)).toBe(2)
-  // Wound by another pane, the line is that of A's row.
+  // When another pane moves the cursor, the selected line follows A's row.
   runs.seek(4)
   expect(comparison.lineAt(runs.state.cursorRow)).toBe(4)
   comparison.goToDifference(-1)
@@ -201,7 +201,7 @@ test('comparison: one clock, moved by what is looked at in either run', async ()
   expect(comparison.lineAt(0)).toBe(-1)
 })
 
-test('lines: only differences, and only one request', () => {
+test('filters aligned lines by difference and by request', () => {
   const alignment = aligned(drawn(naive), drawn(pattern))
   const lines = (onlyDifferences: boolean, request: number) => [
     ...shownLines(alignment, { onlyDifferences, request }),
@@ -212,16 +212,16 @@ test('lines: only differences, and only one request', () => {
   expect(lines(false, 3)).toEqual([3])
 })
 
-test('schedule: what else differs is named', () => {
-  const one = spec('naive')
-  expect(scheduleDifferences(one, spec('pattern'))).toEqual([])
-  const other = { ...spec('naive', 2), scenario: 'calm', knobs: { rate: 2 } }
-  expect(scheduleDifferences(one, other)).toEqual([
+test('lists the schedule settings that differ between two runs', () => {
+  const baseline = createRequest('naive')
+  expect(scheduleDifferences(baseline, createRequest('pattern'))).toEqual([])
+  const other = { ...createRequest('naive', 2), scenario: 'calm', knobs: { rate: 2 } }
+  expect(scheduleDifferences(baseline, other)).toEqual([
     'another scenario',
     'another seed',
     'other knobs',
   ])
-  expect(scheduleDifferences(one, { ...one, withoutScenarioFaults: true })).toEqual([
+  expect(scheduleDifferences(baseline, { ...baseline, withoutScenarioFaults: true })).toEqual([
     'other faults',
   ])
 })

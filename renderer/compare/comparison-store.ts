@@ -1,7 +1,7 @@
 /**
- * The comparison that the window shows: the run of the panes (A) with another (B), which is a kept
- * run or is made now, of other code on the same schedule. The one home of what was chosen, of what
- * was found, and of the line that is looked at.
+ * Compares the current run (A) with another run (B). B is either a finished run or a new run of
+ * different code on the same schedule. This store owns the comparison target, the resulting diff,
+ * and the selected line.
  */
 import type { Params } from '../../app/contract/api.ts'
 import { createStore, type Store } from '../create-store.ts'
@@ -17,53 +17,54 @@ import { runCacheKey } from '../store/settings.ts'
 import { type Files, userVariant } from '../store/variant-files.ts'
 import { type Comparable, comparing, type RunDiff } from './compute-comparison.ts'
 
-/** What the shown run is compared with. */
+/** The variant or finished run that the current run is compared with. */
 export type Choice =
   | { readonly kind: 'variant'; readonly variant: string }
   | { readonly kind: 'kept'; readonly id: number }
 
-/** State of the comparison. */
 export interface CompareState {
   readonly choice: Choice | null
-  /** `waiting`: the shown run has not ended; `same`: B would be the shown run itself. */
+  /**
+   * `waiting` means that the current run has not ended. `same` means that B would be identical to
+   * A.
+   */
   readonly phase: 'none' | 'waiting' | 'running' | 'aligning' | 'same' | 'failed' | 'done'
   readonly found: RunDiff | null
-  /** Why there is nothing to show. */
+  /** The reason that the comparison failed. */
   readonly problem: string | null
-  /** A line that was chosen, as long as the cursor stays at its row of A. */
+  /** The selected line. It applies only while the cursor stays on the given row of A. */
   readonly chosen: { readonly line: number; readonly row: number } | null
 }
 
-/** Whom a comparison asks. */
 export interface ComparisonPorts {
-  /** The shown run. */
+  /** The store of the current run. */
   readonly runs: RunStore
-  /** Where B is made, if it has to be. */
+  /** The store that executes run B when no finished run matches. */
   readonly other: RunStore
   readonly kept: KeptRuns
   readonly frames: Frames
-  /** The reader's own files as they are now. */
+  /** Returns the user's current edits. */
   readonly edits: () => Files
 }
 
-/** Time a frame may spend on comparing, ms. */
+/** The maximum time to spend comparing in one frame. */
 const budgetMs = 6
 
-const nothing = { found: null, problem: null, chosen: null } as const
+const emptyResult = { found: null, problem: null, chosen: null } as const
 
-/** Keeps what is compared up to date with what is shown and chosen. */
+/** Updates the comparison whenever the current run or the comparison target changes. */
 export class Comparison {
   readonly store: Store<CompareState> = createStore<CompareState>({
     choice: null,
     phase: 'none',
-    ...nothing,
+    ...emptyResult,
   })
   readonly #ports: ComparisonPorts
-  /** What was last looked at: the same is not compared again. */
-  #a: unknown = null
-  #choice: Choice | null = null
-  #wanted: Params<'startRun'> | null = null
-  #work: Generator<undefined, RunDiff> | null = null
+  /** The last inputs, which are retained so that the same pair is not compared twice. */
+  #lastResult: unknown = null
+  #lastTarget: Choice | null = null
+  #pendingRequest: Params<'startRun'> | null = null
+  #diffTask: Generator<undefined, RunDiff> | null = null
 
   constructor(ports: ComparisonPorts) {
     this.#ports = ports
@@ -73,111 +74,116 @@ export class Comparison {
     return this.store.get()
   }
 
-  /** Follows the shown run, until the returned function is called. */
+  /** Tracks the current run until the returned function is called. */
   follow(): () => void {
     const { runs, other } = this.#ports
-    const stops = [runs.subscribe(() => this.#look()), other.subscribe(() => this.#lookAtOther())]
-    this.#look()
-    this.#lookAtOther()
+    const unsubscribers = [
+      runs.subscribe(() => this.#update()),
+      other.subscribe(() => this.#onOtherRunChange()),
+    ]
+    this.#update()
+    this.#onOtherRunChange()
     return () => {
-      for (const stop of stops) stop()
+      for (const stop of unsubscribers) stop()
     }
   }
 
-  /** Compares with another run; null ends the comparison. */
+  /** Sets the comparison target. Null ends the comparison. */
   choose(choice: Choice | null): void {
     this.store.set({ choice })
-    this.#look()
+    this.#update()
   }
 
-  #look(): void {
+  #update(): void {
     const { choice } = this.state
-    const a = this.#shown()?.result ?? null
-    if (a === this.#a && choice === this.#choice) return
-    this.#a = a
-    this.#choice = choice
+    const a = this.#getCurrentRun()?.result ?? null
+    if (a === this.#lastResult && choice === this.#lastTarget) return
+    this.#lastResult = a
+    this.#lastTarget = choice
     this.#stop()
-    if (choice === null) this.store.set({ phase: 'none', ...nothing })
+    if (choice === null) this.store.set({ phase: 'none', ...emptyResult })
     else this.#begin(choice)
   }
 
   #stop(): void {
-    this.#work = null
-    if (this.#wanted === null) return
-    this.#wanted = null
+    this.#diffTask = null
+    if (this.#pendingRequest === null) return
+    this.#pendingRequest = null
     void this.#ports.other.stop()
   }
 
   #begin(choice: Choice): void {
-    const a = this.#shown()
+    const a = this.#getCurrentRun()
     if (a === null) {
-      this.store.set({ phase: 'waiting', ...nothing })
+      this.store.set({ phase: 'waiting', ...emptyResult })
       return
     }
     if (a.result.host === 'threads') {
-      this.store.set({ phase: 'failed', ...nothing, problem: measuredReason() })
+      this.store.set({ phase: 'failed', ...emptyResult, problem: measuredReason() })
       return
     }
-    const { kept } = this.#ports
-    const wanted = choice.kind === 'variant' ? this.#specOf(a, choice.variant) : null
-    const b = wanted === null ? kept.get((choice as { id: number }).id) : this.#madeOf(wanted)
-    if (wanted !== null && runCacheKey(wanted) === runCacheKey(a.spec)) {
-      // The shown run became what it was compared with.
-      this.store.set({ phase: 'same', ...nothing })
+    const { kept: history } = this.#ports
+    const request = choice.kind === 'variant' ? this.#createRequest(a, choice.variant) : null
+    const b =
+      request === null ? history.get((choice as { id: number }).id) : this.#findFinishedRun(request)
+    if (request !== null && runCacheKey(request) === runCacheKey(a.spec)) {
+      // The current run is now the same as the comparison target.
+      this.store.set({ phase: 'same', ...emptyResult })
     } else if (b?.result.host === 'threads') {
-      this.store.set({ phase: 'failed', ...nothing, problem: measuredReason() })
+      this.store.set({ phase: 'failed', ...emptyResult, problem: measuredReason() })
     } else if (b !== undefined) this.#compare(a, b)
-    else if (wanted === null) this.store.set({ choice: null, phase: 'none', ...nothing })
-    else this.#make(wanted)
+    else if (request === null) this.store.set({ choice: null, phase: 'none', ...emptyResult })
+    else this.#startOtherRun(request)
   }
 
-  #specOf({ spec }: Comparable, variant: string): Params<'startRun'> {
+  #createRequest({ spec }: Comparable, variant: string): Params<'startRun'> {
     return withVariant(spec, variant, this.#ports.edits())
   }
 
-  /** A kept run of that code and schedule. */
-  #madeOf(wanted: Params<'startRun'>): Comparable | undefined {
-    const signature = runCacheKey(wanted)
+  /** Finds a finished run with the same code and schedule. */
+  #findFinishedRun(request: Params<'startRun'>): Comparable | undefined {
+    const cacheKey = runCacheKey(request)
     return this.#ports.kept.state.runs.find(
-      ({ spec }) => runCacheKey(spec) === signature && spec.exercise === wanted.exercise,
+      ({ spec }) => runCacheKey(spec) === cacheKey && spec.exercise === request.exercise,
     )
   }
 
-  #make(wanted: Params<'startRun'>): void {
-    this.#wanted = wanted
-    this.store.set({ phase: 'running', ...nothing })
-    void this.#ports.other.start(wanted)
+  #startOtherRun(request: Params<'startRun'>): void {
+    this.#pendingRequest = request
+    this.store.set({ phase: 'running', ...emptyResult })
+    void this.#ports.other.start(request)
   }
 
-  #shown(): Comparable | null {
+  #getCurrentRun(): Comparable | null {
     const { state } = this.#ports.runs
     const { phase, spec, result } = state
-    // While a run begins, the one before it is still in sight, and is no answer to its settings.
+    // While a run is starting, the previous result is still displayed but does not match the new
+    // settings.
     const hasEnded = phase === 'done' || phase === 'failed'
     return hasEnded && spec && result ? { ...endedOf(state), spec, result } : null
   }
 
-  #lookAtOther(): void {
-    const { other, kept } = this.#ports
+  #onOtherRunChange(): void {
+    const { other, kept: history } = this.#ports
     const { phase, spec, problem, result } = other.state
-    if (this.#wanted === null || spec !== this.#wanted) return
+    if (this.#pendingRequest === null || spec !== this.#pendingRequest) return
     if (phase !== 'done' && phase !== 'failed') return
-    this.#wanted = null
-    const a = this.#shown()
-    const b = kept.add(other.state)
+    this.#pendingRequest = null
+    const a = this.#getCurrentRun()
+    const b = history.add(other.state)
     if (a === null || b === null || b.readings.trace.count === 0) {
-      const sentence = problem?.message ?? result?.error?.message ?? t('compare.theOtherRunDid')
-      this.store.set({ phase: 'failed', ...nothing, problem: sentence })
+      const message = problem?.message ?? result?.error?.message ?? t('compare.theOtherRunDid')
+      this.store.set({ phase: 'failed', ...emptyResult, problem: message })
     } else this.#compare(a, b)
   }
 
   #compare(a: Comparable, b: Comparable): void {
     const work = comparing(a, b)
-    this.#work = work
-    this.store.set({ phase: 'aligning', ...nothing })
+    this.#diffTask = work
+    this.store.set({ phase: 'aligning', ...emptyResult })
     const frame = (nowMs: number) => {
-      // Another comparison has taken its place.
-      if (this.#work !== work) return
+      // A newer comparison has replaced this one.
+      if (this.#diffTask !== work) return
       const { frames } = this.#ports
       for (;;) {
         const step = work.next()
@@ -192,33 +198,31 @@ export class Comparison {
     this.#ports.frames.next(frame)
   }
 
-  // ---- lines -----------------------------------------------------------------------------
-
-  /** The line that is looked at: the chosen one, else that of the cursor; −1 before the first. */
+  /** Returns the selected line, or else the cursor's line. Returns −1 before the first event. */
   lineAt(cursorRow: number): number {
-    const { found, chosen } = this.state
-    if (found === null) return -1
+    const { found: diff, chosen } = this.state
+    if (diff === null) return -1
     if (chosen !== null && chosen.row === cursorRow) return chosen.line
-    return cursorRow === 0 ? -1 : found.alignment.lineOfA(cursorRow)
+    return cursorRow === 0 ? -1 : diff.alignment.lineOfA(cursorRow)
   }
 
-  /** Looks at a line; the shared clock goes to where A is then. */
+  /** Selects a line and moves the shared cursor to the corresponding row of A. */
   go(line: number): void {
-    const { found } = this.state
+    const { found: diff } = this.state
     const { runs } = this.#ports
-    if (found === null || line < 0) return
-    const row = found.alignment.rowAUpTo(line)
+    if (diff === null || line < 0) return
+    const row = diff.alignment.rowAUpTo(line)
     runs.pause()
     runs.seek(row)
     this.store.set({ chosen: { line, row } })
   }
 
-  /** To the first event in which the runs part. */
+  /** Selects the first event at which the runs diverge. */
   goToParting(): void {
-    const { found } = this.state
-    if (found === null || found.divergence === null) return
-    const { row } = found.divergence
-    const { alignment, a, b } = found
+    const { found: diff } = this.state
+    if (diff === null || diff.divergence === null) return
+    const { row } = diff.divergence
+    const { alignment, a, b } = diff
     const lines = [
       ...(row <= a.readings.trace.count ? [alignment.lineOfA(row)] : []),
       ...(row <= b.readings.trace.count ? [alignment.lineOfB(row)] : []),
@@ -226,17 +230,17 @@ export class Comparison {
     this.go(Math.min(...lines))
   }
 
-  /** To the next line that differs, or the last one before. */
+  /** Selects the next or previous line that differs. */
   goToDifference(direction: 1 | -1): void {
-    const { found } = this.state
-    if (found === null) return
+    const { found: diff } = this.state
+    if (diff === null) return
     const line = this.lineAt(this.#ports.runs.state.cursorRow)
-    const { alignment } = found
+    const { alignment } = diff
     this.go(direction === 1 ? alignment.nextParting(line) : alignment.partingBefore(line))
   }
 }
 
-/** The same schedule with other code. */
+/** Returns a run request with the same schedule and a different variant. */
 export function withVariant(
   spec: Params<'startRun'>,
   variant: string,
@@ -248,7 +252,6 @@ export function withVariant(
     : { ...schedule, variant }
 }
 
-/** The window's comparison. */
 export const comparison = new Comparison({
   runs: runStore,
   other: new RunStore({ client, frames: windowFrames }),

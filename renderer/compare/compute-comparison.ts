@@ -1,4 +1,3 @@
-/** Two finished runs compared, a piece at a time. */
 import { type Alignment, aligning } from '../../app/compare/alignment.ts'
 import { type CostLine, costTable } from '../../app/compare/cost-table.ts'
 import { type Costs, counting } from '../../app/compare/costs.ts'
@@ -9,25 +8,25 @@ import type { RunResult } from '../../app/protocol/run.ts'
 import type { FinishedRun } from '../current-run/run-state.ts'
 import { t } from '../i18n/translate.ts'
 
-/** A run that has ended and can be compared. */
+/** A finished run that has both a request and a result. */
 export interface Comparable extends FinishedRun {
   readonly spec: Params<'startRun'>
   readonly result: RunResult
 }
 
-/** What a comparison found. */
+/** The result of comparing two runs. */
 export interface RunDiff {
   readonly a: Comparable
   readonly b: Comparable
   readonly alignment: Alignment
   readonly divergence: Divergence | null
-  /** Line of the first difference in the work for a request; −1 if there is none. */
+  /** The line of the first difference within the handling of a request, or −1 if there is none. */
   readonly requestParting: number
   readonly costs: readonly CostLine[]
   readonly costsOf: { readonly a: Costs; readonly b: Costs }
 }
 
-/** Compares; yields now and then, so that a long run does not hold up the window. */
+/** Compares two runs. The generator yields periodically so that long runs do not block the UI. */
 export function* comparing(a: Comparable, b: Comparable): Generator<undefined, RunDiff> {
   const traceA = a.readings.trace
   const traceB = b.readings.trace
@@ -42,22 +41,26 @@ export function* comparing(a: Comparable, b: Comparable): Generator<undefined, R
   return { a, b, alignment, divergence, requestParting, costs, costsOf }
 }
 
-/** What of the schedule differs, so that not all differences come from the code. */
+/**
+ * Lists the schedule settings that differ. If any do, the code is not the only cause of
+ * differences.
+ */
 export function scheduleDifferences(a: Params<'startRun'>, b: Params<'startRun'>): string[] {
-  const same = (one: unknown, other: unknown) => JSON.stringify(one) === JSON.stringify(other)
-  const found: string[] = []
-  if (a.scenario !== b.scenario) found.push(t('compare.anotherScenario'))
-  if (a.seed !== b.seed) found.push(t('compare.anotherSeed'))
-  if (!same(sorted(a.knobs), sorted(b.knobs))) found.push(t('compare.otherKnobs'))
+  const isEqual = (left: unknown, right: unknown) => JSON.stringify(left) === JSON.stringify(right)
+  const differences: string[] = []
+  if (a.scenario !== b.scenario) differences.push(t('compare.anotherScenario'))
+  if (a.seed !== b.seed) differences.push(t('compare.anotherSeed'))
+  if (!isEqual(sortEntries(a.knobs), sortEntries(b.knobs)))
+    differences.push(t('compare.otherKnobs'))
   const faults = ({ faults, withoutScenarioFaults = false }: Params<'startRun'>) => [
     faults,
     withoutScenarioFaults,
   ]
-  if (!same(faults(a), faults(b))) found.push(t('compare.otherFaults'))
-  if (a.host !== b.host) found.push(t('compare.anotherHost'))
-  return found
+  if (!isEqual(faults(a), faults(b))) differences.push(t('compare.otherFaults'))
+  if (a.host !== b.host) differences.push(t('compare.anotherHost'))
+  return differences
 }
 
-function sorted(record: Readonly<Record<string, unknown>>) {
+function sortEntries(record: Readonly<Record<string, unknown>>) {
   return Object.entries(record).sort(([a], [b]) => (a < b ? -1 : 1))
 }

@@ -1,20 +1,18 @@
-/** Which lines of an alignment are listed. */
 import { type Alignment, Match } from '../../app/compare/alignment.ts'
 
-/** What is listed. */
 export interface LineFilter {
-  /** Leave out what is the same, or only at another time or in another order. */
+  /** Omits events that are identical or that differ only in time or order. */
   readonly onlyDifferences: boolean
-  /** Row of A of one request, whose work alone is listed in both runs; 0 for all. */
+  /** The row in A of the only request to list, for both runs. 0 lists all requests. */
   readonly request: number
 }
 
-/** Numbers of the listed lines, ascending. */
+/** Returns the numbers of the lines that pass the filter, in ascending order. */
 export function shownLines(alignment: Alignment, filter: LineFilter): Int32Array {
   const { a, b } = alignment
   const { onlyDifferences, request } = filter
   const requestB = request === 0 || request > a.count ? 0 : alignment.mateOfA(request)
-  const shown = new Int32Array(alignment.length)
+  const lines = new Int32Array(alignment.length)
   let count = 0
   for (let line = 0; line < alignment.length; line++) {
     if (onlyDifferences && !isDifference(alignment.match(line))) continue
@@ -26,9 +24,9 @@ export function shownLines(alignment: Alignment, filter: LineFilter): Int32Array
         rowB !== 0 && requestB !== 0 && (rowB === requestB || b.request(rowB) === requestB)
       if (!inA && !inB) continue
     }
-    shown[count++] = line
+    lines[count++] = line
   }
-  return shown.slice(0, count)
+  return lines.slice(0, count)
 }
 
 function isDifference(match: number): boolean {

@@ -1,23 +1,21 @@
-/** What the two runs are called, in a heading and in a column. */
-
 import { finishedRuns, type RunRecord } from '../run-history/finished-runs.ts'
 import { titleOf } from '../run-history/title.ts'
 import type { Comparable, RunDiff } from './compute-comparison.ts'
 
-/** Names of A and B. */
+/** The display names of runs A and B. */
 export interface Names {
   readonly a: string
   readonly b: string
 }
 
-/** Their variants where these differ, else what they are called among the kept runs. */
+/** Returns the variant names if they differ, and otherwise the titles of the runs. */
 export function namesOf({ a, b }: Pick<RunDiff, 'a' | 'b'>): Names {
   if (a.spec.variant !== b.spec.variant) return { a: a.spec.variant, b: b.spec.variant }
   return { a: titleOfRun(a), b: titleOfRun(b) }
 }
 
-/** What a run is called among the kept ones. */
+/** Returns a run's title in the list of finished runs, or derives one from its request. */
 export function titleOfRun(run: Comparable): string {
-  const isIt = (kept: RunRecord) => kept.result === run.result
-  return finishedRuns.state.runs.find(isIt)?.title ?? titleOf(run.spec)
+  const isSameRun = (record: RunRecord) => record.result === run.result
+  return finishedRuns.state.runs.find(isSameRun)?.title ?? titleOf(run.spec)
 }

@@ -1,7 +1,7 @@
 import { Toolbar } from '@base-ui/react/toolbar'
 import type { ReactNode } from 'react'
 
-/** A row of controls that Tab enters once; arrow keys move along it. */
+/** A toolbar that is a single tab stop. The arrow keys move between its controls. */
 export function Bar(props: { label: string; className?: string; children: ReactNode }) {
   return (
     <Toolbar.Root className={props.className ?? 'bar'} aria-label={props.label}>
@@ -10,7 +10,6 @@ export function Bar(props: { label: string; className?: string; children: ReactN
   )
 }
 
-/** A hairline between two groups of a {@link Bar}. */
 export function BarLine() {
   return <Toolbar.Separator className="bar-line" />
 }

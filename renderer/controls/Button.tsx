@@ -4,26 +4,25 @@ import type { ComponentProps, ReactNode } from 'react'
 import { Icon, type IconName } from './Icon.tsx'
 import { Tip } from './Tooltip.tsx'
 
-/** How much a button asks for: `primary` is Run alone, `bad` tells of a failure. */
+/** A button's visual emphasis. `primary` is reserved for Run, and `bad` indicates a failure. */
 export type Weight = 'plain' | 'quiet' | 'primary' | 'bad'
 
-/** Props of a button with words. */
 export interface ButtonProps extends ComponentProps<'button'> {
   weight?: Weight
   icon?: IconName
-  /** Said on hover and focus; `keys` beside it. */
+  /** The tooltip shown on hover and focus, followed by the shortcut in `keys`. */
   tip?: ReactNode
   keys?: string | undefined
-  /** It is one of a {@link Bar}: arrow keys move along the bar, Tab leaves it. */
+  /** Set this inside a toolbar, where the arrow keys move between controls and Tab leaves it. */
   inBar?: boolean
 }
 
-/** A button with words, 24 px high. */
+/** A text button, 24 px high. */
 export function Button(props: ButtonProps) {
-  const { weight = 'plain', icon, tip, keys, inBar, className: own = '', ...others } = props
+  const { weight = 'plain', icon, tip, keys, inBar, className: extraClass = '', ...others } = props
   const { children, ...rest } = others
-  const className = `btn ${weight === 'plain' ? '' : weight} ${own}`.trim()
-  const inside = (
+  const className = `btn ${weight === 'plain' ? '' : weight} ${extraClass}`.trim()
+  const content = (
     <>
       {icon && <Icon name={icon} size={13} />}
       {children}
@@ -31,11 +30,11 @@ export function Button(props: ButtonProps) {
   )
   const button = inBar ? (
     <Toolbar.Button className={className} {...rest}>
-      {inside}
+      {content}
     </Toolbar.Button>
   ) : (
     <Base className={className} {...rest}>
-      {inside}
+      {content}
     </Base>
   )
   if (!tip) return button
@@ -46,28 +45,27 @@ export function Button(props: ButtonProps) {
   )
 }
 
-/** Props of a button that is a drawing only. */
 export interface IconButtonProps extends Omit<ComponentProps<'button'>, 'className' | 'children'> {
   icon: IconName
-  /** Its accessible name, and what the tooltip says. */
+  /** The accessible name, which is also the tooltip. */
   label: string
   keys?: string | undefined
   size?: number
   inBar?: boolean
 }
 
-/** A button that is a drawing, 24 × 24 px, with its name as tooltip. */
+/** An icon-only button, 24 × 24 px, whose label appears as a tooltip. */
 export function IconButton({ icon, label, keys, size, inBar, ...rest }: IconButtonProps) {
-  const drawing = <Icon name={icon} size={size ?? 16} />
+  const iconElement = <Icon name={icon} size={size ?? 16} />
   return (
     <Tip label={label} keys={keys}>
       {inBar ? (
         <Toolbar.Button className="icon-btn" aria-label={label} {...rest}>
-          {drawing}
+          {iconElement}
         </Toolbar.Button>
       ) : (
         <Base className="icon-btn" aria-label={label} {...rest}>
-          {drawing}
+          {iconElement}
         </Base>
       )}
     </Tip>

@@ -4,16 +4,19 @@ import { t } from '../i18n/translate.ts'
 import { Icon } from './Icon.tsx'
 
 /**
- * A pane over the window that keeps the focus until it closes; Esc closes it. What is marked with
- * `data-first-focus` has the focus first.
+ * A modal dialog that traps focus and closes on Esc. The element marked `data-first-focus` receives
+ * the initial focus.
  */
 export function Dialog(props: {
   open: boolean
   onClose: () => void
   title: string
-  /** Draws no heading: the content begins with its own control, the title is only spoken. */
+  /**
+   * Hides the heading, for content that begins with its own control. Screen readers still announce
+   * the title.
+   */
   bare?: boolean
-  /** A class of its own, for width and place. */
+  /** An additional class that sets the width and position. */
   className?: string
   children: ReactNode
 }) {

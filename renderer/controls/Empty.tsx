@@ -1,6 +1,8 @@
 import type { ReactNode } from 'react'
 
-/** What an empty pane says: what will appear here, and how to get it. */
+/**
+ * The placeholder for an empty pane. It should explain what will appear there and how to get it.
+ */
 export function Empty({ children }: { children: ReactNode }) {
   return <div className="empty">{children}</div>
 }

@@ -3,7 +3,7 @@ import { t } from '../i18n/translate.ts'
 import { Button } from './Button.tsx'
 import { Empty } from './Empty.tsx'
 
-/** Keeps a pane's failure to the pane: the others go on, and it can be tried again. */
+/** Confines a rendering error to one pane and offers a retry button. */
 export class Boundary extends Component<
   { name: string; children: ReactNode },
   { error: Error | null }

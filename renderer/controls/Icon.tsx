@@ -1,4 +1,4 @@
-/** Line drawings on a 16-pixel grid; they carry no meaning alone, so screen readers skip them. */
+/** Line icons on a 16 px grid. They are decorative, so they are hidden from screen readers. */
 const paths = {
   play: 'M5 3.2v9.6l8-4.8z',
   pause: 'M5 3.5v9M11 3.5v9',
@@ -45,12 +45,11 @@ const paths = {
   filter: 'M2.5 3.5h11L9.3 8.4v4.1l-2.6-1.3V8.4z',
 } as const
 
-/** Name of a drawing. */
 export type IconName = keyof typeof paths
 const filled: ReadonlySet<IconName> = new Set(['play', 'stop'])
 const dotted: ReadonlySet<IconName> = new Set(['more', 'dice', 'keys'])
 
-/** A drawing in the colour of the text around it; `size` in px, 16 if not given. */
+/** An icon in the current text color. `size` is in pixels. */
 export function Icon({ name, size = 16 }: { name: IconName; size?: number }) {
   return (
     <svg

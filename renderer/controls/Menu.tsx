@@ -2,13 +2,13 @@ import { Menu as Base } from '@base-ui/react/menu'
 import type { ReactElement, ReactNode } from 'react'
 import { Icon } from './Icon.tsx'
 
-/** A menu that opens below its trigger. */
+/** A menu that opens below its trigger by default. */
 export function Menu(props: {
-  /** The control that opens it; give it an accessible name. */
+  /** The control that opens the menu. It must have an accessible name. */
   trigger: ReactElement<Record<string, unknown>>
   align?: 'start' | 'center' | 'end'
   side?: 'top' | 'bottom'
-  /** Who opens it by other means than the trigger keeps whether it is open. */
+  /** Controls the open state, for callers that also open the menu without the trigger. */
   open?: boolean
   onOpenChange?: (open: boolean) => void
   children: ReactNode
@@ -17,7 +17,9 @@ export function Menu(props: {
   return (
     <Base.Root
       {...(open === undefined ? {} : { open })}
-      {...(onOpenChange === undefined ? {} : { onOpenChange: (to: boolean) => onOpenChange(to) })}
+      {...(onOpenChange === undefined
+        ? {}
+        : { onOpenChange: (isOpen: boolean) => onOpenChange(isOpen) })}
     >
       <Base.Trigger render={props.trigger} />
       <Base.Portal>
@@ -34,7 +36,7 @@ export function Menu(props: {
   )
 }
 
-/** A menu without a trigger, open where `at` says (px of the window); null closes it. */
+/** A menu without a trigger that opens at `at`, in viewport pixels. Null closes it. */
 export function MenuAt(props: {
   at: { x: number; y: number } | null
   label: string
@@ -58,12 +60,12 @@ export function MenuAt(props: {
   )
 }
 
-/** Says what the entries below it are about. */
+/** A heading for the items below it. */
 export function MenuHead({ children }: { children: ReactNode }) {
   return <div className="menu-head">{children}</div>
 }
 
-/** An entry that does something; its key stands at the right. */
+/** A menu item that performs an action, with its shortcut on the right. */
 export function MenuItem(props: {
   keys?: string | undefined
   disabled?: boolean
@@ -84,7 +86,6 @@ export function MenuItem(props: {
   )
 }
 
-/** An entry that is on or off. */
 export function MenuSwitch(props: {
   checked: boolean
   onChange: (checked: boolean) => void
@@ -106,7 +107,7 @@ export function MenuSwitch(props: {
   )
 }
 
-/** Entries of which one is chosen. */
+/** A group of mutually exclusive menu items. */
 export function MenuChoice<Value extends string>(props: {
   value: Value
   onChange: (value: Value) => void
@@ -138,7 +139,6 @@ export function MenuChoice<Value extends string>(props: {
   )
 }
 
-/** A hairline between groups of entries. */
 export function MenuLine() {
   return <Base.Separator className="menu-line" />
 }

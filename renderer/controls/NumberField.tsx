@@ -1,13 +1,13 @@
 import { NumberField as Base } from '@base-ui/react/number-field'
 
-/** A number to type, or to step by arrow keys; an empty field keeps the last one. */
+/** A numeric input that the arrow keys can step. Clearing the field keeps the last value. */
 export function NumberField(props: {
   label: string
   value: number
   min?: number
   max?: number
   step?: number
-  /** Characters it is wide; 8 if not given. */
+  /** The width in characters. The default is 8. */
   width?: number
   disabled?: boolean
   onChange: (value: number) => void

@@ -1,18 +1,21 @@
 import { Popover as Base } from '@base-ui/react/popover'
 import { type ReactElement, type ReactNode, useRef } from 'react'
 
-/** A small pane that opens beside its trigger; Esc closes it and gives the focus back. */
+/** A small panel that opens next to its trigger. Esc closes it and restores focus. */
 export function Popover(props: {
   trigger: ReactElement<Record<string, unknown>>
-  /** Heading, and the pane's accessible name. */
+  /** The heading, which is also the accessible name. */
   title: string
   side?: 'top' | 'bottom' | 'left' | 'right'
   align?: 'start' | 'center' | 'end'
   open?: boolean
   onOpenChange?: (open: boolean) => void
-  /** The pane takes the focus itself: where the first control has a tip, Esc would close that. */
+  /**
+   * Focuses the panel itself. Use this when the first control has a tooltip, which Esc would close
+   * instead of the panel.
+   */
   focusPane?: boolean
-  /** At the right of the heading. */
+  /** Controls shown to the right of the heading. */
   tools?: ReactNode
   children: ReactNode
 }) {

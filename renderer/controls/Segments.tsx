@@ -3,7 +3,7 @@ import { ToggleGroup } from '@base-ui/react/toggle-group'
 import type { ReactNode } from 'react'
 import { Tip } from './Tooltip.tsx'
 
-/** One of a few, all in sight. */
+/** A single-choice control that shows all of its options. */
 export function Segments<Value extends string>(props: {
   label: string
   value: Value

@@ -2,13 +2,12 @@ import { Select as Base } from '@base-ui/react/select'
 import type { ReactNode } from 'react'
 import { Icon } from './Icon.tsx'
 
-/** One choice of a {@link Select}. */
 export interface Choice<Value extends string> {
   value: Value
   label: ReactNode
 }
 
-/** One of several values; typing finds an entry. `quiet` draws it as words with an arrow. */
+/** A dropdown with type-ahead. `quiet` renders it as plain text with an arrow. */
 export function Select<Value extends string>(props: {
   label: string
   value: Value

@@ -1,6 +1,9 @@
 import { Slider as Base } from '@base-ui/react/slider'
 
-/** A number between two, by dragging or by arrow keys; `text` is how its value is spoken. */
+/**
+ * A slider that supports dragging and the arrow keys. `text` is the value that screen readers
+ * announce.
+ */
 export function Slider(props: {
   label: string
   value: number

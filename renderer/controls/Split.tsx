@@ -8,21 +8,21 @@ import {
 } from 'react-resizable-panels'
 import { preferencesStore, updatePreferences } from '../store/preferences.ts'
 
-/** One pane of a {@link Split}. Sizes are px along the split. */
+/** A pane in a split layout. Sizes are in pixels along the split axis. */
 export interface Pane {
   id: string
-  /** What its border is called when it is focused: `Note width`. */
+  /** The accessible name of the pane's divider, such as `Note width`. */
   label: string
-  /** Without it the pane takes what the others leave; one pane must. */
+  /** The default size. One pane must omit it, and that pane fills the remaining space. */
   size?: number
   min: number
   content: ReactNode
 }
 
 /**
- * Panes side by side with borders to drag or to move by arrow keys. Sizes are remembered under
- * `id`, in px, so that a side pane keeps its width when the window grows. Clearing them in the
- * preferences puts every pane back where it began.
+ * Lays out panes with dividers that can be dragged or moved with the arrow keys. Sizes are saved
+ * under `id` in pixels, so a side pane keeps its width when the window grows. Clearing the saved
+ * sizes restores the defaults.
  */
 export function Split(props: {
   id: string
@@ -32,17 +32,17 @@ export function Split(props: {
   const { id, panes } = props
   const handles = useRef(new Map<string, PanelImperativeHandle>())
   const group = useRef<HTMLDivElement>(null)
-  useRemembered(id, panes, handles.current)
-  useUsual(id, panes, handles.current)
-  const keep = (layout: Layout) => {
+  useSavedSizes(id, panes, handles.current)
+  useDefaultSizes(id, panes, handles.current)
+  const saveSizes = (layout: Layout) => {
     const box = group.current?.getBoundingClientRect()
     if (!box) return
-    const wholePx = props.orientation === 'horizontal' ? box.width : box.height
+    const totalPx = props.orientation === 'horizontal' ? box.width : box.height
     const sizes: Record<string, number> = { ...preferencesStore.get().sizes }
     for (const pane of panes) {
       const share = layout[`${id}-${pane.id}`]
       if (pane.size && share !== undefined) {
-        sizes[`${id}.${pane.id}`] = Math.round((share * wholePx) / 100)
+        sizes[`${id}.${pane.id}`] = Math.round((share * totalPx) / 100)
       }
     }
     updatePreferences({ sizes })
@@ -51,7 +51,7 @@ export function Split(props: {
     <Group
       orientation={props.orientation}
       elementRef={group}
-      onLayoutChanged={(layout, meta) => meta.isUserInteraction && keep(layout)}
+      onLayoutChanged={(layout, meta) => meta.isUserInteraction && saveSizes(layout)}
     >
       {panes.map((pane, index) => (
         <Fragment key={pane.id}>
@@ -83,8 +83,11 @@ export function Split(props: {
   )
 }
 
-/** Follows remembered sizes that change elsewhere: the layout is reset, or that is undone. */
-function useRemembered(
+/**
+ * Applies saved sizes that change elsewhere, such as when the layout is reset or the reset is
+ * undone.
+ */
+function useSavedSizes(
   id: string,
   panes: readonly Pane[],
   handles: ReadonlyMap<string, PanelImperativeHandle>,
@@ -92,41 +95,44 @@ function useRemembered(
   const latest = useRef(panes)
   latest.current = panes
   useEffect(() => {
-    let before = preferencesStore.get().sizes
+    let previous = preferencesStore.get().sizes
     return preferencesStore.subscribe(() => {
       const { sizes } = preferencesStore.get()
       for (const pane of latest.current) {
         const key = `${id}.${pane.id}`
         const handle = handles.get(pane.id)
-        if (!pane.size || !handle || sizes[key] === before[key]) continue
-        const wanted = sizes[key] ?? pane.size
-        // What the reader has just dragged is there already.
-        if (Math.abs(handle.getSize().inPixels - wanted) > 1) handle.resize(`${wanted}px`)
+        if (!pane.size || !handle || sizes[key] === previous[key]) continue
+        const targetPx = sizes[key] ?? pane.size
+        // A pane that the user just dragged already has this size.
+        if (Math.abs(handle.getSize().inPixels - targetPx) > 1) handle.resize(`${targetPx}px`)
       }
-      before = sizes
+      previous = sizes
     })
   }, [id, handles])
 }
 
-/** A pane whose size nobody has set has that of the window as it is now. */
-function useUsual(
+/**
+ * Applies changes in the default size, which depends on the window, to panes that the user has not
+ * resized.
+ */
+function useDefaultSizes(
   id: string,
   panes: readonly Pane[],
   handles: ReadonlyMap<string, PanelImperativeHandle>,
 ): void {
   const latest = useRef(panes)
   latest.current = panes
-  const usual = panes.map(({ size }) => size).join(' ')
-  const before = useRef(panes)
+  const defaultSizesKey = panes.map(({ size }) => size).join(' ')
+  const previous = useRef(panes)
   useEffect(() => {
     const { sizes } = preferencesStore.get()
     for (const pane of latest.current) {
-      // One that has just come has its size.
-      const known = before.current.find((one) => one.id === pane.id)
-      const isChanged = known !== undefined && known.size !== pane.size
-      const isOwn = sizes[`${id}.${pane.id}`] !== undefined
-      if (pane.size && isChanged && !isOwn) handles.get(pane.id)?.resize(`${pane.size}px`)
+      // A newly added pane already has its default size.
+      const previousPane = previous.current.find((candidate) => candidate.id === pane.id)
+      const isChanged = previousPane !== undefined && previousPane.size !== pane.size
+      const hasSavedSize = sizes[`${id}.${pane.id}`] !== undefined
+      if (pane.size && isChanged && !hasSavedSize) handles.get(pane.id)?.resize(`${pane.size}px`)
     }
-    before.current = latest.current
-  }, [id, handles, usual])
+    previous.current = latest.current
+  }, [id, handles, defaultSizesKey])
 }

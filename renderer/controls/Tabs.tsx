@@ -1,20 +1,20 @@
 import { Tabs as Base } from '@base-ui/react/tabs'
 import type { ReactNode } from 'react'
 
-/** One tab: `id` is its value, `colour` draws a service's swatch before the words. */
+/** A tab. `id` is its value, and `colour` adds a service's swatch before the label. */
 export interface TabItem {
   id: string
   label: ReactNode
   colour?: string
-  /** Beside the label, in the colour of failure: how many failed. */
+  /** The number of failures, shown next to the label in the failure color. */
   failed?: number
-  /** Out of sight it stays as it is, instead of being drawn anew. */
+  /** Keeps the panel mounted while it is hidden. */
   keep?: boolean
 }
 
 /**
- * A tab bar and the pane below it. Arrow keys move along the bar. `after` stands behind
- * the last tab, `tools` at the end of the bar.
+ * A tab bar with the selected panel below it. The arrow keys move between tabs. `after` follows the
+ * last tab, and `tools` appears at the end of the bar.
  */
 export function Tabs(props: {
   label: string

@@ -1,14 +1,17 @@
 import { Tooltip } from '@base-ui/react/tooltip'
 import type { ReactElement, ReactNode } from 'react'
 
-/** Tooltips below it open after half a second, and at once after one another. */
+/**
+ * Opens descendant tooltips after 500 ms, or immediately when the pointer moves from one to the
+ * next.
+ */
 export function TipProvider({ children }: { children: ReactNode }) {
   return <Tooltip.Provider delay={500}>{children}</Tooltip.Provider>
 }
 
 /**
- * Names the control inside it on hover and on focus, with its key beside. The control needs an
- * accessible name of its own: a tooltip only repeats it.
+ * Shows a label and shortcut for its child on hover and focus. The child needs its own accessible
+ * name, because the tooltip only repeats it.
  */
 export function Tip(props: {
   label: ReactNode

@@ -3,12 +3,12 @@ import { useWindow } from './use-virtual-list.ts'
 
 const rowPx = 20
 
-interface LongListProps {
+interface VirtualListProps {
   readonly label: string
   readonly count: number
-  /** The present line, or the last one before the present; −1 for none. */
+  /** The index of the line at or before the cursor, or −1 if there is none. */
   readonly cursor: number
-  /** The present itself lies on that line. */
+  /** Whether the cursor is exactly on that line. */
   readonly isAt: boolean
   readonly onGo: (index: number) => void
   readonly onContextMenu?: (event: MouseEvent<HTMLElement>) => void
@@ -16,8 +16,8 @@ interface LongListProps {
   readonly children: (index: number) => ReactNode
 }
 
-/** Lines of any number, gone through by keys and the mouse; only those in sight are drawn. */
-export function LongList(props: LongListProps) {
+/** A list of any length with keyboard and mouse navigation. Only the visible lines are rendered. */
+export function LongList(props: VirtualListProps) {
   const { count, cursor, isAt, onGo, onContextMenu } = props
   const id = useId()
   const list = useWindow(count, rowPx, cursor)
@@ -31,13 +31,13 @@ export function LongList(props: LongListProps) {
       Home: Number.NEGATIVE_INFINITY,
       End: Number.POSITIVE_INFINITY,
     }
-    const by = moves[event.key]
-    if (by === undefined || count === 0) return
+    const delta = moves[event.key]
+    if (delta === undefined || count === 0) return
     event.preventDefault()
-    onGo(Math.max(0, Math.min(count - 1, cursor + by)))
+    onGo(Math.max(0, Math.min(count - 1, cursor + delta)))
   }
-  const press = (event: MouseEvent, index: number) => {
-    // The list keeps the focus, for its keys.
+  const handleMouseDown = (event: MouseEvent, index: number) => {
+    // Focus stays on the list so that it continues to receive key presses.
     event.preventDefault()
     if (event.button !== 0 && !(event.button === 2 && onContextMenu)) return
     list.hold()
@@ -71,7 +71,7 @@ export function LongList(props: LongListProps) {
                 transform: `translateY(${(index - list.top) * rowPx - list.offsetPx}px)`,
                 height: rowPx,
               }}
-              onMouseDown={(event) => press(event, index)}
+              onMouseDown={(event) => handleMouseDown(event, index)}
             >
               {props.children(index)}
             </div>

@@ -1,16 +1,18 @@
-/** The one that is being asked: if nobody held it, it might be gone before its answer. */
-let asking: HTMLInputElement | null = null
+/**
+ * Retains the open file input, which could otherwise be garbage-collected before the user chooses.
+ */
+let pendingInput: HTMLInputElement | null = null
 
-/** Lets the reader choose a file of such kinds; `open` is called with it. */
-export function chooseFile(kinds: string, open: (file: File) => void): void {
+/** Opens a file picker for the accepted types, and calls `onChoose` with the selected file. */
+export function chooseFile(accept: string, onChoose: (file: File) => void): void {
   const input = document.createElement('input')
-  asking = input
+  pendingInput = input
   input.type = 'file'
-  input.accept = kinds
+  input.accept = accept
   input.addEventListener('change', () => {
     const [file] = input.files ?? []
-    if (asking === input) asking = null
-    if (file) open(file)
+    if (pendingInput === input) pendingInput = null
+    if (file) onChoose(file)
   })
   input.click()
 }

@@ -1,10 +1,10 @@
-/** Files for the reader to keep: made in the window, handed to the browser. */
+/** Builds files in the renderer and passes them to the browser to download. */
 
 import { t } from '../i18n/translate.ts'
 import { showNotice } from '../store/client.ts'
 
-/** Kinds of content, by what a file's name ends in. */
-const types = {
+/** MIME types by file extension. */
+const mimeTypes = {
   svg: 'image/svg+xml',
   png: 'image/png',
   csv: 'text/csv;charset=utf-8',
@@ -13,36 +13,39 @@ const types = {
   txt: 'text/plain;charset=utf-8',
 } as const
 
-/** What a saved file's name may end in. */
-export type Ending = keyof typeof types
+export type Ending = keyof typeof mimeTypes
 
-/** Time a file may be written at a stretch before the window is drawn again, ms. */
-const stretchMs = 12
-/** Text gathered before it becomes bytes, characters: a million small pieces cost too much. */
-const batch = 1 << 20
+/** The maximum time to spend building a file before yielding to the UI. */
+const timeSliceMs = 12
+/** The number of characters to buffer per blob part, because a million small parts are too slow. */
+const batchChars = 1 << 20
 
-/** A text in pieces as a file; the window goes on meanwhile. */
-export async function gathered(pieces: Iterable<string>, ending: Ending): Promise<Blob> {
+/** Joins text chunks into a blob, yielding periodically so that the UI stays responsive. */
+export async function gathered(chunks: Iterable<string>, extension: Ending): Promise<Blob> {
   const parts: Blob[] = []
   let text = ''
-  let since = performance.now()
-  for (const piece of pieces) {
-    text += piece
-    if (text.length >= batch) {
+  let sliceStartMs = performance.now()
+  for (const chunk of chunks) {
+    text += chunk
+    if (text.length >= batchChars) {
       parts.push(new Blob([text]))
       text = ''
     }
-    if (performance.now() - since < stretchMs) continue
+    if (performance.now() - sliceStartMs < timeSliceMs) continue
     await new Promise((resolve) => setTimeout(resolve))
-    since = performance.now()
+    sliceStartMs = performance.now()
   }
-  return new Blob([...parts, text], { type: types[ending] })
+  return new Blob([...parts, text], { type: mimeTypes[extension] })
 }
 
-/** Lets the browser save a file, and says which; the desktop window asks where to by itself. */
+/**
+ * Starts a download. In a browser, it also shows a notice; the desktop app shows a save dialog
+ * instead.
+ */
 export function download(name: string, content: Blob | readonly BlobPart[]): void {
-  const ending = name.slice(name.lastIndexOf('.') + 1) as Ending
-  const blob = content instanceof Blob ? content : new Blob([...content], { type: types[ending] })
+  const extension = name.slice(name.lastIndexOf('.') + 1) as Ending
+  const blob =
+    content instanceof Blob ? content : new Blob([...content], { type: mimeTypes[extension] })
   const url = URL.createObjectURL(blob)
   const link = document.createElement('a')
   link.href = url
@@ -50,15 +53,15 @@ export function download(name: string, content: Blob | readonly BlobPart[]): voi
   document.body.append(link)
   link.click()
   link.remove()
-  // The browser takes what it needs when the link is followed, a moment after.
+  // The browser reads the URL shortly after the click, so it cannot be revoked immediately.
   setTimeout(() => URL.revokeObjectURL(url), 60_000)
   if (window.orrery) return
-  showNotice(t('save.savedAs', { name, size: sizeText(blob.size) }), {
+  showNotice(t('save.savedAs', { name, size: formatFileSize(blob.size) }), {
     detail: t('save.itIsWhereYour'),
   })
 }
 
-function sizeText(bytes: number): string {
+function formatFileSize(bytes: number): string {
   if (bytes < 1_000) return t('save.bytes', { bytes })
   if (bytes < 1_000_000) return `${Math.round(bytes / 1_000)} kB`
   return `${(bytes / 1_000_000).toFixed(1)} MB`

@@ -1,17 +1,17 @@
 import type { ComponentType, ReactNode } from 'react'
 import { createStore, useStore } from '../create-store.ts'
 
-/** A component whose code is not part of the window's first file. */
+/** A component whose code is loaded separately from the main bundle. */
 export interface Later<Props> {
-  /** Draws `meanwhile` until the code is there; throws if that can't be had. */
+  /** Renders `meanwhile` until the code has loaded, and throws if loading fails. */
   (props: Props & { meanwhile?: ReactNode }): ReactNode
-  /** Asks for the code before anything is drawn. */
+  /** Starts loading the code before the first render. */
   fetch(): void
 }
 
 /**
- * In place of React's `lazy`, whose fallback stays for 300 ms however soon the code comes: once for
- * the stage and again for the editor in it.
+ * Replaces React's `lazy`, whose fallback stays for 300 ms no matter how quickly the code loads.
+ * That delay would occur twice: once for the simulation view and again for the editor inside it.
  */
 export function later<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
@@ -20,20 +20,23 @@ export function later<Props extends object>(
     Come: null,
     error: null,
   })
-  let isAsked = false
+  let isRequested = false
   const fetch = () => {
-    if (isAsked) return
-    isAsked = true
+    if (isRequested) return
+    isRequested = true
     load().then(
-      (Come) => store.set({ Come }),
+      (Loaded) => store.set({ Come: Loaded }),
       (error: unknown) => store.set({ error }),
     )
   }
-  function Awaited({ meanwhile = null, ...props }: Props & { meanwhile?: ReactNode }): ReactNode {
+  function LazyWrapper({
+    meanwhile = null,
+    ...props
+  }: Props & { meanwhile?: ReactNode }): ReactNode {
     fetch()
-    const { Come, error } = useStore(store, (state) => state)
+    const { Come: Loaded, error } = useStore(store, (state) => state)
     if (error !== null) throw error
-    return Come === null ? meanwhile : <Come {...(props as Props)} />
+    return Loaded === null ? meanwhile : <Loaded {...(props as Props)} />
   }
-  return Object.assign(Awaited, { fetch })
+  return Object.assign(LazyWrapper, { fetch })
 }

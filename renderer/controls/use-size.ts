@@ -1,6 +1,6 @@
 import { type RefObject, useLayoutEffect, useRef, useState } from 'react'
 
-/** Inner size of an element in px, followed as it changes; 0 before it is measured. */
+/** Tracks an element's inner size in pixels. Both dimensions are 0 until it is measured. */
 export function useSize<Element extends HTMLElement>(): {
   ref: RefObject<Element | null>
   widthPx: number

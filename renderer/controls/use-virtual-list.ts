@@ -2,73 +2,84 @@ import { type RefObject, useEffect, useRef, useState } from 'react'
 import { useSize } from './use-size.ts'
 import { firstFor, rowAtScroll, scrollOf, scrollToRow } from './virtual-scroll.ts'
 
-/** The scroll bar is behind the list by this much while it is wound. */
-const barMs = 80
+/** How long the scroll bar lags behind the list while the cursor moves. */
+const scrollBarDelayMs = 80
 
-/** What of a long list is drawn. */
+/** The visible range of a virtual list. */
 export interface Windowed {
-  /** For the element that scrolls. */
+  /** Attach this to the scroll container. */
   readonly ref: RefObject<HTMLDivElement | null>
   readonly onScroll: () => void
   readonly widthPx: number
   readonly heightPx: number
-  /** Height of what is scrolled. */
+  /** The height of the scrollable content. */
   readonly spacerPx: number
-  /** First row drawn, px of it above the view, and how many. */
+  /**
+   * The first rendered row. `offsetPx` of it is above the viewport, and `shown` rows are rendered.
+   */
   readonly top: number
   readonly offsetPx: number
   readonly shown: number
-  /** Rows there is room for. Row modulo slots is an element's key: elements are used again. */
+  /**
+   * The number of rows that fit. An element's key is its row modulo `slots`, so elements are
+   * reused.
+   */
   readonly slots: number
-  /** The cursor is about to move by a press on a row: the list need not, and takes the focus. */
+  /**
+   * Call this before a click moves the cursor. It focuses the list and prevents it from scrolling.
+   */
   readonly hold: () => void
 }
 
 /**
- * A list of `count` rows of `rowPx` of which only those in sight are drawn, `most` at most. It
- * scrolls by itself to keep the row of the cursor in its place; a reader may scroll away from it.
+ * Virtualizes a list of `count` rows, rendering at most `maxRows` visible ones. The list scrolls to
+ * keep the cursor's row at a fixed position, but the user can scroll away from it.
  */
 export function useWindow(
   count: number,
   rowPx: number,
   cursor: number,
-  most = Number.POSITIVE_INFINITY,
+  maxRows = Number.POSITIVE_INFINITY,
 ): Windowed {
   const { ref, widthPx, heightPx } = useSize<HTMLDivElement>()
-  const [place, setPlace] = useState({ top: 0, offsetPx: 0 })
+  const [position, setPosition] = useState({ top: 0, offsetPx: 0 })
   const [followed, setFollowed] = useState({ cursor: -1, heightPx: 0 })
-  /** Scroll position the list is wound to; -1 after the reader's own scrolling. */
-  const setTo = useRef(-1)
-  /** Where we put the bar: the browser tells of it a frame later, when the list may be further. */
-  const put = useRef(-1)
-  /** The cursor as it was when a row was pressed. */
-  const heldAt = useRef(-2)
-  const whole = Math.max(1, Math.floor(heightPx / rowPx))
+  /** The scroll position that follows the cursor, or -1 after the user scrolls. */
+  const targetScrollTop = useRef(-1)
+  /**
+   * The last scroll position set by this hook. Its scroll event arrives a frame later, when the
+   * list may have moved again.
+   */
+  const appliedScrollTop = useRef(-1)
+  /** The cursor at the time that a row was clicked. */
+  const cursorAtClick = useRef(-2)
+  const fullRows = Math.max(1, Math.floor(heightPx / rowPx))
   const scroll = scrollOf(count, rowPx, heightPx)
 
-  // While drawing, not after it: a list that is drawn twice a frame is wound half as smoothly.
-  let { top, offsetPx } = place
+  // The position is updated during rendering, because an effect would render twice per frame and
+  // make seeking half as smooth.
+  let { top, offsetPx } = position
   if (followed.cursor !== cursor || followed.heightPx !== heightPx) {
-    const inSight = cursor >= top && cursor < top + whole
-    const stays = heldAt.current === followed.cursor && inSight
+    const isVisible = cursor >= top && cursor < top + fullRows
+    const keepsPosition = cursorAtClick.current === followed.cursor && isVisible
     setFollowed({ cursor, heightPx })
-    if (!stays) {
-      top = firstFor(Math.max(0, cursor), whole, count)
+    if (!keepsPosition) {
+      top = firstFor(Math.max(0, cursor), fullRows, count)
       offsetPx = 0
-      setPlace({ top, offsetPx })
-      setTo.current = scrollToRow(scroll, top, rowPx)
+      setPosition({ top, offsetPx })
+      targetScrollTop.current = scrollToRow(scroll, top, rowPx)
     }
   }
   top = Math.max(0, Math.min(top, count - 1))
 
-  useBar(ref, setTo, put)
+  useDeferredScrollBar(ref, targetScrollTop, appliedScrollTop)
 
   const onScroll = () => {
-    const at = ref.current?.scrollTop ?? 0
-    if (Math.abs(at - put.current) < 1) return
-    setTo.current = -1
-    put.current = -1
-    setPlace(rowAtScroll(scroll, at, rowPx))
+    const scrollTop = ref.current?.scrollTop ?? 0
+    if (Math.abs(scrollTop - appliedScrollTop.current) < 1) return
+    targetScrollTop.current = -1
+    appliedScrollTop.current = -1
+    setPosition(rowAtScroll(scroll, scrollTop, rowPx))
   }
 
   return {
@@ -79,38 +90,38 @@ export function useWindow(
     spacerPx: scroll.spacerPx,
     top,
     offsetPx,
-    shown: Math.max(0, Math.min(most, whole + 2, count - top)),
-    slots: Math.min(most, whole + 2),
+    shown: Math.max(0, Math.min(maxRows, fullRows + 2, count - top)),
+    slots: Math.min(maxRows, fullRows + 2),
     hold: () => {
-      heldAt.current = cursor
+      cursorAtClick.current = cursor
       ref.current?.focus({ preventScroll: true })
     },
   }
 }
 
 /**
- * Moves the scroll bar after the list, when there is time: the view sticks to the pane wherever its
- * bar is, and moving the bar makes the browser lay out the page at once.
+ * Updates the scroll bar after a delay, because setting `scrollTop` forces a synchronous layout.
+ * The rows are sticky, so they display correctly at any scroll position.
  */
-function useBar(
+function useDeferredScrollBar(
   ref: RefObject<HTMLDivElement | null>,
-  setTo: RefObject<number>,
-  put: RefObject<number>,
+  targetScrollTop: RefObject<number>,
+  appliedScrollTop: RefObject<number>,
 ): void {
-  const settling = useRef<ReturnType<typeof setTimeout> | undefined>(undefined)
+  const timer = useRef<ReturnType<typeof setTimeout> | undefined>(undefined)
   useEffect(() => {
-    if (setTo.current < 0) return
-    settling.current ??= setTimeout(() => {
-      settling.current = undefined
-      if (!ref.current || setTo.current < 0) return
-      ref.current.scrollTop = setTo.current
-      put.current = ref.current.scrollTop
-    }, barMs)
+    if (targetScrollTop.current < 0) return
+    timer.current ??= setTimeout(() => {
+      timer.current = undefined
+      if (!ref.current || targetScrollTop.current < 0) return
+      ref.current.scrollTop = targetScrollTop.current
+      appliedScrollTop.current = ref.current.scrollTop
+    }, scrollBarDelayMs)
   })
   useEffect(
     () => () => {
-      clearTimeout(settling.current)
-      settling.current = undefined
+      clearTimeout(timer.current)
+      timer.current = undefined
     },
     [],
   )

@@ -1,24 +1,26 @@
-/** How a list of any length is scrolled through an element that browsers limit in height. */
+/** Maps a list of any length onto a scroll container, whose height browsers limit. */
 
-/** Below what any browser draws right: Firefox stops at about 17 million px. */
-const tallestPx = 8_000_000
+/** A height that every browser renders correctly. Firefox's limit is about 17 million pixels. */
+const maxHeightPx = 8_000_000
 
-/** A list of rows behind a scroll bar. */
 export interface Scroll {
-  /** Height of the element that is scrolled. */
+  /** The height of the scrollable content. */
   readonly spacerPx: number
-  /** Rows passed for each px scrolled, times the height of a row; 1 while it all fits. */
+  /**
+   * Pixels of list per pixel scrolled. The ratio is 1 unless the list exceeds the maximum height.
+   */
   readonly ratio: number
 }
 
-/** How `count` rows lie behind a view of `viewPx`. */
 export function scrollOf(count: number, rowPx: number, viewPx: number): Scroll {
-  const wholePx = count * rowPx
-  if (wholePx <= tallestPx) return { spacerPx: Math.max(wholePx, viewPx), ratio: 1 }
-  return { spacerPx: tallestPx, ratio: (wholePx - viewPx) / (tallestPx - viewPx) }
+  const totalPx = count * rowPx
+  if (totalPx <= maxHeightPx) return { spacerPx: Math.max(totalPx, viewPx), ratio: 1 }
+  return { spacerPx: maxHeightPx, ratio: (totalPx - viewPx) / (maxHeightPx - viewPx) }
 }
 
-/** First row at a scroll position, and px of it that are above the view. */
+/**
+ * Returns the first row at a scroll position, and how many of its pixels are above the viewport.
+ */
 export function rowAtScroll(
   scroll: Scroll,
   scrollTop: number,
@@ -26,19 +28,21 @@ export function rowAtScroll(
 ): { top: number; offsetPx: number } {
   const y = scrollTop * scroll.ratio
   const top = Math.floor(y / rowPx)
-  // A long list moves in whole rows: a fraction of a px would be several.
+  // A scaled list moves in whole rows, because one pixel of scrolling covers several pixels of the
+  // list.
   return { top, offsetPx: scroll.ratio === 1 ? y - top * rowPx : 0 }
 }
 
-/** Scroll position that has a row at the top. */
+/** Returns the scroll position that puts a row at the top. */
 export function scrollToRow(scroll: Scroll, row: number, rowPx: number): number {
   return (row * rowPx) / scroll.ratio
 }
 
 /**
- * First step to draw, so that the cursor's stands at 42 % of the pane: past before, future behind.
+ * Returns the first row to render so that the cursor is 42% down the pane, with both past and
+ * future rows visible.
  */
 export function firstFor(cursor: number, visible: number, count: number): number {
-  const wanted = cursor - Math.floor(visible * 0.42)
-  return Math.max(0, Math.min(wanted, count - visible))
+  const idealFirstRow = cursor - Math.floor(visible * 0.42)
+  return Math.max(0, Math.min(idealFirstRow, count - visible))
 }

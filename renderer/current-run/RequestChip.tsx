@@ -2,7 +2,7 @@ import { Button } from '../controls/Button.tsx'
 import { t } from '../i18n/translate.ts'
 import { useRun, useRunStore } from './use-run.ts'
 
-/** Says that only one request is shown, and lets all be shown again. */
+/** Indicates that the view is filtered to one request, and clears the filter when clicked. */
 export function RequestChip() {
   const store = useRunStore()
   const request = useRun((run) => run.filter.request)

@@ -1,14 +1,16 @@
-/** A check's outcome in words. */
 import { type CheckResult, isViolated, verdictWord } from '../../app/protocol/run.ts'
 import { t } from '../i18n/translate.ts'
 
-/** The sign beside it: a cross is of what failed alone. */
+/** Returns the icon for a check's outcome. Only a violated check gets a cross. */
 export function signOf(check: CheckResult): 'check' | 'cross' | 'minus' {
   if (check.held) return 'check'
   return isViolated(check) ? 'cross' : 'minus'
 }
 
-/** What to say of a check, and the words that lead to its place in the run ('' for none). */
+/**
+ * Describes a check's outcome. `link` is the label of the link to its witness, or '' if there is
+ * none.
+ */
 export function verdictOf(check: CheckResult, events: number): { words: string; link: string } {
   const { kind, judged, held, witness, count } = check
   if (!judged)
@@ -18,7 +20,7 @@ export function verdictOf(check: CheckResult, events: number): { words: string; 
     }
   if (kind === 'sometimes') {
     if (!held) return { words: t('checks.neverHappenedInThis'), link: '' }
-    // One witness may be all that the check looked for: that is not `once`.
+    // The check may have stopped at its first witness, so a count of 1 does not mean exactly once.
     return count > 1
       ? { words: t('checks.happenedTimes', { count }), link: t('checks.first') }
       : { words: t('checks.happened'), link: t('checks.seeIt') }

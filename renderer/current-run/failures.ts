@@ -1,23 +1,25 @@
-/** Where checks failed, in the order of the run: what F8 walks through. */
+/** Locates failed checks in trace order. F8 steps through them. */
 import { type CheckResult, isViolated } from '../../app/protocol/run.ts'
 
-/** One failed check and the row that shows it. */
+/** A failed check and the trace row of its witness. */
 export interface FailureAt {
   readonly row: number
   readonly check: CheckResult
 }
 
-/** Failed checks by their witnesses' rows; those beyond the trace stand at its end. */
+/**
+ * Returns the failed checks sorted by witness row. A witness beyond the trace is placed at its end.
+ */
 export function failuresOf(checks: readonly CheckResult[], rows: number): FailureAt[] {
-  const found: FailureAt[] = []
+  const failures: FailureAt[] = []
   for (const check of checks) {
     if (!isViolated(check)) continue
-    found.push({ row: Math.min(check.witness?.event ?? rows, rows), check })
+    failures.push({ row: Math.min(check.witness?.event ?? rows, rows), check })
   }
-  return found.sort((a, b) => a.row - b.row)
+  return failures.sort((a, b) => a.row - b.row)
 }
 
-/** The row to jump to from `row`: the next place a check failed, after the last the first again. */
+/** Returns the row of the next failure after `row`, wrapping around to the first. */
 export function nextFailure(failures: readonly FailureAt[], row: number): number {
   const next = failures.find((failure) => failure.row > row) ?? failures[0]
   return next?.row ?? row

@@ -1,6 +1,6 @@
 /**
- * Who has the stage: the text that is read, until the reader touches the stage, and again when it
- * is given back.
+ * In follow mode, the lesson controls the simulation view. The mode ends when the user interacts
+ * with the view, and resumes when the user turns it back on.
  */
 
 import { createStore } from '../create-store.ts'
@@ -8,65 +8,78 @@ import { labStore } from '../store/lab.ts'
 import { panesStore } from '../store/panes.ts'
 import { runStore } from './run-store.ts'
 
-/** Whether the text has the stage. */
+/** `isLeading` is true while the lesson controls the simulation view. */
 export const followingStore = createStore<{ isLeading: boolean }>({ isLeading: true })
 
-/** The stage is the reader's. */
+/** Gives the user control of the simulation view. */
 export const takeStage = (): void => followingStore.set({ isLeading: false })
 
-/** Labs that were left while their text had the stage. */
-const led = new Set<string | null>()
+/** The labs that the user left while follow mode was on. */
+const labsLeftInFollowMode = new Set<string | null>()
 
-/** Whether a lab was left so: its text begins anew, and no run of it is to be shown again. */
-export const wasLed = (lab: string | null): boolean => led.has(lab)
+/**
+ * Returns whether a lab was left in follow mode. If so, its lesson restarts and its last run is not
+ * restored.
+ */
+export const wasLed = (lab: string | null): boolean => labsLeftInFollowMode.has(lab)
 
-/** While the text does something to the run. */
-let isText = false
-/** Row to which the text has wound the stage: any other was chosen by the reader. */
-let ledTo = -1
+/** True while the lesson is changing the run. */
+let isLessonAction = false
+/** The row that the lesson last moved the cursor to. Any other row was chosen by the user. */
+let lessonRow = -1
 
-/** Does something to the run as the text's own doing, after which it stands at a row. */
-export function asText(row: number, act: () => void): void {
-  isText = true
-  ledTo = row
-  act()
-  isText = false
+/**
+ * Runs an action on behalf of the lesson without ending follow mode. `row` is where the action
+ * leaves the cursor.
+ */
+export function asText(row: number, action: () => void): void {
+  isLessonAction = true
+  lessonRow = row
+  action()
+  isLessonAction = false
 }
 
-/** Keys that lead past the stage, and those that are held with others. */
-const passing = /^(Tab|Escape|F6|Shift|Control|Alt|Meta)$/
+/** Keys that do not count as interaction: those that move focus, Escape, and modifiers. */
+const ignoredKeys = /^(Tab|Escape|F6|Shift|Control|Alt|Meta)$/
 
-/** Follows who has the stage; call once. */
+/** Installs the listeners that turn follow mode on and off. Call this once. */
 export function watchStage(): void {
-  const touch = ({ target }: Event) => {
-    const isStage = target instanceof Element && target.closest('[data-pane=run]') !== null
-    if (isStage && !(target as Element).closest('[role=separator], [data-text]')) takeStage()
+  const onInteraction = ({ target }: Event) => {
+    const isInSimulationView =
+      target instanceof Element && target.closest('[data-pane=run]') !== null
+    if (isInSimulationView && !(target as Element).closest('[role=separator], [data-text]'))
+      takeStage()
   }
-  addEventListener('pointerdown', touch, { capture: true })
-  addEventListener('keydown', (press) => void (passing.test(press.key) || touch(press)), {
-    capture: true,
-  })
-  let before = runStore.state
+  addEventListener('pointerdown', onInteraction, { capture: true })
+  addEventListener(
+    'keydown',
+    (event) => void (ignoredKeys.test(event.key) || onInteraction(event)),
+    {
+      capture: true,
+    },
+  )
+  let previous = runStore.state
   runStore.subscribe(() => {
     const state = runStore.state
-    const last = before
-    before = state
-    if (isText || state.spec === null) return
-    const isOther = state.spec !== last.spec
-    // An answer lets the run play on.
-    const isDeciding = last.cover?.isLifting === true
+    const last = previous
+    previous = state
+    if (isLessonAction || state.spec === null) return
+    const isNewRun = state.spec !== last.spec
+    // Answering a prediction resumes playback, which does not count as the user moving the cursor.
+    const isRevealing = last.cover?.isLifting === true
     const isMoved = state.phase === 'done' && state.cursorRow !== last.cursorRow
-    if (isOther || (isMoved && !isDeciding && state.cursorRow !== ledTo)) takeStage()
+    if (isNewRun || (isMoved && !isRevealing && state.cursorRow !== lessonRow)) takeStage()
   })
-  // The text opens no tool: whoever plans a run, by key too, keeps it at the next paragraph.
+  // A lesson never opens a tool, so an open tool means that the user is configuring a run, possibly
+  // by keyboard. Follow mode ends so that the next paragraph does not replace that run.
   panesStore.subscribe(() => void (panesStore.get().tool !== null && takeStage()))
   let { id } = labStore.get()
   labStore.subscribe(() => {
     if (labStore.get().id === id) return
-    if (followingStore.get().isLeading) led.add(id)
-    else led.delete(id)
+    if (followingStore.get().isLeading) labsLeftInFollowMode.add(id)
+    else labsLeftInFollowMode.delete(id)
     id = labStore.get().id
-    // What was planned was a run of another lab.
+    // The open tool was configuring a run of the previous lab.
     panesStore.set({ tool: null })
     followingStore.set({ isLeading: true })
   })

@@ -1,16 +1,18 @@
 /**
- * When to draw next. A hidden window gets no animation frames, but a run in it must still be read.
+ * Schedules work for the next frame. A hidden window gets no animation frames, but it must still
+ * process its run.
  */
 export interface Frames {
-  /** Calls once, before the next drawing, with the time in ms. */
+  /** Calls the callback once, before the next paint, with the current time. */
   next(callback: (nowMs: number) => void): void
   nowMs(): number
 }
 
-/** While the window is hidden nothing is drawn; often enough not to pile up what arrives. */
-const hiddenMs = 250
+/**
+ * The fallback interval for a hidden window. It is short enough to prevent a backlog of messages.
+ */
+const hiddenIntervalMs = 250
 
-/** The window's own frames. */
 export const windowFrames: Frames = {
   next: (callback) => {
     let called = false
@@ -20,7 +22,7 @@ export const windowFrames: Frames = {
       callback(performance.now())
     }
     requestAnimationFrame(once)
-    setTimeout(once, hiddenMs)
+    setTimeout(once, hiddenIntervalMs)
   },
   nowMs: () => performance.now(),
 }

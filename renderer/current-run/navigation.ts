@@ -1,28 +1,30 @@
-/** How a reader goes through a run: by events, by what is seen, by time, to what failed. */
 import { failuresOf, nextFailure } from './failures.ts'
 import type { RunState } from './run-state.ts'
 
-/** Ways to another row; where the cursor stands and what stops it is whoever has the run. */
+/**
+ * Navigates a run by event, visible step, time, or failed check. The subclass owns the cursor and
+ * its limits.
+ */
 export abstract class Winding {
   abstract get state(): RunState
-  /** Shows a row in every pane. */
+  /** Moves the cursor to a row in every pane. */
   abstract seek(row: number): void
   abstract play(): void
   abstract pause(): void
   togglePlay = () => (this.state.playing ? this.pause() : this.play())
 
-  /** Shows the last row at or before a virtual time. */
+  /** Moves to the last row at or before a virtual time. */
   seekTime(timeUs: number): void {
     this.seek(Math.min(this.state.rows, this.state.reader.rowAt(timeUs)))
   }
 
-  /** So many events forwards, or backwards. */
-  step(by: number): void {
+  /** Moves by a number of events. A negative number moves backward. */
+  step(delta: number): void {
     this.pause()
-    this.seek(Math.min(this.state.rows, this.state.cursorRow + by))
+    this.seek(Math.min(this.state.rows, this.state.cursorRow + delta))
   }
 
-  /** To the next (or the last) visible change. */
+  /** Moves to the next or previous visible step. */
   stepChange(direction: 1 | -1): void {
     this.pause()
     const { readings, cursorRow, rows } = this.state
@@ -34,7 +36,7 @@ export abstract class Winding {
   first = () => this.step(1 - this.state.cursorRow)
   last = () => this.step(this.state.rows - this.state.cursorRow)
 
-  /** To the next place where a check failed. */
+  /** Moves to the next failed check. */
   nextFailed(): void {
     const { result, rows, cursorRow } = this.state
     if (result === null) return

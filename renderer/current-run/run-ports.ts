@@ -1,4 +1,4 @@
-/** What a run is started and followed through, and what comes of it. */
+/** The dependencies of the run store, and the messages that it receives. */
 
 import type { Client } from '../../app/contract/client.ts'
 import { standing } from '../../app/contract/stall-message.ts'
@@ -6,13 +6,12 @@ import type { Problem, Progress, RunDoneReport } from '../../app/protocol/run.ts
 import type { TracePart } from '../../app/trace/format.ts'
 import type { Frames } from './frames.ts'
 
-/** Ways to main and to the next frame. */
+/** The client for the main process and the frame scheduler. */
 export interface RunPorts {
   client: () => Client
   frames: Frames
 }
 
-/** A message about a run. */
 export type Arrival =
   | TracePart
   | Progress
@@ -20,13 +19,13 @@ export type Arrival =
   | { type: 'problem'; run: number; problem: Problem }
   | { type: 'standing'; run: number; standing: string }
 
-/** Hears all that is said of runs. */
-export function listenTo(client: Client, hear: (message: Arrival) => void): void {
-  client.on('trace', hear)
-  client.on('progress', hear)
-  client.on('done', hear)
+/** Subscribes to every message about runs. */
+export function listenTo(client: Client, onMessage: (message: Arrival) => void): void {
+  client.on('trace', onMessage)
+  client.on('progress', onMessage)
+  client.on('done', onMessage)
   client.on('alive', ({ run, at, stillMs = 0 }) => {
-    hear({ type: 'standing', run, standing: standing(at, stillMs) })
+    onMessage({ type: 'standing', run, standing: standing(at, stillMs) })
   })
-  client.on('runProblem', ({ run, problem }) => hear({ type: 'problem', run, problem }))
+  client.on('runProblem', ({ run, problem }) => onMessage({ type: 'problem', run, problem }))
 }

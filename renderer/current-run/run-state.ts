@@ -1,4 +1,4 @@
-/** What panes see of a run. */
+/** The state of the current run, and the pure functions that update it. */
 
 import type { Params } from '../../app/contract/api.ts'
 import type { Problem, Progress, RunDoneReport, RunResult } from '../../app/protocol/run.ts'
@@ -12,74 +12,74 @@ import type { TraceReader } from '../../app/trace/reader.ts'
 import { usualSpeed } from './playback.ts'
 import type { Arrival } from './run-ports.ts'
 
-/**
- * Where a run is. `failed`: it ended with a problem; what there is of its trace can be looked at.
- */
+/** `failed` means that the run ended with an error. Its partial trace can still be inspected. */
 export type RunPhase = 'idle' | 'starting' | 'running' | 'done' | 'failed'
 
-/** A run that could not begin, as with code that does not compile. */
+/** A run that could not start, for example because its code does not compile. */
 export interface Refused {
   readonly spec: Params<'startRun'>
   readonly problem: Problem
 }
 
-/** What panes see of the run. */
 export interface RunState {
   readonly phase: RunPhase
   readonly run: number | null
-  /** What was asked for. */
+  /** The most recent run request. */
   readonly spec: Params<'startRun'> | null
-  /** It has no rows yet: those of the run before are shown. */
+  /** True while the new run has no rows and the previous run is still displayed. */
   readonly isWaiting: boolean
-  /** What the shown rows were made with. */
+  /** The request that produced the displayed rows. */
   readonly ran: Params<'startRun'> | null
   readonly readings: IndexedTrace
   readonly reader: TraceReader
-  /** Rows that may be shown. Changes with every slice taken in: panes draw again on it. */
+  /**
+   * The number of rows that can be displayed. It changes with every indexed slice, which makes the
+   * panes render again.
+   */
   readonly rows: number
   readonly progress: Progress | null
-  /** Where it has been at one event for long; '' while it moves. */
+  /** Describes where the run has stalled on one event, or is '' while it makes progress. */
   readonly standing: string
   readonly result: RunResult | null
   readonly series: readonly MetricSeries[]
   readonly shapes: readonly TableShape[]
   readonly changes: readonly RowChange[]
-  /** See `Done.batches`. */
+  /** See `RunDoneReport.batches`. */
   readonly batches: readonly string[]
-  /** Tables at any row; null until the run is done and its changes are taken in. */
+  /** The table contents at any row. Null until the run has ended and its changes are indexed. */
   readonly tables: TableHistory | null
-  /** All faults it was made with, the scenario's first; known when it has ended. */
+  /** All of the run's faults, starting with the scenario's. Available after the run ends. */
   readonly faults: readonly Fault[]
-  /** Which message of its link each was; known when it has ended. */
+  /** The position of each message on its link. Available after the run ends. */
   readonly messages: Messages
   readonly problem: Problem | null
-  /** What was asked for last and came to nothing, so that the run before it is still shown. */
+  /** Set when the last request failed to start and the previous run is still displayed. */
   readonly refused: Refused | null
-  /** Row that all panes show; 0 before the first event. */
+  /** The row that all panes show, or 0 before the first event. */
   readonly cursorRow: number
-  /** Virtual time of the playhead: of the cursor's row, or past it while playing. */
+  /** The virtual time of the playhead. During playback, it can be later than the cursor's row. */
   readonly nowUs: number
   readonly playing: boolean
-  /** Virtual time per real time. */
+  /** The ratio of virtual time to real time. */
   readonly speed: number
-  /** Which steps are seen. */
+  /** Selects the visible steps. */
   readonly filter: StepFilter
-  /** Only the run's beginning is shown; what `result` would tell is not. */
+  /** Set while only the beginning of the run is shown and its result is hidden. */
   readonly cover: Cover | null
 }
 
-/** What lies behind the shown beginning of a run. */
+/** Hides the rest of a run, so that it does not give away the answer to a prediction. */
 export interface Cover {
   readonly run: FinishedRun
-  /** Last row that may be shown. While it is lifted: the row at which all may be. */
+  /** The last row that can be shown. During the reveal, the row at which the cover is removed. */
   readonly row: number
-  /** The run plays on, and what is played is shown. */
+  /** True during the reveal, when rows become visible as they are played. */
   readonly isLifting: boolean
-  /** Virtual time per real time at which it does. */
+  /** The playback speed of the reveal. */
   readonly speed: number
 }
 
-/** A run that has ended: what it takes to show it again. */
+/** The state that is needed to display a finished run again. */
 export type FinishedRun = Pick<
   RunState,
   | 'phase'
@@ -95,10 +95,11 @@ export type FinishedRun = Pick<
   | 'problem'
 >
 
-/** Changes to be laid over the state. */
 export type RunChange = { -readonly [Key in keyof RunState]?: RunState[Key] }
 
-/** What changes as a run tells how far it is, now and then what it has measured, or a problem. */
+/**
+ * Returns the state change for a progress, stall, or error message. Progress can include metrics.
+ */
 export function heard(
   state: RunState,
   message: Exclude<Arrival, TracePart | RunDoneReport>,
@@ -106,11 +107,10 @@ export function heard(
   if (message.type === 'problem') return { problem: message.problem }
   if (message.type === 'standing') return { standing: message.standing }
   const { series } = message
-  const isOfShown = series !== undefined && !state.isWaiting
-  return isOfShown ? { progress: message, series } : { progress: message }
+  const isForDisplayedRun = series !== undefined && !state.isWaiting
+  return isForDisplayedRun ? { progress: message, series } : { progress: message }
 }
 
-/** The state before anything was run. */
 export function blankRun(): RunState {
   const readings = new IndexedTrace()
   return {
@@ -143,71 +143,86 @@ export function blankRun(): RunState {
   }
 }
 
-/** The same, looked at as the run before: as fast, and the same kinds of steps. */
+/** Returns an empty state that keeps the previous playback speed and step kinds. */
 export function blankAfter({ speed, filter }: RunState): RunState {
   const blank = blankRun()
   blank.readings.choose({ show: filter.show, request: 0 })
   return { ...blank, speed, filter: blank.readings.steps.filter }
 }
 
-/** Virtual time of a row; 0 before the first. */
+/** Returns the virtual time of a row, or 0 before the first event. */
 export function timeAt({ reader }: RunState, row: number): number {
   return row === 0 ? 0 : reader.time(row)
 }
 
-/** The state of a run that has ended, as panes see it again. */
-export function shownAgain(shown: FinishedRun, speed: number): RunState {
-  const ended = endedOf(shown)
-  const { readings } = shown
+/** Builds the state that displays a finished run again. */
+export function shownAgain(displayed: FinishedRun, speed: number): RunState {
+  const ended = endedOf(displayed)
+  const { readings } = displayed
   const { rows, steps, trace } = readings
   const { filter } = steps
-  return { ...blankRun(), ...ended, ran: shown.spec, reader: trace, rows, filter, speed }
+  return { ...blankRun(), ...ended, ran: displayed.spec, reader: trace, rows, filter, speed }
 }
 
-/** Of a run's state what it takes to show it again. */
+/** Extracts the fields that are needed to display a run again. */
 export function endedOf<Run extends FinishedRun>(state: Run): Pick<Run, keyof FinishedRun> {
   const { phase, run, spec, readings, result, series, shapes, changes, problem } = state
   const { faults, messages } = state
-  const made = { series, shapes, changes, faults, messages }
-  return { phase, run, spec, readings, result, problem, ...made }
+  const outputs = { series, shapes, changes, faults, messages }
+  return { phase, run, spec, readings, result, problem, ...outputs }
 }
 
-/** What changes as a run ends; `change` is what else was heard in that moment. */
+/**
+ * Returns the state change for a run that has ended. `change` holds the other changes from the same
+ * frame.
+ */
 export function endOf(state: RunState, change: RunChange, done: RunDoneReport): RunChange {
   const { result, series, shapes, changes, faults = [], batches = [] } = done
   const phase = result.error === null ? 'done' : 'failed'
   const problem = result.error ?? change.problem ?? state.problem
-  // Which message of its link each was: nothing where its host does not tell.
+  // The positions are empty if the host does not report them.
   const messages = new Messages(state.reader, done.messages ?? new Uint8Array(0))
   return { phase, problem, result, series, shapes, changes, faults, batches, messages }
 }
 
-/** What changes as another run is asked for. What is shown stays, if it is of the same lab. */
+/**
+ * Returns the state change for a new run request. The displayed run stays if it belongs to the same
+ * lab.
+ */
 export function asked(state: RunState, spec: Params<'startRun'>): RunChange {
   const isWaiting = state.rows > 0 && state.ran?.lab === spec.lab
-  const shown = isWaiting ? {} : { ...blankAfter(state), ran: spec }
-  const nothing = { run: null, progress: null, standing: '', problem: null, refused: null }
-  return { ...shown, ...nothing, isWaiting, phase: 'starting', spec }
+  const displayed = isWaiting ? {} : { ...blankAfter(state), ran: spec }
+  const cleared = { run: null, progress: null, standing: '', problem: null, refused: null }
+  return { ...displayed, ...cleared, isWaiting, phase: 'starting', spec }
 }
 
-/** The state as the run that was asked for has its first rows: those before it go. */
+/**
+ * Returns the state when the requested run delivers its first rows, which replace those of the
+ * previous run.
+ */
 export function begun(state: RunState): RunState {
   const { phase, run, spec, progress, standing } = state
   return { ...blankAfter(state), phase, run, spec, ran: spec, progress, standing }
 }
 
-/** The last state in which a run of a lab had ended: the present one, or the one before. */
-export function endedIn(state: RunState, lab: string, before: RunState | null): RunState | null {
+/**
+ * Returns the latest state in which a run of the lab had ended: either the current state or the
+ * previous one.
+ */
+export function endedIn(state: RunState, lab: string, previous: RunState | null): RunState | null {
   const isEnded = state.phase === 'done' || state.phase === 'failed'
   if (state.spec?.lab === lab && isEnded && state.rows > 0) return state
-  return before?.spec?.lab === lab ? before : null
+  return previous?.spec?.lab === lab ? previous : null
 }
 
-/** The state after a run came to nothing: that before it, wound to where it was meanwhile. */
-export function refusedAfter(state: RunState, before: RunState, problem: Problem): RunState {
-  const { phase, run, spec, progress, problem: known } = before
-  const shown = state.readings === before.readings ? state : before
+/**
+ * Restores the previous run after a request fails to start, keeping any cursor movement made in the
+ * meantime.
+ */
+export function refusedAfter(state: RunState, previous: RunState, problem: Problem): RunState {
+  const { phase, run, spec, progress, problem: previousProblem } = previous
+  const displayed = state.readings === previous.readings ? state : previous
   const refused = { spec: state.spec!, problem }
-  const its = { phase, run, spec, progress, standing: '', problem: known }
-  return { ...shown, ...its, isWaiting: false, refused }
+  const previousFields = { phase, run, spec, progress, standing: '', problem: previousProblem }
+  return { ...displayed, ...previousFields, isWaiting: false, refused }
 }

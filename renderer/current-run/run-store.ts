@@ -1,6 +1,6 @@
 /**
- * The run that is looked at, and its cursor: the one home of both. Parts of the trace are taken in
- * a few milliseconds at each frame, so that no run, however long, holds up the window.
+ * Owns the current run and its cursor. The trace is indexed for a few milliseconds per frame, so
+ * even a long run does not block the UI.
  */
 import type { Params } from '../../app/contract/api.ts'
 import type { Client } from '../../app/contract/client.ts'
@@ -32,25 +32,26 @@ import {
 } from './run-state.ts'
 import { covered, lifting, played, uncovered } from './spoiler-cover.ts'
 
-/** Time a frame may spend on taking in what arrived. */
+/** The maximum time to spend indexing in one frame. */
 const budgetMs = 6
-const changesASlice = 2_000
+const changesPerSlice = 2_000
 
-/** A run and what can be done with it. */
 export class RunStore extends Winding {
   readonly #ports: RunPorts
   readonly store: Store<RunState> = createStore(blankRun())
-  #arrived: Arrival[] = []
-  #listening: Client | null = null
-  #frameAsked = false
-  /** Stop was pressed before main had named the run. */
-  #stopAsked = false
-  /** Where the cursor goes once its row has been taken in: null stays, 'end' follows the run. */
-  #goal: number | 'end' | null = null
+  #pendingMessages: Arrival[] = []
+  #subscribedClient: Client | null = null
+  #isFrameRequested = false
+  /** True if Stop was pressed before the main process assigned a run ID. */
+  #isStopRequested = false
+  /**
+   * The row to move to once it is indexed. Null leaves the cursor alone, and 'end' follows the run.
+   */
+  #targetRow: number | 'end' | null = null
   #playedAtMs = 0
   #tables: TableHistory | null = null
-  /** The last run that had ended: it stays, or is shown again, if this one can't begin. */
-  #before: RunState | null = null
+  /** The last finished run, which is kept or restored if the new run cannot start. */
+  #previousRun: RunState | null = null
 
   constructor(ports: RunPorts) {
     super()
@@ -63,136 +64,144 @@ export class RunStore extends Winding {
   subscribe = (listener: () => void): (() => void) => this.store.subscribe(listener)
 
   /**
-   * Starts a run in place of the one there is, which is stopped, and shown until this one has rows.
-   * Never rejects: see `problem`.
+   * Stops the current run and starts a new one. The old run stays displayed until the new one has
+   * rows. This method never rejects; errors are reported in the state.
    */
   async start(spec: Params<'startRun'>): Promise<void> {
     this.pause()
-    const before = endedIn(this.state, spec.lab, this.#before)
-    this.#leave()
-    this.#before = before
+    const previousRun = endedIn(this.state, spec.lab, this.#previousRun)
+    this.#abandonRun()
+    this.#previousRun = previousRun
     this.#listen()
-    this.#goal = 'end'
+    this.#targetRow = 'end'
     this.store.set(asked(this.state, spec))
     try {
       const { run } = await this.#ports.client().startRun(spec)
-      // Another start may have overtaken this one: its run is the one to look at.
-      if (this.state.spec !== spec) void this.#end(run)
+      // If a later start has superseded this one, this run is stopped.
+      if (this.state.spec !== spec) void this.#stopRunById(run)
       else this.store.set({ run, phase: 'running' })
-      if (this.#stopAsked) void this.stop()
-      this.#ask()
+      if (this.#isStopRequested) void this.stop()
+      this.#requestFrame()
     } catch (error) {
       const { message } = failureOf(error)
-      if (this.state.spec === spec) this.#refuse({ code: 'died', message })
+      if (this.state.spec === spec) this.#handleStartFailure({ code: 'died', message })
     }
   }
 
-  /** The run came to nothing: that before it is shown, if there is one. */
-  #refuse(problem: Problem): void {
-    const before = this.#before
-    this.#goal = null
-    this.#tables = before && (before.tables ?? new TableHistory(before.shapes, before.changes))
-    const change = before && refusedAfter(this.state, before, problem)
+  /** Handles a run that could not start by restoring the previous run, if there is one. */
+  #handleStartFailure(problem: Problem): void {
+    const previousRun = this.#previousRun
+    this.#targetRow = null
+    this.#tables =
+      previousRun &&
+      (previousRun.tables ?? new TableHistory(previousRun.shapes, previousRun.changes))
+    const change = previousRun && refusedAfter(this.state, previousRun, problem)
     this.store.set(change ?? { phase: 'failed', problem })
-    this.#ask()
+    this.#requestFrame()
   }
 
-  /** Has the run stopped, and forgets what was to come of it. */
-  #leave(): void {
+  /** Stops the run and discards its pending messages. */
+  #abandonRun(): void {
     void this.stop()
-    this.#before = null
-    this.#stopAsked = false
-    this.#arrived = []
-    this.#goal = null
+    this.#previousRun = null
+    this.#isStopRequested = false
+    this.#pendingMessages = []
+    this.#targetRow = null
   }
 
-  /** Puts the run away, which is stopped; how the next is looked at stays. */
+  /** Stops and removes the run, keeping the view settings for the next one. */
   clear(): void {
-    this.#leave()
+    this.#abandonRun()
     this.#tables = null
     this.store.set(blankAfter(this.state))
   }
 
-  /** Stops the run; what it has recorded stays. */
+  /** Stops the run and keeps what it has recorded. */
   async stop(): Promise<void> {
     const { run, phase } = this.state
-    this.#stopAsked = phase === 'starting'
-    if (run !== null && phase === 'running') await this.#end(run)
+    this.#isStopRequested = phase === 'starting'
+    if (run !== null && phase === 'running') await this.#stopRunById(run)
   }
 
-  /** If main can't be reached the run's process goes with it: nothing is left to stop. */
-  async #end(run: number): Promise<void> {
+  /**
+   * Errors are ignored, because if the main process is unreachable, the run's process has ended
+   * with it.
+   */
+  async #stopRunById(run: number): Promise<void> {
     const client = this.#ports.client()
     await client.stopRun({ run }).catch(() => {})
   }
 
-  /** Shows a run that has ended, as it was left, with its cursor at a row. */
-  show(shown: FinishedRun, row: number): void {
+  /** Displays a finished run with the cursor at the given row. */
+  show(finishedRun: FinishedRun, row: number): void {
     this.clear()
-    this.#tables = new TableHistory(shown.shapes, shown.changes)
-    this.store.set(shownAgain(shown, this.state.speed))
-    this.seek(Math.min(row, shown.readings.trace.count))
-    this.#ask()
+    this.#tables = new TableHistory(finishedRun.shapes, finishedRun.changes)
+    this.store.set(shownAgain(finishedRun, this.state.speed))
+    this.seek(Math.min(row, finishedRun.readings.trace.count))
+    this.#requestFrame()
   }
 
   #listen(): void {
     const client = this.#ports.client()
-    if (this.#listening === client) return
-    this.#listening = client
+    if (this.#subscribedClient === client) return
+    this.#subscribedClient = client
     listenTo(client, (message) => {
-      // Where a run stands is told again and again.
+      // The same stall is reported repeatedly.
       if (message.type === 'standing' && message.standing === this.state.standing) return
-      this.#arrived.push(message)
-      this.#ask()
+      this.#pendingMessages.push(message)
+      this.#requestFrame()
     })
   }
 
-  #ask(): void {
-    if (this.#frameAsked) return
-    this.#frameAsked = true
+  #requestFrame(): void {
+    if (this.#isFrameRequested) return
+    this.#isFrameRequested = true
     this.#ports.frames.next((nowMs) => {
-      this.#frameAsked = false
-      this.#frame(nowMs)
+      this.#isFrameRequested = false
+      this.#onFrame(nowMs)
     })
   }
 
-  #frame(nowMs: number): void {
-    // Until main has named the run, what arrives may be of it or of the one before.
-    const change = this.state.phase === 'starting' ? {} : this.#takeArrivals()
+  #onFrame(nowMs: number): void {
+    // Until the run has an ID, a message could belong to either this run or the previous one.
+    const change = this.state.phase === 'starting' ? {} : this.#processMessages()
     const { readings } = this.state
-    const late = () => this.#ports.frames.nowMs() - nowMs > budgetMs
-    const folded = readings.fold(late)
+    const isOverBudget = () => this.#ports.frames.nowMs() - nowMs > budgetMs
+    const isTraceIndexed = readings.fold(isOverBudget)
     change.rows = readings.rows
-    const tabled = this.#foldTables(change, late)
-    this.#follow(change)
-    if (this.state.playing) this.#play(change, nowMs)
+    const areTablesIndexed = this.#indexTables(change, isOverBudget)
+    this.#moveToTarget(change)
+    if (this.state.playing) this.#advancePlayback(change, nowMs)
     this.store.set(change)
-    if (!folded || !tabled || this.state.playing) this.#ask()
+    if (!isTraceIndexed || !areTablesIndexed || this.state.playing) this.#requestFrame()
   }
 
-  #takeArrivals(): RunChange {
+  #processMessages(): RunChange {
     const { run } = this.state
     const change: RunChange = {}
-    for (const message of this.#arrived.splice(0)) {
+    for (const message of this.#pendingMessages.splice(0)) {
       if (message.run !== run) continue
-      if (message.type === 'trace') this.#begin().trace.append(message)
+      if (message.type === 'trace') this.#switchToNewRun().trace.append(message)
       else if (message.type !== 'done') Object.assign(change, heard(this.state, message))
       else {
         const { error } = message.result
         const hasRows = !this.state.isWaiting && this.state.reader.count > 0
-        if (error !== null && this.#before !== null && !hasRows) {
-          this.#refuse(error)
+        if (error !== null && this.#previousRun !== null && !hasRows) {
+          this.#handleStartFailure(error)
           return {}
         }
-        this.#begin()
+        this.#switchToNewRun()
         this.#finish(change, message)
       }
     }
     return change
   }
 
-  /** There is something of the run: what was shown before it goes. Answers what is read of it. */
-  #begin(): IndexedTrace {
+  /**
+   * Replaces the previous run when the new one first has data, and returns the new run's trace
+   * index.
+   */
+  #switchToNewRun(): IndexedTrace {
     if (this.state.isWaiting) {
       this.#tables = null
       this.store.set(begun(this.state))
@@ -204,40 +213,40 @@ export class RunStore extends Winding {
     const { checks } = done.result
     Object.assign(change, endOf(this.state, change, done))
     this.#tables = new TableHistory(done.shapes, done.changes)
-    if (this.#goal !== 'end') return
-    // What failed is what the reader came to see.
+    if (this.#targetRow !== 'end') return
+    // The cursor goes to the first failed check, which is what the user most wants to see.
     const { count } = this.state.reader
-    this.#goal = failuresOf(checks, count)[0]?.row ?? count
+    this.#targetRow = failuresOf(checks, count)[0]?.row ?? count
   }
 
-  #foldTables(change: RunChange, late: () => boolean): boolean {
+  #indexTables(change: RunChange, isOverBudget: () => boolean): boolean {
     const tables = this.#tables
     if (tables === null) return true
-    while (tables.left > 0 && !late()) tables.extend(changesASlice)
+    while (tables.left > 0 && !isOverBudget()) tables.extend(changesPerSlice)
     if (tables.left > 0) return false
     change.tables = tables
     return true
   }
 
-  #follow(change: RunChange): void {
+  #moveToTarget(change: RunChange): void {
     if (this.state.isWaiting) return
     const { rows } = this.state.readings
-    if (this.#goal === 'end') change.cursorRow = rows
-    else if (this.#goal !== null && this.#goal <= rows) {
-      change.cursorRow = this.#goal
-      this.#goal = null
+    if (this.#targetRow === 'end') change.cursorRow = rows
+    else if (this.#targetRow !== null && this.#targetRow <= rows) {
+      change.cursorRow = this.#targetRow
+      this.#targetRow = null
     }
     if (change.cursorRow !== undefined) change.nowUs = timeAt(this.state, change.cursorRow)
   }
 
-  #play(change: RunChange, nowMs: number): void {
+  #advancePlayback(change: RunChange, nowMs: number): void {
     const { readings, cover } = this.state
     Object.assign(change, played(this.state, nowMs - this.#playedAtMs))
     this.#playedAtMs = nowMs
     if (cover?.isLifting) readings.until = change.cursorRow!
   }
 
-  /** Shows nothing of the run, which has ended, after a row: as if it had come so far. */
+  /** Hides a finished run after the given row, as if it had only progressed that far. */
   cover(row: number): void {
     const { cursorRow } = this.state
     this.pause()
@@ -246,40 +255,40 @@ export class RunStore extends Winding {
     this.seek(cursorRow)
   }
 
-  /** Shows all of it again. */
+  /** Shows the whole run again. */
   uncover(): void {
     this.store.set(uncovered(this.state))
-    this.#ask()
+    this.#requestFrame()
   }
 
-  /** Lets it play on to a row, and shows what is played; whoever stops it sees all. */
+  /** Plays up to a row, revealing rows as they are played. Pausing reveals the whole run. */
   playOn(row: number): void {
     this.store.set(lifting(this.state, row))
     this.play()
   }
 
-  /** Shows a row in every pane; one that has not arrived yet when it has. */
+  /** Moves the cursor to a row. If the row has not arrived yet, the cursor moves when it does. */
   seek(row: number): void {
     const { rows } = this.state
-    const to = Math.max(0, Math.min(Math.floor(row), this.state.cover?.row ?? row))
-    this.#goal = to > rows || this.state.isWaiting ? to : null
-    this.#place(Math.min(to, rows))
-    if (this.#goal !== null) this.#ask()
+    const target = Math.max(0, Math.min(Math.floor(row), this.state.cover?.row ?? row))
+    this.#targetRow = target > rows || this.state.isWaiting ? target : null
+    this.#setCursor(Math.min(target, rows))
+    if (this.#targetRow !== null) this.#requestFrame()
   }
 
-  #place(cursorRow: number): void {
+  #setCursor(cursorRow: number): void {
     this.store.set({ cursorRow, nowUs: timeAt(this.state, cursorRow) })
   }
 
-  /** Lets virtual time pass; from the start again when it is at the end. */
+  /** Starts playback, from the beginning if the cursor is at the end. */
   play(): void {
     const { rows, cursorRow, cover } = this.state
     if (rows === 0) return
-    if (!this.state.isWaiting) this.#goal = null
-    this.#place(cursorRow >= rows && !cover?.isLifting ? 1 : Math.max(1, cursorRow))
+    if (!this.state.isWaiting) this.#targetRow = null
+    this.#setCursor(cursorRow >= rows && !cover?.isLifting ? 1 : Math.max(1, cursorRow))
     this.#playedAtMs = this.#ports.frames.nowMs()
     this.store.set({ playing: true })
-    this.#ask()
+    this.#requestFrame()
   }
   pause(): void {
     if (this.state.cover?.isLifting) this.uncover()
@@ -287,14 +296,12 @@ export class RunStore extends Winding {
   }
   setSpeed = (speed: number) => this.store.set({ speed })
 
-  /** Chooses which steps are seen. */
   setFilter(change: Partial<StepFilter>): void {
     const filter = { ...this.state.filter, ...change }
     this.state.readings.choose(filter)
     this.store.set({ filter })
-    this.#ask()
+    this.#requestFrame()
   }
 }
 
-/** The window's run. */
 export const runStore = new RunStore({ client, frames: windowFrames })

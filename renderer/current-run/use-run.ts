@@ -1,18 +1,20 @@
-/** How panes read the run: the window's own, unless something above gives them another. */
 import { createContext, useContext } from 'react'
 import { useStore } from '../create-store.ts'
 import type { RunState } from './run-state.ts'
 import { type RunStore, runStore } from './run-store.ts'
 
-/** The run that the panes below show: the window's, but for a shop at work or a compared run. */
+/**
+ * The run store that descendant panes display. It is the current run by default; the shop and
+ * compared runs provide their own.
+ */
 export const RunContext = createContext<RunStore>(runStore)
 
-/** The run that panes here show, to act on. */
+/** Returns the nearest run store, for calling its methods. */
 export function useRunStore(): RunStore {
   return useContext(RunContext)
 }
 
-/** A part of its state, drawn again when that differs. */
-export function useRun<Part>(select: (state: RunState) => Part): Part {
+/** Selects part of the run state, and renders again when that part changes. */
+export function useRun<Selected>(select: (state: RunState) => Selected): Selected {
   return useStore(useRunStore().store, select)
 }

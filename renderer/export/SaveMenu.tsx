@@ -21,26 +21,26 @@ import {
 import { type PictureAs, pictureStore, savePicture } from './export-image.ts'
 import { type PicturedView, viewName } from './views.ts'
 
-/** Which view's menu is open. */
+/** Tracks which view's export menu is open. */
 export const saveMenuStore = createStore<{ open: PicturedView | null }>({ open: null })
 
-const pictureItems = (): readonly { as: PictureAs; label: string; ofTimeBar: string }[] => [
+const getImageItems = (): readonly { as: PictureAs; label: string; ofTimeBar: string }[] => [
   { as: 'svg', label: t('save.pictureAsSvg'), ofTimeBar: t('save.timeBarAsSvg') },
   { as: 'png', label: t('save.pictureAsPng'), ofTimeBar: t('save.timeBarAsPng') },
   { as: 'copy', label: t('save.copyThePicture'), ofTimeBar: t('save.copyTheTimeBar') },
 ]
-const traceItems = (): readonly { format: TraceFormat; label: string }[] => [
+const getTraceItems = (): readonly { format: TraceFormat; label: string }[] => [
   { format: 'otlp', label: t('save.traceAsOtlpJson') },
   { format: 'chrome', label: t('save.traceForPerfettoAnd') },
   { format: 'json', label: t('save.traceAsJson') },
   { format: 'csv', label: t('save.traceAsCsv') },
 ]
-const mostTables = 12
+const maxTables = 12
 
-/** Saves what a view shows: as a picture, and as the data behind it. */
+/** The menu that exports a view as an image or as its underlying data. */
 export function SaveMenu({ view, inBar }: { view: PicturedView; inBar?: boolean }) {
-  const isAlone = useStore(comparison.store, ({ found }) => found === null)
-  const empty = useRun((run) => run.rows === 0) || (view === 'compare' && isAlone)
+  const hasNoComparison = useStore(comparison.store, ({ found }) => found === null)
+  const empty = useRun((run) => run.rows === 0) || (view === 'compare' && hasNoComparison)
   const open = useStore(saveMenuStore, (state) => state.open === view)
   const name = view === 'time-bar' ? t('save.theRun') : viewName(view)
   return (
@@ -53,24 +53,24 @@ export function SaveMenu({ view, inBar }: { view: PicturedView; inBar?: boolean 
         <IconButton
           icon="save"
           label={t('save.save', { name })}
-          keys={isFront(view) ? formatShortcut('save-view') : undefined}
+          keys={isTabbedView(view) ? formatShortcut('save-view') : undefined}
           disabled={empty}
           {...(inBar ? { inBar } : {})}
         />
       }
     >
-      <PictureItems view={view} />
+      <ImageItems view={view} />
       <DataItems view={view} />
     </Menu>
   )
 }
 
-/** Views that a key saves: those of the tabs, of which one is in front. */
-function isFront(view: PicturedView): boolean {
+/** Returns whether the view is a tab. The save shortcut applies to the active tab. */
+function isTabbedView(view: PicturedView): boolean {
   return view !== 'time-bar' && view !== 'tables' && view !== 'checks'
 }
 
-/** Saves one chart by itself. */
+/** The menu that exports a single chart. */
 export function ChartSaveMenu({ title }: { title: string }) {
   const ref = useRef<HTMLSpanElement>(null)
   return (
@@ -80,18 +80,18 @@ export function ChartSaveMenu({ title }: { title: string }) {
         side="top"
         trigger={<IconButton icon="save" size={14} label={t('save.saveTheChart', { title })} />}
       >
-        <PictureItems view="charts" part={() => ref.current?.closest('figure') ?? null} />
+        <ImageItems view="charts" part={() => ref.current?.closest('figure') ?? null} />
       </Menu>
     </span>
   )
 }
 
-function PictureItems({ view, part }: { view: PicturedView; part?: () => HTMLElement | null }) {
+function ImageItems({ view, part }: { view: PicturedView; part?: () => HTMLElement | null }) {
   const store = useRunStore()
   const light = useStore(pictureStore, (state) => state.light)
   return (
     <>
-      {pictureItems().map(({ as, label, ofTimeBar }) => (
+      {getImageItems().map(({ as, label, ofTimeBar }) => (
         <MenuItem
           key={as}
           onSelect={() => showErrorOnFailure(savePicture(view, store, as, part?.() ?? undefined))}
@@ -152,7 +152,7 @@ function TraceItems({ store }: { store: RunStore }) {
   return (
     <>
       <MenuLine />
-      {traceItems().map(({ format, label }) => (
+      {getTraceItems().map(({ format, label }) => (
         <MenuItem key={format} onSelect={() => showErrorOnFailure(saveTrace(store.state, format))}>
           {label}
         </MenuItem>
@@ -161,21 +161,21 @@ function TraceItems({ store }: { store: RunStore }) {
   )
 }
 
-/** Tables as they are at the shown instant, and the answer to a query where there is one. */
+/** Menu items that export the tables at the cursor, and the query result if there is one. */
 function TableItems({ store }: { store: RunStore }) {
   const names = tableNames(store.state)
-  const answer = useStore(sqlQueryStore, (state) => (state.open ? state.answer : null))
-  const hasAnswer = answer !== null && answer.columns.length > 0
-  if (names.length === 0 && !hasAnswer) return null
+  const queryResult = useStore(sqlQueryStore, (state) => (state.open ? state.answer : null))
+  const hasQueryResult = queryResult !== null && queryResult.columns.length > 0
+  if (names.length === 0 && !hasQueryResult) return null
   return (
     <>
       <MenuLine />
-      {hasAnswer && (
-        <MenuItem onSelect={() => showErrorOnFailure(saveAnswer(store.state, answer))}>
+      {hasQueryResult && (
+        <MenuItem onSelect={() => showErrorOnFailure(saveAnswer(store.state, queryResult))}>
           {t('save.theQuerysAnswerAs')}
         </MenuItem>
       )}
-      {names.slice(0, mostTables).map((name) => (
+      {names.slice(0, maxTables).map((name) => (
         <MenuItem key={name} onSelect={() => showErrorOnFailure(saveTables(store.state, name))}>
           {t('save.asCsv', { name })}
         </MenuItem>
@@ -189,7 +189,7 @@ function TableItems({ store }: { store: RunStore }) {
   )
 }
 
-/** Whatever goes wrong is told at the foot of the window. */
-export function showErrorOnFailure(work: Promise<void>): void {
-  work.catch(showError)
+/** Shows an error notice if the promise rejects. */
+export function showErrorOnFailure(promise: Promise<void>): void {
+  promise.catch(showError)
 }

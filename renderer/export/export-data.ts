@@ -1,4 +1,4 @@
-/** The run's data as files: its trace, its metrics, its tables at the shown instant. */
+/** Exports a run's trace, metrics, and tables as files. */
 import { csvPieces } from '../../app/formats/csv.ts'
 import { seriesCsv, tableFiles, totalsCsv } from '../../app/formats/run-csv.ts'
 import { type TraceFormat, tracePieces } from '../../app/formats/trace-files.ts'
@@ -10,20 +10,20 @@ import { t } from '../i18n/translate.ts'
 import { showNotice } from '../store/client.ts'
 import { fileNameOf } from './file-name.ts'
 
-/** Saves the trace. A run that has not ended is told to wait for. */
+/** Saves the trace, or shows a notice if the run has not ended. */
 export async function saveTrace(state: RunState, format: TraceFormat): Promise<void> {
   const { result, reader: trace, series } = state
   if (result === null) {
     showNotice(t('save.theRunIsStill'))
     return
   }
-  const ending = format === 'csv' ? 'csv' : 'json'
-  const what = format === 'json' || format === 'csv' ? 'trace' : format
-  const blob = await gathered(tracePieces(format, { trace, result, series }), ending)
-  download(fileNameOf(state, what, ending), blob)
+  const extension = format === 'csv' ? 'csv' : 'json'
+  const suffix = format === 'json' || format === 'csv' ? 'trace' : format
+  const blob = await gathered(tracePieces(format, { trace, result, series }), extension)
+  download(fileNameOf(state, suffix, extension), blob)
 }
 
-/** Saves metrics by step and in total, two files in an archive. */
+/** Saves a ZIP archive with the metric time series and their totals. */
 export async function saveMetrics(state: RunState): Promise<void> {
   const { result, series } = state
   if (result === null) {
@@ -34,21 +34,21 @@ export async function saveMetrics(state: RunState): Promise<void> {
     { name: 'metrics.csv', pieces: seriesCsv(series) },
     { name: 'totals.csv', pieces: totalsCsv(result.metrics) },
   ]
-  download(fileNameOf(state, 'metrics', 'zip'), zipped(packed(files)))
+  download(fileNameOf(state, 'metrics', 'zip'), zipped(encodeFiles(files)))
 }
 
-/** Saves one metric file alone: points by step, for what charts draw. */
+/** Saves the time series behind the charts as one CSV file. */
 export async function saveSeries(state: RunState): Promise<void> {
   const blob = await gathered(seriesCsv(state.series), 'csv')
   download(fileNameOf(state, 'metrics', 'csv'), blob)
 }
 
-/** Tables that can be saved now, as `service.table`. */
+/** Returns the names of the exportable tables as `service.table`. */
 export function tableNames({ shapes }: RunState): string[] {
   return shapes.map(({ service, table }) => `${service}.${table}`)
 }
 
-/** Saves a table, or all in an archive, as they are at the shown instant. */
+/** Saves a table as of the cursor. If `name` is null, saves all tables in a ZIP archive. */
 export async function saveTables(state: RunState, name: string | null): Promise<void> {
   const { tables, cursorRow } = state
   if (tables === null) {
@@ -56,24 +56,24 @@ export async function saveTables(state: RunState, name: string | null): Promise<
     return
   }
   const files = tableFiles(tables.seek(cursorRow))
-  const what = `event${cursorRow}`
+  const suffix = `event${cursorRow}`
   if (name === null) {
-    download(fileNameOf(state, `tables-${what}`, 'zip'), zipped(packed(files)))
+    download(fileNameOf(state, `tables-${suffix}`, 'zip'), zipped(encodeFiles(files)))
     return
   }
-  const file = files.find((it) => it.name === `${name}.csv`)
+  const file = files.find((candidate) => candidate.name === `${name}.csv`)
   if (file === undefined) return
-  download(fileNameOf(state, `${name}-${what}`, 'csv'), await gathered(file.pieces, 'csv'))
+  download(fileNameOf(state, `${name}-${suffix}`, 'csv'), await gathered(file.pieces, 'csv'))
 }
 
-/** Saves what the query box shows: its answer, of the event it is true of. */
-export async function saveAnswer(state: RunState, answer: SqlAnswer): Promise<void> {
-  const header = answer.columns.map(({ name }) => name)
-  const blob = await gathered(csvPieces(header, answer.rows), 'csv')
-  download(fileNameOf(state, `answer-event${answer.at}`, 'csv'), blob)
+/** Saves the result of a SQL query. The file name includes the event at which the query ran. */
+export async function saveAnswer(state: RunState, queryResult: SqlAnswer): Promise<void> {
+  const header = queryResult.columns.map(({ name }) => name)
+  const blob = await gathered(csvPieces(header, queryResult.rows), 'csv')
+  download(fileNameOf(state, `answer-event${queryResult.at}`, 'csv'), blob)
 }
 
-function packed(files: readonly { name: string; pieces: Iterable<string> }[]) {
+function encodeFiles(files: readonly { name: string; pieces: Iterable<string> }[]) {
   const encoder = new TextEncoder()
   return files.map(({ name, pieces }) => ({ name, bytes: encoder.encode([...pieces].join('')) }))
 }

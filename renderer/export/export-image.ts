@@ -1,4 +1,4 @@
-/** Views as picture files, or on the clipboard. */
+/** Exports views as image files or to the clipboard. */
 
 import { download } from '../controls/download.ts'
 import { createStore } from '../create-store.ts'
@@ -12,44 +12,44 @@ import { type Picture, pictureOf } from './svg/picture.ts'
 import { pngOf } from './svg/raster.ts'
 import { type PicturedView, picturedElement, titleOf } from './views.ts'
 
-/** How pictures are made: `light` also where the window is dark, for paper. */
+/** Image export options. `light` forces the light theme, for printing. */
 export const pictureStore = createStore<{ light: boolean }>({ light: false })
 
-/** What becomes of a picture. */
 export type PictureAs = 'svg' | 'png' | 'copy'
 
-/** Makes a picture of a view, or of one part of it, and saves or copies it. */
+/** Renders a view, or one part of it, as an image and then saves or copies it. */
 export async function savePicture(
   view: PicturedView,
   store: RunStore,
-  as: PictureAs,
+  format: PictureAs,
   part?: HTMLElement,
 ): Promise<void> {
-  const pictured = part ?? picturedElement(view)
-  if (pictured === null || store.state.rows === 0) {
+  const element = part ?? picturedElement(view)
+  if (element === null || store.state.rows === 0) {
     showNotice(t('save.thereIsNothingTo'))
     return
   }
-  const made = withWhole(view, pictured, store, async (whole) => {
-    const title = titleOf(view, whole, store.state)
-    return pictureOf(whole, captionOf(title, store.state), pictureStore.get().light)
+  const pendingImage = withWhole(view, element, store, async (fullElement) => {
+    const title = titleOf(view, fullElement, store.state)
+    return pictureOf(fullElement, captionOf(title, store.state), pictureStore.get().light)
   })
-  if (as === 'copy') return copy(made)
-  const picture = await made
-  const name = (ending: PictureAs) => fileNameOf(store.state, nameOf(view, part), ending)
-  if (as === 'svg') download(name('svg'), new Blob([picture.svg], { type: 'image/svg+xml' }))
-  else download(name('png'), await pngOf(picture))
+  if (format === 'copy') return copyToClipboard(pendingImage)
+  const image = await pendingImage
+  const name = (extension: PictureAs) =>
+    fileNameOf(store.state, getFileSuffix(view, part), extension)
+  if (format === 'svg') download(name('svg'), new Blob([image.svg], { type: 'image/svg+xml' }))
+  else download(name('png'), await pngOf(image))
 }
 
-function nameOf(view: PicturedView, part: HTMLElement | undefined): string {
+function getFileSuffix(view: PicturedView, part: HTMLElement | undefined): string {
   return part?.querySelector('figcaption b')?.textContent ?? view
 }
 
-/** Puts a picture on the clipboard; the browser may refuse. */
-async function copy(made: Promise<Picture>): Promise<void> {
-  const png = made.then(pngOf)
+/** Copies an image to the clipboard, or shows a notice if the browser rejects the request. */
+async function copyToClipboard(pendingImage: Promise<Picture>): Promise<void> {
+  const png = pendingImage.then(pngOf)
   try {
-    // Given as a promise: it must be asked for within the press that wanted it.
+    // The image is passed as a promise because the write must start during the user's gesture.
     await navigator.clipboard.write([new ClipboardItem({ 'image/png': png })])
     showNotice(t('save.thePictureIsOn'))
   } catch (error) {

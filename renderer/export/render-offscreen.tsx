@@ -1,5 +1,3 @@
-/** A list of one request drawn in full beside the window, where it is short enough for one page. */
-
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
 import type { RunStore } from '../current-run/run-store.ts'
@@ -9,29 +7,30 @@ import { Sequence } from '../viewer/sequence/Sequence.tsx'
 import { Waterfall } from '../viewer/waterfall/Waterfall.tsx'
 import type { PicturedView } from './views.ts'
 
-/** Above the lines: heads of lanes, or the bar with the request's name. */
-const headPx = 40
+/** The height of the header, which holds the lane names or the request name. */
+const headerPx = 40
 const linePx = 22
 
 /**
- * Draws a list whose lines are not all in sight to its full length and hands it to `use`; what is
- * long, or of more than one request, is used as it is.
+ * Renders the list for a single request offscreen at its full height and passes it to `use`. A list
+ * that is too long or covers several requests is passed as it appears on screen.
  */
 export async function withWhole<Result>(
   view: PicturedView,
-  pictured: HTMLElement,
+  element: HTMLElement,
   store: RunStore,
-  use: (pictured: HTMLElement) => Promise<Result>,
+  use: (element: HTMLElement) => Promise<Result>,
 ): Promise<Result> {
-  const lines = Number(
-    pictured.querySelector('[role=option]')?.getAttribute('aria-setsize') ?? Infinity,
+  const lineCount = Number(
+    element.querySelector('[role=option]')?.getAttribute('aria-setsize') ?? Infinity,
   )
-  const isOne = view === 'trace' || (view === 'sequence' && store.state.filter.request !== 0)
-  if (!isOne || lines > mostDrawn) return use(pictured)
+  const isSingleRequest =
+    view === 'trace' || (view === 'sequence' && store.state.filter.request !== 0)
+  if (!isSingleRequest || lineCount > mostDrawn) return use(element)
   const host = document.createElement('div')
   host.className = 'beside-window'
-  host.style.width = `${pictured.getBoundingClientRect().width}px`
-  host.style.height = `${headPx + (lines + 1) * linePx}px`
+  host.style.width = `${element.getBoundingClientRect().width}px`
+  host.style.height = `${headerPx + (lineCount + 1) * linePx}px`
   host.inert = true
   document.body.append(host)
   const root = createRoot(host)

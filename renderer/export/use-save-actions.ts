@@ -1,5 +1,3 @@
-/** Saving by key and by the palette: of the view in front, and of the run. */
-
 import { useActions } from '../commands/command-registry.ts'
 import { useRunStore } from '../current-run/use-run.ts'
 import { frontOf, panesStore, views } from '../store/panes.ts'
@@ -7,11 +5,11 @@ import { saveMetrics, saveTables, saveTrace } from './export-data.ts'
 import { savePicture } from './export-image.ts'
 import { saveMenuStore, showErrorOnFailure } from './SaveMenu.tsx'
 
-/** Registers them, as long as the instrument is there. */
+/** Registers the export commands for the active view and the run while the viewer is mounted. */
 export function useSaveActions(): void {
   const store = useRunStore()
-  const pictured = views.filter((view) => view !== 'code')
-  const view = () => frontOf(panesStore.get().recent, pictured)
+  const exportableViews = views.filter((view) => view !== 'code')
+  const view = () => frontOf(panesStore.get().recent, exportableViews)
   useActions({
     'save-view': () => saveMenuStore.set({ open: view() }),
     'save-svg': () => showErrorOnFailure(savePicture(view(), store, 'svg')),

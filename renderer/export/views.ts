@@ -1,54 +1,58 @@
-/** Which part of the page each view's picture is of, and what its caption says of it. */
+/** Finds the DOM element to export for each view, and builds the image's title. */
 import { formatCount, formatTime } from '../../app/trace/text/format-value.ts'
 import type { RunState } from '../current-run/run-state.ts'
 import { t } from '../i18n/translate.ts'
 import type { RunView } from '../store/panes.ts'
 import { linesInSight } from './svg/picture.ts'
 
-/** What has a picture: a view of the run, or the time bar. */
+/** A view that can be exported as an image: a run view or the timeline. */
 export type PicturedView = RunView | 'time-bar'
 
-/** A view's name, as its picture is called. */
 export const viewName = (view: PicturedView) => t(`views.${view}`)
 
-/** Views of which a part is pictured: without what stands beside it, or controls above it. */
-const parts: Partial<Record<PicturedView, string>> = { sequence: '.seq', log: '.log-lines' }
+/** Selectors for views that are exported without their side panels and toolbars. */
+const contentSelectors: Partial<Record<PicturedView, string>> = {
+  sequence: '.seq',
+  log: '.log-lines',
+}
 
-/** The element of a view's picture; null while it is not drawn or empty. */
+/** Returns the element to export, or null if the view is empty or not rendered. */
 export function picturedElement(view: PicturedView): HTMLElement | null {
   if (view === 'time-bar') return document.querySelector<HTMLElement>('.stage .time-bar')
   const frame = document.querySelector<HTMLElement>(`[data-pictured="${view}"]`)
-  return frame?.querySelector<HTMLElement>(parts[view] ?? ':scope > *') ?? null
+  return frame?.querySelector<HTMLElement>(contentSelectors[view] ?? ':scope > *') ?? null
 }
 
-/** `Sequence, steps 12–40 of 312`: what of the run is seen. */
-export function titleOf(view: PicturedView, pictured: HTMLElement, state: RunState): string {
+/** Describes the visible part of the run, such as `Sequence, steps 12–40 of 312`. */
+export function titleOf(view: PicturedView, element: HTMLElement, state: RunState): string {
   const name = viewName(view)
   switch (view) {
     case 'charts':
-      return pictured.matches('figure')
-        ? (pictured.querySelector('figcaption b')?.textContent ?? name)
+      return element.matches('figure')
+        ? (element.querySelector('figcaption b')?.textContent ?? name)
         : t('save.ofTheWholeRun', { name })
     case 'compare':
       return t('save.thisRunBesideAnother', { name })
     case 'checks':
       return t('save.ofTheWholeRun', { name })
     case 'time-bar':
-      return t('save.ofTheWholeRunAt', { name, instant: instantOf(state) })
+      return t('save.ofTheWholeRunAt', { name, instant: formatCursor(state) })
     case 'sequence':
-      return [name, requestOf(state), listedOf(pictured, 'step')].filter(Boolean).join(', ')
+      return [name, formatRequestFilter(state), formatVisibleRange(element, 'step')]
+        .filter(Boolean)
+        .join(', ')
     case 'trace': {
-      const request = pictured.querySelector('.log-bar b')?.textContent ?? ''
-      return `${t('save.of', { name, request })}, ${listedOf(pictured, 'span')}`
+      const request = element.querySelector('.log-bar b')?.textContent ?? ''
+      return `${t('save.of', { name, request })}, ${formatVisibleRange(element, 'span')}`
     }
     case 'log':
-      return `${name}, ${listedOf(pictured, 'line')}`
+      return `${name}, ${formatVisibleRange(element, 'line')}`
     default:
-      return t('save.at', { name, instant: instantOf(state) })
+      return t('save.at', { name, instant: formatCursor(state) })
   }
 }
 
-function instantOf({ nowUs, cursorRow, rows }: RunState): string {
+function formatCursor({ nowUs, cursorRow, rows }: RunState): string {
   return t('save.sEventOf', {
     now: formatTime(nowUs),
     event: formatCount(cursorRow),
@@ -56,22 +60,22 @@ function instantOf({ nowUs, cursorRow, rows }: RunState): string {
   })
 }
 
-function requestOf({ filter }: RunState): string {
+function formatRequestFilter({ filter }: RunState): string {
   return filter.request === 0 ? '' : t('save.request', { request: filter.request })
 }
 
-/** Which lines of a list are in sight: the list says of each where it stands. */
-function listedOf(pictured: HTMLElement, what: 'step' | 'span' | 'line'): string {
-  const inSight = linesInSight(pictured)
-  const places = inSight.map((line) => Number(line.getAttribute('aria-posinset')))
-  const whole = Number(inSight[0]?.getAttribute('aria-setsize') ?? 0)
-  const [first, last] = [Math.min(...places), Math.max(...places)]
-  if (places.length === 0) return t('save.none', { what })
-  if (first === 1 && last === whole) return t('save.all', { what, whole })
+/** Describes the visible range of a list, using the ARIA position of each line. */
+function formatVisibleRange(element: HTMLElement, what: 'step' | 'span' | 'line'): string {
+  const visibleLines = linesInSight(element)
+  const positions = visibleLines.map((line) => Number(line.getAttribute('aria-posinset')))
+  const total = Number(visibleLines[0]?.getAttribute('aria-setsize') ?? 0)
+  const [first, last] = [Math.min(...positions), Math.max(...positions)]
+  if (positions.length === 0) return t('save.none', { what })
+  if (first === 1 && last === total) return t('save.all', { what, whole: total })
   return t('save.someOf', {
     what,
     first: formatCount(first),
     last: formatCount(last),
-    all: formatCount(whole),
+    all: formatCount(total),
   })
 }

@@ -3,14 +3,14 @@ import { colourOf, laneColour, serviceColour } from './colours.ts'
 
 const services = ['order', 'stock', 'email']
 
-test('colours: a service has its place in the lab as colour, in every replica', () => {
+test("colors every replica by its service's position in the lab", () => {
   expect(colourOf(services, 'stock')).toBe('var(--s2)')
   expect(laneColour(services, { name: 'stock#2', service: 'stock', kind: 'service' })).toBe(
     'var(--s2)',
   )
 })
 
-test('colours: loads, the broker and strangers are grey', () => {
+test('uses gray for loads, the broker, and unknown services', () => {
   expect(laneColour(services, { name: 'shop', service: 'shop', kind: 'load' })).toBe('var(--s0)')
   expect(laneColour(services, { name: 'broker', service: 'broker', kind: 'broker' })).toBe(
     'var(--s0)',
@@ -18,7 +18,7 @@ test('colours: loads, the broker and strangers are grey', () => {
   expect(colourOf(services, 'nobody')).toBe('var(--s0)')
 })
 
-test('colours: the ninth service begins again', () => {
+test('reuses the first color for the ninth service', () => {
   expect(serviceColour(7)).toBe('var(--s8)')
   expect(serviceColour(8)).toBe('var(--s1)')
 })

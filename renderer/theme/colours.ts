@@ -1,20 +1,22 @@
-/** A service keeps its colour in every pane: its place in the lab decides it, once. */
+/** A service has the same color in every pane, determined by its position in the lab. */
 import type { Lane } from '../../app/trace/format.ts'
 
-/** Colours there are for services; a ninth service begins again with the first. */
+/** The size of the service palette. A ninth service reuses the first color. */
 export const serviceColours = 8
 
-/** CSS colour of the service at a place in the lab's order, from 0; -1 for nobody's. */
+/** Returns the CSS color for a zero-based service index, or gray for -1. */
 export function serviceColour(index: number): string {
   return index < 0 ? 'var(--s0)' : `var(--s${(index % serviceColours) + 1})`
 }
 
-/** CSS colour of a service by name; grey for a load, the broker, or a name the lab lacks. */
+/** Returns a service's CSS color by name. Loads, the broker, and unknown names are gray. */
 export function colourOf(services: readonly string[], name: string): string {
   return serviceColour(services.indexOf(name))
 }
 
-/** CSS colour of a lane: an instance has its service's, loads and the broker are grey. */
+/**
+ * Returns a lane's CSS color. An instance uses its service's color; loads and the broker are gray.
+ */
 export function laneColour(services: readonly string[], lane: Lane): string {
   return lane.kind === 'service' ? colourOf(services, lane.service) : serviceColour(-1)
 }

@@ -1,42 +1,47 @@
-/** Dark, light, or as the system says: an attribute on the root, and a word to who draws itself. */
+/**
+ * Applies the dark, light, or system theme as an attribute of the root element, and notifies
+ * components that draw their own colors.
+ */
 import { createNanoEvents } from 'nanoevents'
 import type { Theme } from '../store/preferences.ts'
 
 const events = createNanoEvents<{ change: () => void }>()
 
-/** Sets the colours and the density of the window. */
+/** Sets the color scheme and the display density. */
 export function applyScheme(theme: Theme, density: 'normal' | 'compact'): void {
   const { dataset } = document.documentElement
   if (dataset.scheme === theme && dataset.density === density) return
   dataset.scheme = theme
   dataset.density = density
-  announce()
+  emitChange()
 }
 
-/** True when the window is dark now. */
 export function isDark(): boolean {
   const { scheme } = document.documentElement.dataset
   if (scheme === 'dark' || scheme === 'light') return scheme === 'dark'
   return matchMedia('(prefers-color-scheme: dark)').matches
 }
 
-/** Calls `listener` when colours change, also by the system, until the answer is called. */
+/**
+ * Calls `listener` when the color scheme changes, including system changes. Returns a function that
+ * unsubscribes.
+ */
 export function onScheme(listener: () => void): () => void {
   if (events.events.change === undefined) {
-    matchMedia('(prefers-color-scheme: dark)').addEventListener('change', announce)
+    matchMedia('(prefers-color-scheme: dark)').addEventListener('change', emitChange)
   }
   return events.on('change', listener)
 }
 
-function announce(): void {
+function emitChange(): void {
   events.emit('change')
 }
 
-/** A token's colour now, as `#rrggbb`: for what can't read CSS variables. */
+/** Resolves a color token to `#rrggbb`, for code that cannot use CSS variables. */
 export function tokenHex(token: string): string {
   const probe = document.createElement('i')
   probe.style.color = `var(--${token})`
-  // Where colours are forced it would tell the system's.
+  // In forced-colors mode, the probe would otherwise report the system color.
   probe.style.setProperty('forced-color-adjust', 'none')
   document.body.append(probe)
   const numbers = getComputedStyle(probe).color.match(/[\d.]+/g) ?? ['0', '0', '0']

@@ -5,16 +5,16 @@ import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
 import { besideRuns } from '../run-history/background-runs.ts'
 
-const isGoing = ({ phase }: RunState) => phase === 'starting' || phase === 'running'
+const isInProgress = ({ phase }: RunState) => phase === 'starting' || phase === 'running'
 
-/** In a pane that is empty yet: how to fill it, or that this is under way. */
+/** Tells the user how to fill an empty pane, or that a run is in progress. */
 export function PressRun() {
-  const isOn = useRun(isGoing)
-  const isBeside = useStore(besideRuns.store, isGoing)
-  if (isBeside) return <p>{t('instrument.theRunOfThis')}</p>
+  const isRunning = useRun(isInProgress)
+  const isBackgroundRunActive = useStore(besideRuns.store, isInProgress)
+  if (isBackgroundRunActive) return <p>{t('instrument.theRunOfThis')}</p>
   return (
     <p>
-      {isOn
+      {isRunning
         ? t('instrument.itComesWithThe')
         : t('instrument.pressRun', { keys: formatShortcut('run') ?? '' })}
     </p>

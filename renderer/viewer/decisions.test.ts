@@ -10,7 +10,7 @@ import { apart } from './timeline/dimensions.ts'
 import { smoothed, stripPath } from './timeline/strips.ts'
 import { ticksFor } from './timeline/ticks.ts'
 
-test('columns: five lanes as in the target; many lanes move together, then overflow', () => {
+test('spaces five lanes comfortably, and narrows many lanes until they overflow', () => {
   const five = columnsFor(866, 5)
   expect(five.pitch).toBeGreaterThanOrEqual(104)
   expect(866 - five.words).toBeGreaterThan(180)
@@ -21,21 +21,21 @@ test('columns: five lanes as in the target; many lanes move together, then overf
   expect(lifelineAt(five, 1) - lifelineAt(five, 0)).toBeCloseTo(five.pitch, 0)
 })
 
-test('columns: the cursor stands at 42 %, except at both ends', () => {
+test('keeps the cursor 42% down the list except at either end', () => {
   expect(firstFor(0, 10, 100)).toBe(0)
   expect(firstFor(50, 10, 100)).toBe(46)
   expect(firstFor(99, 10, 100)).toBe(90)
   expect(firstFor(2, 10, 3)).toBe(0)
 })
 
-test('tables: an instant is shown without the one zone there is; nothing else is touched', () => {
+test('removes the UTC offset from timestamp cells and leaves other cells unchanged', () => {
   expect(shownCell('2026-01-01 00:00:00.505454+00')).toBe('2026-01-01 00:00:00.505454')
   for (const cell of ['2026-01-01 00:00:00+02', '1+00', 'at 2026-01-01 00:00:00+00', '']) {
     expect(shownCell(cell)).toBe(cell)
   }
 })
 
-test('columns: words are cut where the next lifeline stands', () => {
+test('truncates labels at the next lifeline', () => {
   expect(fitted('placeOrder', 80)).toBe('placeOrder')
   expect(fitted('placeOrder', 40)).toBe('place…')
   expect([headOf('server#2', 104), headOf('server#2', 60), headOf('balancer', 60)]).toEqual([
@@ -45,7 +45,7 @@ test('columns: words are cut where the next lifeline stands', () => {
   ])
 })
 
-test('ticks: round times, as close as can be read, none in what is folded', () => {
+test('places round ticks at a readable spacing and none in collapsed time', () => {
   const even = timeMapOf(() => true, 1_000, 4_200_000)
   const labels = (map: typeof even, width: number) =>
     ticksFor(map, width)
@@ -60,18 +60,18 @@ test('ticks: round times, as close as can be read, none in what is folded', () =
   }
 })
 
-test('strips: one path; a single event shows beside a burst', () => {
+test('draws an activity strip as one path in which a single event is visible next to a burst', () => {
   const counts = new Float64Array([0, 1, 0, 100])
   expect(stripPath(counts, 10, 40, 20, 10)).toBe('M10 20H20.0V19.0H30.0V20.0H40.0V12.0H50.0V20Z')
   expect(stripPath(new Float64Array(3), 0, 30, 20, 6)).toBe('M0 20H30.0V20Z')
   expect([...smoothed(new Float64Array([0, 4, 0, 0]))]).toEqual([1, 2, 1, 0])
 })
 
-test('bar: marks that would hide each other stand side by side', () => {
+test('spreads out timeline markers that would overlap', () => {
   expect(apart([100, 101, 300], [100])).toEqual([109, 119, 300])
 })
 
-test('table window: rows around what changed, with what they were', () => {
+test('shows the table rows around a change with their previous values', () => {
   const rows = Array.from({ length: 20 }, (_, i) => [`o-${i}`, '0'])
   const shape = { service: 'order', table: 'orders', columns: ['id', 'n'], key: [0], rows }
   const change = { event: 5, service: 'order', table: 'orders' }
@@ -117,7 +117,7 @@ const series = (name: string, kind: MetricSeries['kind'], values: number[]): Met
   })),
 })
 
-test('charts: rates, what callers saw, queues, and every metric of the lab', () => {
+test('builds charts for rates, client latency, queues, and every lab metric', () => {
   const charts = chartsOf(
     [
       series('shop.placeOrder', 'latency', [1, 2]),
@@ -149,20 +149,20 @@ test('charts: rates, what callers saw, queues, and every metric of the lab', () 
   expect(latency!.lines.map(({ label }) => label)).toEqual(['P50', 'P95', 'P99'])
 })
 
-test('charts: a line of the run that is compared with lies beside the one of its name', () => {
-  const own = chartsOf(
+test("overlays a compared run's line on the line with the same label", () => {
+  const current = chartsOf(
     [series('order.depth', 'gauge', [1, 2]), series('a.b', 'gauge', [3])],
     [],
     [],
   )
   const other = chartsOf([series('order.depth', 'gauge', [5, 6])], [], [])
-  const [depth, alone] = withOther(own, other)
+  const [depth, alone] = withOther(current, other)
   expect(depth!.lines[0]!.other!.map(({ value }) => value)).toEqual([5, 6])
   expect(depth!.lines[0]!.points.map(({ value }) => value)).toEqual([1, 2])
-  expect(alone).toEqual(own[1])
+  expect(alone).toEqual(current[1])
 })
 
-test('charts: what the lab’s own chart shows of a latency is not shown twice', () => {
+test('omits a latency chart that a lab-defined chart already covers', () => {
   const buy = series('shop.buy', 'latency', [1, 2])
   const titles = (unit: string) =>
     chartsOf([buy], [{ title: 'Buying', unit, series: ['shop.buy'] }], []).map(({ title }) => title)
@@ -170,14 +170,14 @@ test('charts: what the lab’s own chart shows of a latency is not shown twice',
   expect(titles('1/s')).toEqual(['Buying', 'Throughput', 'Latency of shop.buy'])
 })
 
-test('charts: where nothing was measured there is no point, and not one at 0', () => {
+test('omits unmeasured points instead of drawing them at 0', () => {
   const latency = series('shop.buy', 'latency', [3, 0, 5])
   const points = latency.points.map((point, i) => (i === 1 ? { atMs: 200, value: 0 } : point))
   const [, chart] = chartsOf([{ ...latency, points }], [], [])
   expect(chart!.lines[0]!.points.map(({ value }) => value)).toEqual([3, 5])
 })
 
-test('charts: 500 points at most, and no peak is lost', () => {
+test('downsamples to 500 points without losing peaks', () => {
   const values = Array.from({ length: 5_003 }, (_, i) => (i === 1_234 ? 99 : 1))
   const [chart] = chartsOf([series('order.depth', 'gauge', values)], [], [])
   const points = chart!.lines[0]!.points
@@ -185,7 +185,7 @@ test('charts: 500 points at most, and no peak is lost', () => {
   expect(points.filter(({ value }) => value === 99)).toHaveLength(1)
 })
 
-test('charts: more lines than can be told apart are left out, and said to be', () => {
+test('omits and counts lines beyond the maximum', () => {
   const many = Array.from({ length: 11 }, (_, i) => series(`s#${i}.inProgress`, 'gauge', [i]))
   const [chart] = chartsOf(many, [], [])
   expect([chart!.lines.length, chart!.left]).toEqual([8, 3])

@@ -1,9 +1,9 @@
-/** Boxes of the page as SVG: their ground, hatching, borders, and the shadows used as marks. */
+/** Converts CSS boxes to SVG, including backgrounds, hatching, borders, and inset shadows. */
 import { colourFrom, painted } from './colour.ts'
 import { element } from './markup.ts'
 import type { SvgDocument } from './svg-document.ts'
 
-/** A rectangle on the sheet, px. */
+/** A rectangle in the SVG document, in pixels. */
 export interface Box {
   readonly x: number
   readonly y: number
@@ -11,9 +11,9 @@ export interface Box {
   readonly height: number
 }
 
-/** Draws a box as its style says; `scale` is that of the page there. */
+/** Draws a box with its computed style. `scale` is the accumulated CSS transform scale. */
 export function drawBox(
-  sheet: SvgDocument,
+  doc: SvgDocument,
   box: Box,
   style: CSSStyleDeclaration,
   scale: number,
@@ -22,24 +22,24 @@ export function drawBox(
   const radius = Math.min(length(style.borderTopLeftRadius) * scale, box.width / 2, box.height / 2)
   const shape = { ...box, ...(radius > 0 ? { rx: radius } : {}) }
   if (colourFrom(style.backgroundColor).opacity > 0) {
-    sheet.body.push(element('rect', { ...shape, ...painted('fill', style.backgroundColor) }))
+    doc.body.push(element('rect', { ...shape, ...painted('fill', style.backgroundColor) }))
   }
-  const hatching = hatchingOf(sheet, style.backgroundImage, box, scale)
-  if (hatching !== '') sheet.body.push(element('rect', { ...shape, fill: hatching }))
-  drawMarks(sheet, box, style.boxShadow, scale)
-  drawBorder(sheet, box, radius, style, scale)
+  const hatching = createHatchPattern(doc, style.backgroundImage, box, scale)
+  if (hatching !== '') doc.body.push(element('rect', { ...shape, fill: hatching }))
+  drawInsetShadow(doc, box, style.boxShadow, scale)
+  drawBorder(doc, box, radius, style, scale)
   const outline = length(style.outlineWidth) * scale
   if (outline > 0 && style.outlineStyle === 'dashed') {
     const inset = -length(style.outlineOffset) * scale - outline / 2
-    const line = stroke(style.outlineColor, outline, 'dashed')
-    sheet.body.push(element('rect', { ...shrunk(box, inset), fill: 'none', ...line }))
+    const line = getStrokeAttributes(style.outlineColor, outline, 'dashed')
+    doc.body.push(element('rect', { ...insetBox(box, inset), fill: 'none', ...line }))
   }
 }
 
 const sides = ['Top', 'Right', 'Bottom', 'Left'] as const
 
 function drawBorder(
-  sheet: SvgDocument,
+  doc: SvgDocument,
   box: Box,
   radius: number,
   style: CSSStyleDeclaration,
@@ -50,27 +50,29 @@ function drawBorder(
     kind: style[`border${side}Style`],
     colour: style[`border${side}Color`],
   }))
-  const isSeen = ({ width, kind, colour }: (typeof borders)[number]) =>
+  const isVisible = ({ width, kind, colour }: (typeof borders)[number]) =>
     width > 0 && kind !== 'none' && kind !== 'hidden' && colourFrom(colour).opacity > 0
   const [first] = borders
   const { width, kind, colour } = first!
-  const alike = borders.every((it) => {
-    return it.width === width && it.kind === kind && it.colour === colour
+  const isUniform = borders.every((other) => {
+    return other.width === width && other.kind === kind && other.colour === colour
   })
-  if (alike) {
-    if (!isSeen(first!)) return
-    const shape = { ...shrunk(box, width / 2), rx: Math.max(0, radius - width / 2) || undefined }
-    sheet.body.push(element('rect', { ...shape, fill: 'none', ...stroke(colour, width, kind) }))
+  if (isUniform) {
+    if (!isVisible(first!)) return
+    const shape = { ...insetBox(box, width / 2), rx: Math.max(0, radius - width / 2) || undefined }
+    doc.body.push(
+      element('rect', { ...shape, fill: 'none', ...getStrokeAttributes(colour, width, kind) }),
+    )
     return
   }
   for (const [i, border] of borders.entries()) {
-    if (!isSeen(border)) continue
-    const line = stroke(border.colour, border.width, border.kind)
-    sheet.body.push(element('line', { ...edgeOf(box, i, border.width / 2), ...line }))
+    if (!isVisible(border)) continue
+    const line = getStrokeAttributes(border.colour, border.width, border.kind)
+    doc.body.push(element('line', { ...getEdgeLine(box, i, border.width / 2), ...line }))
   }
 }
 
-function edgeOf({ x, y, width, height }: Box, side: number, inset: number) {
+function getEdgeLine({ x, y, width, height }: Box, side: number, inset: number) {
   const [right, bottom] = [x + width, y + height]
   if (side === 0) return { x1: x, x2: right, y1: y + inset, y2: y + inset }
   if (side === 1) return { x1: right - inset, x2: right - inset, y1: y, y2: bottom }
@@ -78,50 +80,55 @@ function edgeOf({ x, y, width, height }: Box, side: number, inset: number) {
   return { x1: x + inset, x2: x + inset, y1: y, y2: bottom }
 }
 
-function stroke(colour: string, width: number, kind: string) {
+function getStrokeAttributes(colour: string, width: number, kind: string) {
   const dashes = { dashed: `${3 * width} ${2 * width}`, dotted: `${width} ${width}` }[kind]
   return { ...painted('stroke', colour), 'stroke-width': width, 'stroke-dasharray': dashes }
 }
 
-function shrunk({ x, y, width, height }: Box, by: number): Box {
+function insetBox({ x, y, width, height }: Box, amount: number): Box {
   return {
-    x: x + by,
-    y: y + by,
-    width: Math.max(0, width - 2 * by),
-    height: Math.max(0, height - 2 * by),
+    x: x + amount,
+    y: y + amount,
+    width: Math.max(0, width - 2 * amount),
+    height: Math.max(0, height - 2 * amount),
   }
 }
 
-/** Inset shadows to one side are marks at an edge: the cursor's row, a failed span. */
-function drawMarks(sheet: SvgDocument, box: Box, shadow: string, scale: number): void {
-  const found = /^(\w+\([^)]*\)|#\w+|\w+) (-?[\d.]+)px 0px 0px 0px inset$/.exec(shadow)
-  if (found === null) return
-  const across = Number(found[2]) * scale
-  const width = Math.min(Math.abs(across), box.width)
-  const x = across > 0 ? box.x : box.x + box.width - width
-  sheet.body.push(element('rect', { ...box, x, width, ...painted('fill', found[1]!) }))
+/**
+ * Draws a one-sided inset shadow as an edge marker, as used for the cursor's row or a failed span.
+ */
+function drawInsetShadow(doc: SvgDocument, box: Box, shadow: string, scale: number): void {
+  const match = /^(\w+\([^)]*\)|#\w+|\w+) (-?[\d.]+)px 0px 0px 0px inset$/.exec(shadow)
+  if (match === null) return
+  const offsetX = Number(match[2]) * scale
+  const width = Math.min(Math.abs(offsetX), box.width)
+  const x = offsetX > 0 ? box.x : box.x + box.width - width
+  doc.body.push(element('rect', { ...box, x, width, ...painted('fill', match[1]!) }))
 }
 
-/** `repeating-linear-gradient(angle, colour 0px a px, transparent a px b px)` as a pattern. */
-function hatchingOf(sheet: SvgDocument, image: string, box: Box, scale: number): string {
+/**
+ * Converts `repeating-linear-gradient(angle, color 0px a px, transparent a px b px)` to an SVG
+ * pattern.
+ */
+function createHatchPattern(doc: SvgDocument, image: string, box: Box, scale: number): string {
   if (!image.startsWith('repeating-linear-gradient(')) return ''
   const angle = Number(/([\d.]+)deg/.exec(image)?.[1] ?? 180)
   const colour = /\(\s*[\d.]+deg, (.+?\)|#\w+) 0px/.exec(image)?.[1]
   const stops = [...image.matchAll(/([\d.]+)px/g)].map(([, px]) => Number(px) * scale)
   const line = stops.find((stop) => stop > 0)
-  const whole = stops.at(-1)
-  if (colour === undefined || line === undefined || whole === undefined) return ''
-  const id = sheet.id()
-  const stripe = { width: line, height: whole, ...painted('fill', colour) }
-  sheet.definitions.push(
+  const period = stops.at(-1)
+  if (colour === undefined || line === undefined || period === undefined) return ''
+  const id = doc.id()
+  const stripe = { width: line, height: period, ...painted('fill', colour) }
+  doc.definitions.push(
     element(
       'pattern',
       {
         id,
-        width: whole,
-        height: whole,
+        width: period,
+        height: period,
         patternUnits: 'userSpaceOnUse',
-        // From an edge of the box, so that the first stripe is whole.
+        // The pattern starts at the box's edge so that the first stripe is complete.
         patternTransform: `translate(${box.x} ${box.y}) rotate(${angle - 90})`,
       },
       element('rect', stripe),
@@ -130,7 +137,7 @@ function hatchingOf(sheet: SvgDocument, image: string, box: Box, scale: number):
   return `url(#${id})`
 }
 
-/** A computed length in px; 0 for what is none. */
+/** Parses a computed CSS length in pixels. Returns 0 for a non-numeric value. */
 export function length(css: string): number {
   const value = Number.parseFloat(css)
   return Number.isFinite(value) ? value : 0

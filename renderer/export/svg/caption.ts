@@ -1,39 +1,47 @@
-/** What stands below a picture: which run it is of, so that it can be made again. */
+/**
+ * Builds the caption of an exported image, which identifies the run so that it can be reproduced.
+ */
 import type { RunState } from '../../current-run/run-state.ts'
 import { t } from '../../i18n/translate.ts'
 
-/** A caption. */
 export interface Caption {
-  /** What is seen: `Sequence, steps 12–40 of 312`. */
+  /** Describes the content, such as `Sequence, steps 12–40 of 312`. */
   readonly title: string
-  /** Which run: lab, variant, scenario, seed, fingerprint, and how its numbers came about. */
+  /**
+   * The lab, variant, scenario, seed, and fingerprint, and whether the run was simulated or
+   * measured.
+   */
   readonly run: string
-  /** All of it in full, for those who cannot see the picture. */
+  /** The full description, for screen readers. */
   readonly description: string
 }
 
-const nothing = { lab: '', variant: '', scenario: '', seed: 0 }
+const emptyRun = { lab: '', variant: '', scenario: '', seed: 0 }
 
-/** The caption of a run's picture. */
 export function captionOf(title: string, { spec, result }: RunState): Caption {
-  const { lab, variant, scenario, seed } = result ?? spec ?? nothing
+  const { lab, variant, scenario, seed } = result ?? spec ?? emptyRun
   const measured = result?.host === 'threads'
-  const how = measured ? t('picture.measuredOnThisMachine') : t('picture.simulated')
-  // Neither a measured run nor one that broke off has a fingerprint.
-  const print = result?.fingerprint ?? ''
-  const prints = print === '' ? [] : [t('picture.fingerprint', { print: print.slice(0, 16) })]
+  const hostLabel = measured ? t('picture.measuredOnThisMachine') : t('picture.simulated')
+  // Measured runs and aborted runs have no fingerprint.
+  const fingerprint = result?.fingerprint ?? ''
+  const fingerprintParts =
+    fingerprint === '' ? [] : [t('picture.fingerprint', { print: fingerprint.slice(0, 16) })]
   const knobs = Object.entries(result?.knobs ?? {}).map(([id, value]) => `${id} ${value}`)
-  const words = [lab, variant, scenario, t('picture.seed', { seed })]
-  const full = [
+  const summaryParts = [lab, variant, scenario, t('picture.seed', { seed })]
+  const descriptionParts = [
     t('picture.labVariantScenarioSeed', { lab, variant, scenario, seed }),
     ...(knobs.length > 0 ? [t('picture.knobs', { knobs: knobs.join(', ') })] : []),
     ...(result === null ? [t('picture.theRunHasNot')] : []),
-    ...(print === '' ? [] : [t('picture.fingerprint', { print })]),
-    how,
+    ...(fingerprint === '' ? [] : [t('picture.fingerprint', { print: fingerprint })]),
+    hostLabel,
   ]
   return {
     title,
-    run: [...words, ...(result === null ? [t('picture.notFinished')] : prints), how].join(' · '),
-    description: t('picture.madeWithOrrery', { title, run: full.join('; ') }),
+    run: [
+      ...summaryParts,
+      ...(result === null ? [t('picture.notFinished')] : fingerprintParts),
+      hostLabel,
+    ].join(' · '),
+    description: t('picture.madeWithOrrery', { title, run: descriptionParts.join('; ') }),
   }
 }

@@ -1,30 +1,30 @@
-/** CSS colours as SVG's readers know them all: `#rrggbb` and an opacity. */
+/** Converts CSS colors to `#rrggbb` plus an opacity, which every SVG viewer supports. */
 
-/** A colour; `opacity` from 0 to 1. */
+/** `opacity` ranges from 0 to 1. */
 export interface Colour {
   readonly hex: string
   readonly opacity: number
 }
 
-const known = new Map<string, Colour>()
-let pen: CanvasRenderingContext2D | null = null
+const cache = new Map<string, Colour>()
+let sharedContext: CanvasRenderingContext2D | null = null
 
-/** What a colour comes to, also one written as `oklab(…)` or mixed: a canvas paints it. */
+/** Resolves any CSS color, including `oklab(…)` and mixes, by painting it on a canvas. */
 export function colourFrom(css: string): Colour {
-  const found = known.get(css)
-  if (found !== undefined) return found
-  pen ??= newPen()
-  pen.clearRect(0, 0, 1, 1)
-  pen.fillStyle = css
-  pen.fillRect(0, 0, 1, 1)
-  const [red = 0, green = 0, blue = 0, alpha = 0] = pen.getImageData(0, 0, 1, 1).data
+  const cached = cache.get(css)
+  if (cached !== undefined) return cached
+  sharedContext ??= createContext()
+  sharedContext.clearRect(0, 0, 1, 1)
+  sharedContext.fillStyle = css
+  sharedContext.fillRect(0, 0, 1, 1)
+  const [red = 0, green = 0, blue = 0, alpha = 0] = sharedContext.getImageData(0, 0, 1, 1).data
   const hex = [red, green, blue].map((part) => part.toString(16).padStart(2, '0')).join('')
   const colour = { hex: `#${hex}`, opacity: Math.round((alpha / 255) * 1_000) / 1_000 }
-  known.set(css, colour)
+  cache.set(css, colour)
   return colour
 }
 
-function newPen(): CanvasRenderingContext2D {
+function createContext(): CanvasRenderingContext2D {
   const canvas = document.createElement('canvas')
   canvas.width = 1
   canvas.height = 1
@@ -33,7 +33,9 @@ function newPen(): CanvasRenderingContext2D {
   return context
 }
 
-/** Attributes that paint with it; nothing for what cannot be seen. */
+/**
+ * Returns the SVG fill or stroke attributes for a CSS color. A transparent color becomes `none`.
+ */
 export function painted(name: 'fill' | 'stroke', css: string): Record<string, string | number> {
   const { hex, opacity } = colourFrom(css)
   if (opacity === 0) return { [name]: 'none' }

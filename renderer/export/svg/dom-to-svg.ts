@@ -1,114 +1,120 @@
-/** Whatever of the page is seen, as SVG: boxes, words and drawings, in the order of painting. */
+/** Converts the visible boxes, text, and inline SVG of the DOM to SVG, in paint order. */
 import { drawBox, length } from './boxes.ts'
 import { clipTo, drawDrawing } from './inline-svg.ts'
 import { element, opening } from './markup.ts'
 import type { SvgDocument } from './svg-document.ts'
 import { drawText } from './text.ts'
 
-/** What an element hands to those within it. */
+/** The values that an element passes to its descendants. */
 interface Inherited {
   readonly scale: number
   readonly cutAt: number
   readonly decoration: string
 }
 
-const none: Inherited = { scale: 1, cutAt: Number.POSITIVE_INFINITY, decoration: '' }
+const rootInherited: Inherited = { scale: 1, cutAt: Number.POSITIVE_INFINITY, decoration: '' }
 
 /**
- * Draws an element and all within it that is seen. Controls say `data-picture="none"` of themselves
- * and stay out; an element drawn by itself is drawn to its full length though it scrolls.
+ * Draws an element and its visible descendants, except those marked `data-picture="none"`. A
+ * scrollable root is drawn at its full length.
  */
-export function drawPage(sheet: SvgDocument, root: HTMLElement): void {
-  drawElement(sheet, root, none, true)
+export function drawPage(doc: SvgDocument, root: HTMLElement): void {
+  drawElement(doc, root, rootInherited, true)
 }
 
 function drawElement(
-  sheet: SvgDocument,
-  drawn: Element,
+  doc: SvgDocument,
+  source: Element,
   inherited: Inherited,
   isRoot = false,
 ): void {
-  if (drawn instanceof SVGSVGElement) {
-    if (isSeen(drawn, getComputedStyle(drawn))) drawDrawing(sheet, drawn)
+  if (source instanceof SVGSVGElement) {
+    if (isVisible(source, getComputedStyle(source))) drawDrawing(doc, source)
     return
   }
-  if (!(drawn instanceof HTMLElement) || drawn.dataset.picture === 'none') return
-  const style = getComputedStyle(drawn)
-  if (!isSeen(drawn, style)) return
-  const own = inheritedBy(drawn, style, inherited)
+  if (!(source instanceof HTMLElement) || source.dataset.picture === 'none') return
+  const style = getComputedStyle(source)
+  if (!isVisible(source, style)) return
+  const current = computeInherited(source, style, inherited)
   const opacity = Number(style.opacity)
-  const clip = !isRoot && clips(drawn, style) ? clipTo(sheet, drawn) : ''
-  if (opacity < 1) sheet.body.push(opening('g', { opacity }))
-  // A root that scrolls has its ground below all that it holds.
-  if (!isRoot) drawBox(sheet, boxOf(sheet, drawn), style, own.scale)
-  if (clip !== '') sheet.body.push(opening('g', { 'clip-path': clip }))
-  drawPseudo(sheet, drawn, own.scale)
-  for (const child of inOrder(drawn)) {
-    if (child instanceof Text) drawText(sheet, child, { style, ...own })
-    else if (child instanceof Element) drawElement(sheet, child, own)
+  const clip = !isRoot && clipsContent(source, style) ? clipTo(doc, source) : ''
+  if (opacity < 1) doc.body.push(opening('g', { opacity }))
+  // The root's box is skipped because its background must extend under all of its scrolled content.
+  if (!isRoot) drawBox(doc, getBox(doc, source), style, current.scale)
+  if (clip !== '') doc.body.push(opening('g', { 'clip-path': clip }))
+  drawPseudo(doc, source, current.scale)
+  for (const child of getChildrenInPaintOrder(source)) {
+    if (child instanceof Text) drawText(doc, child, { style, ...current })
+    else if (child instanceof Element) drawElement(doc, child, current)
   }
-  if (clip !== '') sheet.body.push('</g>')
-  if (opacity < 1) sheet.body.push('</g>')
+  if (clip !== '') doc.body.push('</g>')
+  if (opacity < 1) doc.body.push('</g>')
 }
 
-function isSeen(drawn: Element, style: CSSStyleDeclaration): boolean {
+function isVisible(source: Element, style: CSSStyleDeclaration): boolean {
   if (style.display === 'none' || style.visibility === 'hidden' || style.opacity === '0')
     return false
-  // What is there for screen readers only.
+  // This clip marks text that is only for screen readers.
   if (style.clipPath.startsWith('inset(50%')) return false
-  return drawn.localName !== 'script' && drawn.localName !== 'style'
+  return source.localName !== 'script' && source.localName !== 'style'
 }
 
-function boxOf(sheet: SvgDocument, drawn: Element) {
-  const { left, top, width, height } = drawn.getBoundingClientRect()
-  return { x: left - sheet.left, y: top - sheet.top, width, height }
+function getBox(doc: SvgDocument, source: Element) {
+  const { left, top, width, height } = source.getBoundingClientRect()
+  return { x: left - doc.left, y: top - doc.top, width, height }
 }
 
-function inheritedBy(drawn: HTMLElement, style: CSSStyleDeclaration, above: Inherited): Inherited {
-  let { scale, cutAt, decoration } = above
+function computeInherited(
+  source: HTMLElement,
+  style: CSSStyleDeclaration,
+  parent: Inherited,
+): Inherited {
+  let { scale, cutAt, decoration } = parent
   if (style.transform !== 'none') scale *= new DOMMatrix(style.transform).a
   if (style.textOverflow === 'ellipsis' && style.overflowX !== 'visible') {
-    const { right } = drawn.getBoundingClientRect()
+    const { right } = source.getBoundingClientRect()
     const edge = length(style.paddingRight) + length(style.borderRightWidth)
     cutAt = Math.min(cutAt, right - edge * scale)
   }
   const line = style.textDecorationLine
-  if (line !== 'none' && drawn.localName !== 'a') decoration = line
+  if (line !== 'none' && source.localName !== 'a') decoration = line
   return { scale, cutAt, decoration }
 }
 
-/** Something within it would be seen beyond its edges. */
-function clips(drawn: HTMLElement, style: CSSStyleDeclaration): boolean {
+/** Returns whether the element clips overflowing content. */
+function clipsContent(source: HTMLElement, style: CSSStyleDeclaration): boolean {
   if (style.overflowX === 'visible' && style.overflowY === 'visible') return false
   if (style.textOverflow === 'ellipsis') return false
-  const { scrollWidth, clientWidth, scrollHeight, clientHeight } = drawn
+  const { scrollWidth, clientWidth, scrollHeight, clientHeight } = source
   return scrollWidth > clientWidth || scrollHeight > clientHeight
 }
 
-/** Children as they are painted: those below the rest first, those above it last. */
-function inOrder(drawn: HTMLElement): Node[] {
+/** Returns the children in paint order, by ascending z-index. */
+function getChildrenInPaintOrder(source: HTMLElement): Node[] {
   const level = (node: Node) => {
     if (!(node instanceof Element)) return 0
     return Number.parseInt(getComputedStyle(node).zIndex, 10) || 0
   }
-  const children = [...drawn.childNodes].map((node) => ({ node, level: level(node) }))
+  const children = [...source.childNodes].map((node) => ({ node, level: level(node) }))
   return children.sort((a, b) => a.level - b.level).map(({ node }) => node)
 }
 
-/** A line that a style sheet puts into a positioned element. */
-function drawPseudo(sheet: SvgDocument, drawn: HTMLElement, scale: number): void {
-  const style = getComputedStyle(drawn, '::before')
+/**
+ * Draws an absolutely positioned `::before` pseudo-element, which the style sheets use for lines.
+ */
+function drawPseudo(doc: SvgDocument, source: HTMLElement, scale: number): void {
+  const style = getComputedStyle(source, '::before')
   if (style.content === 'none' || style.content === 'normal') return
   if (style.position !== 'absolute') return
-  const { left, top } = drawn.getBoundingClientRect()
-  const x = left - sheet.left + length(style.left) * scale
-  const y = top - sheet.top + length(style.top) * scale
+  const { left, top } = source.getBoundingClientRect()
+  const x = left - doc.left + length(style.left) * scale
+  const y = top - doc.top + length(style.top) * scale
   const height = length(style.height) + length(style.borderTopWidth)
   const box = { x, y, width: length(style.width) * scale, height: Math.max(1, height) * scale }
-  drawBox(sheet, box, style, scale)
+  drawBox(doc, box, style, scale)
 }
 
-/** A ground of one colour; for the whole sheet. */
+/** Returns a solid background rectangle for the whole image. */
 export function ground(width: number, height: number, fill: string): string {
   return element('rect', { width, height, fill })
 }

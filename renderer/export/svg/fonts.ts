@@ -1,27 +1,27 @@
-/** The window's own letters, to be put into a picture that must look the same elsewhere. */
+/** Embeds the app's fonts in an exported image so that it looks the same on other machines. */
 
-interface Face {
+interface FontFaceSource {
   readonly family: string
   readonly weight: string
   readonly style: string
   readonly url: string
 }
 
-const files = new Map<string, Promise<string>>()
+const fontCache = new Map<string, Promise<string>>()
 
 /**
- * Rules that hold the letters asked for: families by name, with ` italic` behind where they lean.
- * What cannot be had is left to the reader's own fonts.
+ * Returns `@font-face` rules that embed the given families. A name ending in ` italic` selects the
+ * italic face. An unavailable font is omitted, so the viewer falls back to its own.
  */
 export async function letterRules(families: Iterable<string>): Promise<string> {
-  const faces = facesOfThePage()
-  const rules = [...families].sort().map(async (wanted) => {
-    const leans = wanted.endsWith(' italic')
-    const family = leans ? wanted.slice(0, -' italic'.length) : wanted
-    const style = leans ? 'italic' : 'normal'
-    const face = faces.find((it) => it.family === family && it.style === style)
+  const faces = listFontFaces()
+  const rules = [...families].sort().map(async (name) => {
+    const isItalic = name.endsWith(' italic')
+    const family = isItalic ? name.slice(0, -' italic'.length) : name
+    const style = isItalic ? 'italic' : 'normal'
+    const face = faces.find((candidate) => candidate.family === family && candidate.style === style)
     if (face === undefined) return ''
-    const data = await fileOf(face.url)
+    const data = await fetchAsBase64(face.url)
     if (data === '') return ''
     const source = `src:url(data:font/woff2;base64,${data}) format("woff2")`
     return `@font-face{font-family:"${family}";font-weight:${face.weight};font-style:${style};${source}}`
@@ -29,8 +29,8 @@ export async function letterRules(families: Iterable<string>): Promise<string> {
   return (await Promise.all(rules)).join('')
 }
 
-function facesOfThePage(): Face[] {
-  const faces: Face[] = []
+function listFontFaces(): FontFaceSource[] {
+  const faces: FontFaceSource[] = []
   for (const sheet of document.styleSheets) {
     for (const rule of sheet.cssRules) {
       if (!(rule instanceof CSSFontFaceRule)) continue
@@ -48,24 +48,24 @@ function facesOfThePage(): Face[] {
   return faces
 }
 
-/** A file of ours as base64; '' if it cannot be had. */
-function fileOf(url: string): Promise<string> {
-  let file = files.get(url)
+/** Fetches a bundled font as base64, or returns '' if that fails. */
+function fetchAsBase64(url: string): Promise<string> {
+  let file = fontCache.get(url)
   if (file === undefined) {
     file = fetch(url)
       .then((response) => (response.ok ? response.arrayBuffer() : new ArrayBuffer(0)))
-      .then((bytes) => base64(new Uint8Array(bytes)))
+      .then((bytes) => toBase64(new Uint8Array(bytes)))
       .catch(() => '')
-    files.set(url, file)
+    fontCache.set(url, file)
   }
   return file
 }
 
-function base64(bytes: Uint8Array): string {
+function toBase64(bytes: Uint8Array): string {
   let binary = ''
-  const most = 8_192
-  for (let at = 0; at < bytes.length; at += most) {
-    binary += String.fromCharCode(...bytes.subarray(at, at + most))
+  const chunkSize = 8_192
+  for (let offset = 0; offset < bytes.length; offset += chunkSize) {
+    binary += String.fromCharCode(...bytes.subarray(offset, offset + chunkSize))
   }
   return btoa(binary)
 }

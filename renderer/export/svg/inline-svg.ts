@@ -1,16 +1,16 @@
-/** Drawings that are SVG already, with what style sheets say of them written into each element. */
+/** Copies inline SVG elements, writing their computed styles as attributes. */
 import { painted } from './colour.ts'
 import { element, escaped, px } from './markup.ts'
 import type { SvgDocument } from './svg-document.ts'
 import { letters } from './text.ts'
 
-/** Attributes that say where something is, as they are written in the page. */
+/** Geometry attributes, which are copied from the original element. */
 const geometry = [
   ...['d', 'x', 'y', 'x1', 'x2', 'y1', 'y2', 'cx', 'cy', 'r', 'rx', 'ry', 'dx', 'dy', 'points'],
   ...['width', 'height', 'pathLength', 'patternUnits', 'patternTransform', 'viewBox', 'offset'],
 ]
-/** Style properties and what they are where nobody says. */
-const usual: readonly (readonly [property: string, value: string])[] = [
+/** Style properties and their default values. */
+const styleDefaults: readonly (readonly [property: string, value: string])[] = [
   ['stroke-linecap', 'butt'],
   ['stroke-linejoin', 'miter'],
   ['stroke-dasharray', 'none'],
@@ -18,43 +18,42 @@ const usual: readonly (readonly [property: string, value: string])[] = [
   ['dominant-baseline', 'auto'],
   ['paint-order', 'normal'],
 ]
-const groups = new Set(['g', 'svg', 'defs', 'a'])
-const texts = new Set(['text', 'tspan'])
-const leftOut = new Set(['script', 'style', 'foreignObject', 'title', 'desc', 'metadata'])
+const groupTags = new Set(['g', 'svg', 'defs', 'a'])
+const textTags = new Set(['text', 'tspan'])
+const skippedTags = new Set(['script', 'style', 'foreignObject', 'title', 'desc', 'metadata'])
 
-/** Draws an `svg` of the page. */
-export function drawDrawing(sheet: SvgDocument, svg: SVGSVGElement): void {
+export function drawDrawing(doc: SvgDocument, svg: SVGSVGElement): void {
   const matrix = svg.getScreenCTM()
   if (matrix === null) return
   const { a, b, c, d, e, f } = matrix
-  const place = [a, b, c, d, e - sheet.left, f - sheet.top].map(px).join(' ')
-  const copier = new Copier(sheet, svg)
-  const inside = copier.children(svg)
-  if (inside === '') return
-  const drawn = element('g', { transform: `matrix(${place})` }, inside)
+  const transform = [a, b, c, d, e - doc.left, f - doc.top].map(px).join(' ')
+  const copier = new SvgCopier(doc, svg)
+  const content = copier.children(svg)
+  if (content === '') return
+  const markup = element('g', { transform: `matrix(${transform})` }, content)
   const opacity = Number(getComputedStyle(svg).opacity)
-  const clip = getComputedStyle(svg).overflow === 'visible' ? '' : clipTo(sheet, svg)
-  const around = { 'clip-path': clip, opacity: opacity === 1 ? undefined : opacity }
-  sheet.body.push(clip === '' && opacity === 1 ? drawn : element('g', around, drawn))
+  const clip = getComputedStyle(svg).overflow === 'visible' ? '' : clipTo(doc, svg)
+  const wrapperAttributes = { 'clip-path': clip, opacity: opacity === 1 ? undefined : opacity }
+  doc.body.push(clip === '' && opacity === 1 ? markup : element('g', wrapperAttributes, markup))
 }
 
-/** A clip to an element's box; for `clip-path`. */
-export function clipTo(sheet: SvgDocument, clipped: Element): string {
+/** Defines a clip path for an element's box, and returns its `clip-path` value. */
+export function clipTo(doc: SvgDocument, clipped: Element): string {
   const { left, top, width, height } = clipped.getBoundingClientRect()
-  const id = sheet.id()
-  const box = { x: left - sheet.left, y: top - sheet.top, width, height }
-  sheet.definitions.push(element('clipPath', { id }, element('rect', box)))
+  const id = doc.id()
+  const box = { x: left - doc.left, y: top - doc.top, width, height }
+  doc.definitions.push(element('clipPath', { id }, element('rect', box)))
   return `url(#${id})`
 }
 
-class Copier {
-  readonly #sheet: SvgDocument
+class SvgCopier {
+  readonly #doc: SvgDocument
   readonly #svg: SVGSVGElement
-  /** Ids of the page → those of the sheet. */
+  /** Maps IDs in the page to IDs in the exported document. */
   readonly #ids = new Map<string, string>()
 
-  constructor(sheet: SvgDocument, svg: SVGSVGElement) {
-    this.#sheet = sheet
+  constructor(doc: SvgDocument, svg: SVGSVGElement) {
+    this.#doc = doc
     this.#svg = svg
   }
 
@@ -62,44 +61,55 @@ class Copier {
     let markup = ''
     for (const child of parent.childNodes) {
       if (child instanceof SVGElement) markup += this.#copy(child)
-      else if (child instanceof Text && texts.has(parent.localName)) markup += escaped(child.data)
+      else if (child instanceof Text && textTags.has(parent.localName))
+        markup += escaped(child.data)
     }
     return markup
   }
 
   #copy(original: SVGElement): string {
     const name = original.localName
-    // What is defined is copied by whoever refers to it.
-    if (leftOut.has(name) || name === 'defs' || name === 'pattern' || name === 'clipPath') return ''
+    // Definitions are copied on demand when an element refers to them.
+    if (skippedTags.has(name) || name === 'defs' || name === 'pattern' || name === 'clipPath')
+      return ''
     const style = getComputedStyle(original)
     if (style.display === 'none' || style.visibility === 'hidden') return ''
-    const inside = this.children(original)
-    const isGroup = groups.has(name)
-    if ((isGroup || texts.has(name)) && inside === '') return ''
+    const content = this.children(original)
+    const isGroup = groupTags.has(name)
+    if ((isGroup || textTags.has(name)) && content === '') return ''
     return element(
       name === 'svg' || name === 'a' ? 'g' : name,
-      { ...this.#place(original, style), ...(isGroup ? {} : this.#paint(original, style)) },
-      inside,
+      {
+        ...this.#getLayoutAttributes(original, style),
+        ...(isGroup ? {} : this.#getPaintAttributes(original, style)),
+      },
+      content,
     )
   }
 
-  #place(original: SVGElement, style: CSSStyleDeclaration): Record<string, string | undefined> {
-    const place: Record<string, string | undefined> = {}
-    if (!groups.has(original.localName)) {
+  #getLayoutAttributes(
+    original: SVGElement,
+    style: CSSStyleDeclaration,
+  ): Record<string, string | undefined> {
+    const layout: Record<string, string | undefined> = {}
+    if (!groupTags.has(original.localName)) {
       for (const name of geometry) {
         const value = original.getAttribute(name)
-        if (value !== null) place[name] = value.endsWith('%') ? inUnits(original, name) : value
+        if (value !== null) layout[name] = value.endsWith('%') ? toUserUnits(original, name) : value
       }
     }
-    if (style.transform !== 'none') place.transform = style.transform
-    if (style.opacity !== '1') place.opacity = style.opacity
-    if (style.clipPath.startsWith('url(')) place['clip-path'] = this.#reference(style.clipPath)
-    return place
+    if (style.transform !== 'none') layout.transform = style.transform
+    if (style.opacity !== '1') layout.opacity = style.opacity
+    if (style.clipPath.startsWith('url(')) layout['clip-path'] = this.#copyReference(style.clipPath)
+    return layout
   }
 
-  #paint(original: SVGElement, style: CSSStyleDeclaration): Record<string, string | number> {
+  #getPaintAttributes(
+    original: SVGElement,
+    style: CSSStyleDeclaration,
+  ): Record<string, string | number> {
     const paint: Record<string, string | number> = {}
-    if (style.fill.startsWith('url(')) paint.fill = this.#reference(style.fill) ?? 'none'
+    if (style.fill.startsWith('url(')) paint.fill = this.#copyReference(style.fill) ?? 'none'
     else if (style.fill === 'none') paint.fill = 'none'
     else Object.assign(paint, painted('fill', style.fill))
     if (style.fillOpacity !== '1') paint['fill-opacity'] = style.fillOpacity
@@ -108,32 +118,33 @@ class Copier {
       paint['stroke-width'] = style.strokeWidth.replace('px', '')
       if (style.strokeOpacity !== '1') paint['stroke-opacity'] = style.strokeOpacity
     }
-    for (const [property, value] of usual) {
-      const own = style.getPropertyValue(property)
-      if (own !== '' && own !== value) paint[property] = own.replaceAll('px', '')
+    for (const [property, value] of styleDefaults) {
+      const newId = style.getPropertyValue(property)
+      if (newId !== '' && newId !== value) paint[property] = newId.replaceAll('px', '')
     }
-    if (texts.has(original.localName)) Object.assign(paint, defined(letters(this.#sheet, style)))
+    if (textTags.has(original.localName))
+      Object.assign(paint, omitUndefined(letters(this.#doc, style)))
     return paint
   }
 
-  /** `url("#id")` of the page as one of the sheet, with what it refers to. */
-  #reference(url: string): string | undefined {
+  /** Copies the definition that a `url("#id")` refers to, and returns a reference to the copy. */
+  #copyReference(url: string): string | undefined {
     const id = /#([^")]+)/.exec(url)?.[1]
     if (id === undefined) return undefined
-    const known = this.#ids.get(id)
-    if (known !== undefined) return `url(#${known})`
+    const existingId = this.#ids.get(id)
+    if (existingId !== undefined) return `url(#${existingId})`
     const original = this.#svg.querySelector(`#${CSS.escape(id)}`) ?? document.getElementById(id)
     if (!(original instanceof SVGElement)) return undefined
-    const own = this.#sheet.id()
-    this.#ids.set(id, own)
-    const place = this.#place(original, getComputedStyle(original))
-    const attributes = { id: own, ...place }
-    this.#sheet.definitions.push(element(original.localName, attributes, this.children(original)))
-    return `url(#${own})`
+    const newId = this.#doc.id()
+    this.#ids.set(id, newId)
+    const layout = this.#getLayoutAttributes(original, getComputedStyle(original))
+    const attributes = { id: newId, ...layout }
+    this.#doc.definitions.push(element(original.localName, attributes, this.children(original)))
+    return `url(#${newId})`
   }
 }
 
-function defined(attributes: Readonly<Record<string, string | number | undefined>>) {
+function omitUndefined(attributes: Readonly<Record<string, string | number | undefined>>) {
   return Object.fromEntries(
     Object.entries(attributes).filter((entry): entry is [string, string | number] => {
       return entry[1] !== undefined
@@ -141,8 +152,8 @@ function defined(attributes: Readonly<Record<string, string | number | undefined
   )
 }
 
-/** A share of the drawing in its own units. */
-function inUnits(original: SVGElement, name: string): string | undefined {
+/** Converts a percentage attribute to user units. */
+function toUserUnits(original: SVGElement, name: string): string | undefined {
   const property = (original as unknown as Record<string, unknown>)[name]
   return property instanceof SVGAnimatedLength ? String(property.baseVal.value) : undefined
 }

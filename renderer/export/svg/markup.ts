@@ -1,12 +1,12 @@
-/** SVG as text: elements, attributes and what may stand in them. */
+/** Serializes SVG elements and attributes. */
 
-/** Attributes by name; what is undefined or '' is left out. */
+/** Attributes whose value is undefined or '' are omitted. */
 export type Attributes = Readonly<Record<string, string | number | undefined>>
 
-/** Characters that no XML document may hold, not even escaped. */
+/** Characters that XML does not allow, even when escaped. */
 const forbidden = /[^\t\n\r\u{20}-\u{d7ff}\u{e000}-\u{fffd}\u{10000}-\u{10ffff}]/gu
 
-/** Text as XML writes it, within an element or an attribute. */
+/** Escapes text for use in an XML element or attribute. */
 export function escaped(text: string): string {
   return text
     .replace(forbidden, '\ufffd')
@@ -16,12 +16,11 @@ export function escaped(text: string): string {
     .replaceAll('"', '&quot;')
 }
 
-/** A number of px with as many digits as one can see. */
+/** Rounds a pixel value to two decimal places. */
 export function px(value: number): number {
   return Math.round(value * 100) / 100
 }
 
-/** The opening tag of an element. */
 export function opening(name: string, attributes: Attributes): string {
   let text = `<${name}`
   for (const [key, value] of Object.entries(attributes)) {
@@ -31,8 +30,8 @@ export function opening(name: string, attributes: Attributes): string {
   return `${text}>`
 }
 
-/** A whole element; `inside` is markup. */
-export function element(name: string, attributes: Attributes, inside = ''): string {
+/** Serializes a complete element. `content` is markup and is not escaped. */
+export function element(name: string, attributes: Attributes, content = ''): string {
   const open = opening(name, attributes)
-  return inside === '' ? `${open.slice(0, -1)}/>` : `${open}${inside}</${name}>`
+  return content === '' ? `${open.slice(0, -1)}/>` : `${open}${content}</${name}>`
 }

@@ -1,4 +1,6 @@
-/** A pane as a picture that stands by itself: one SVG with its letters, colours and caption. */
+/**
+ * Renders a pane as a self-contained SVG image with embedded fonts, resolved colors, and a caption.
+ */
 import type { Caption } from './caption.ts'
 import { colourFrom } from './colour.ts'
 import { drawPage, ground } from './dom-to-svg.ts'
@@ -7,36 +9,36 @@ import { element, escaped } from './markup.ts'
 import { SvgDocument } from './svg-document.ts'
 import { widthOf } from './text.ts'
 
-/** A picture; its true size in px. */
+/** An SVG image and its intrinsic size in pixels. */
 export interface Picture {
   readonly svg: string
   readonly width: number
   readonly height: number
 }
 
-const edgePx = 12
+const marginPx = 12
 const linePx = 16
-const narrowestPx = 240
+const minWidthPx = 240
 
 /**
- * Draws an element as it is now, in the window's colours or, `light`, in those for paper. The page
- * is read at once; only letters are waited for.
+ * Renders an element in the current theme, or in the light theme if `light` is set. The DOM is read
+ * synchronously; only the fonts are awaited.
  */
 export async function pictureOf(
-  pictured: HTMLElement,
+  root: HTMLElement,
   caption: Caption,
   light: boolean,
 ): Promise<Picture> {
-  const { sheet, width, height, colours, lines } = read(pictured, caption, light)
-  const whole = height + edgePx + lines.length * linePx + edgePx / 2
-  sheet.letters.add('Inter')
-  const rules = await letterRules(sheet.letters)
-  const words = lines.map(({ text, weight }, i) =>
+  const { sheet: doc, width, height, colours, lines } = captureElement(root, caption, light)
+  const totalHeight = height + marginPx + lines.length * linePx + marginPx / 2
+  doc.letters.add('Inter')
+  const rules = await letterRules(doc.letters)
+  const captionElements = lines.map(({ text, weight }, i) =>
     element(
       'text',
       {
-        x: edgePx,
-        y: height + edgePx + 11 + i * linePx,
+        x: marginPx,
+        y: height + marginPx + 11 + i * linePx,
         'font-family': "Inter, 'system-ui', sans-serif",
         'font-size': 11,
         'font-weight': weight,
@@ -51,8 +53,8 @@ export async function pictureOf(
     {
       xmlns: 'http://www.w3.org/2000/svg',
       width,
-      height: whole,
-      viewBox: `0 0 ${width} ${whole}`,
+      height: totalHeight,
+      viewBox: `0 0 ${width} ${totalHeight}`,
       role: 'img',
       'aria-labelledby': 'title description',
       style: "font-feature-settings:'cv11','ss03'",
@@ -61,64 +63,65 @@ export async function pictureOf(
       element('title', { id: 'title' }, escaped(caption.title)),
       element('desc', { id: 'description' }, escaped(caption.description)),
       rules === '' ? '' : element('style', {}, escaped(rules).replaceAll('&quot;', '"')),
-      sheet.definitions.length > 0 ? element('defs', {}, sheet.definitions.join('')) : '',
-      ground(width, whole, colours.paper),
-      element('g', { 'clip-path': 'url(#pane)' }, sheet.body.join('\n')),
+      doc.definitions.length > 0 ? element('defs', {}, doc.definitions.join('')) : '',
+      ground(width, totalHeight, colours.paper),
+      element('g', { 'clip-path': 'url(#pane)' }, doc.body.join('\n')),
       element('line', { x1: 0, ...rule }),
-      ...words,
+      ...captionElements,
     ].join('\n'),
   )
-  return { svg: `<?xml version="1.0" encoding="UTF-8"?>\n${svg}\n`, width, height: whole }
+  return { svg: `<?xml version="1.0" encoding="UTF-8"?>\n${svg}\n`, width, height: totalHeight }
 }
 
-function read(pictured: HTMLElement, caption: Caption, light: boolean) {
-  const before = pictured.dataset.scheme
-  // Colours are told by the element's own scheme: for as long as it is read it has another.
-  if (light) pictured.dataset.scheme = 'light'
+function captureElement(root: HTMLElement, caption: Caption, light: boolean) {
+  const previousScheme = root.dataset.scheme
+  // Colors depend on the element's color scheme, which is overridden while the DOM is read.
+  if (light) root.dataset.scheme = 'light'
   try {
-    const { left, top } = pictured.getBoundingClientRect()
-    const scrolled = scrolls(pictured)
-    const sheet = new SvgDocument(
-      left - (scrolled ? pictured.scrollLeft : 0),
-      top - (scrolled ? pictured.scrollTop : 0),
+    const { left, top } = root.getBoundingClientRect()
+    const scrolled = canDrawInFull(root)
+    const doc = new SvgDocument(
+      left - (scrolled ? root.scrollLeft : 0),
+      top - (scrolled ? root.scrollTop : 0),
     )
-    const { width, height } = sizeOf(pictured)
+    const { width, height } = measureContent(root)
     const pane = element('rect', { width, height })
-    sheet.definitions.push(element('clipPath', { id: 'pane' }, pane))
-    drawPage(sheet, pictured)
-    const colours = coloursOf(pictured)
-    return { sheet, width, height, colours, lines: captionLines(caption, width) }
+    doc.definitions.push(element('clipPath', { id: 'pane' }, pane))
+    drawPage(doc, root)
+    const colours = readThemeColors(root)
+    return { sheet: doc, width, height, colours, lines: wrapCaption(caption, width) }
   } finally {
     if (light) {
-      if (before === undefined) delete pictured.dataset.scheme
-      else pictured.dataset.scheme = before
+      if (previousScheme === undefined) delete root.dataset.scheme
+      else root.dataset.scheme = previousScheme
     }
   }
 }
 
-/** Drawn in full; of a list only those lines are there that are in sight. */
-function scrolls(pictured: HTMLElement): boolean {
-  return getComputedStyle(pictured).overflowY === 'auto' && !pictured.matches('[role=listbox]')
+/**
+ * Returns whether the element scrolls and can be drawn in full. A virtual list cannot, because only
+ * its visible lines exist.
+ */
+function canDrawInFull(root: HTMLElement): boolean {
+  return getComputedStyle(root).overflowY === 'auto' && !root.matches('[role=listbox]')
 }
 
-/** As large as what is in it: a pane that scrolls in full, a list to its last whole line. */
-function sizeOf(pictured: HTMLElement): { width: number; height: number } {
-  const { top, height, width } = pictured.getBoundingClientRect()
-  const whole = scrolls(pictured)
-  const last = whole ? [...pictured.children] : linesInSight(pictured)
-  const bottom = Math.max(...last.map((it) => it.getBoundingClientRect().bottom))
-  const content = bottom - top + (whole ? pictured.scrollTop + edgePx / 2 : 0)
+/** Measures the content: all of a scrollable pane, or a list down to its last complete line. */
+function measureContent(root: HTMLElement): { width: number; height: number } {
+  const { top, height, width } = root.getBoundingClientRect()
+  const isScrollable = canDrawInFull(root)
+  const last = isScrollable ? [...root.children] : linesInSight(root)
+  const bottom = Math.max(...last.map((child) => child.getBoundingClientRect().bottom))
+  const content = bottom - top + (isScrollable ? root.scrollTop + marginPx / 2 : 0)
   return {
-    width: Math.ceil(Math.max(narrowestPx, width, whole ? pictured.scrollWidth : 0)),
+    width: Math.ceil(Math.max(minWidthPx, width, isScrollable ? root.scrollWidth : 0)),
     height: Math.ceil(last.length === 0 ? height : content),
   }
 }
 
-/** Lines of a list that are seen down to their end. */
-export function linesInSight(pictured: HTMLElement): Element[] {
-  const list = pictured.matches('[role=listbox]')
-    ? pictured
-    : pictured.querySelector('[role=listbox]')
+/** Returns the lines of a list whose bottom edges are visible. */
+export function linesInSight(root: HTMLElement): Element[] {
+  const list = root.matches('[role=listbox]') ? root : root.querySelector('[role=listbox]')
   if (list === null) return []
   const frame = list.getBoundingClientRect()
   return [...list.querySelectorAll('[role=option]')].filter((line) => {
@@ -127,9 +130,9 @@ export function linesInSight(pictured: HTMLElement): Element[] {
   })
 }
 
-function coloursOf(pictured: HTMLElement) {
+function readThemeColors(root: HTMLElement) {
   const probe = document.createElement('i')
-  pictured.append(probe)
+  root.append(probe)
   const colour = (token: string) => {
     probe.style.color = `var(--${token})`
     return colourFrom(getComputedStyle(probe).color).hex
@@ -144,17 +147,17 @@ function coloursOf(pictured: HTMLElement) {
   return colours
 }
 
-/** The caption in lines that fit the width. */
-function captionLines({ title, run }: Caption, width: number) {
+/** Wraps the caption to the given width. */
+function wrapCaption({ title, run }: Caption, width: number) {
   const style = getComputedStyle(document.body)
-  const fits = (text: string) => (widthOf(text, style) * 11) / 12.5 <= width - 2 * edgePx
+  const fits = (text: string) => (widthOf(text, style) * 11) / 12.5 <= width - 2 * marginPx
   const lines = [{ text: title, weight: 600 }]
   let line = ''
-  for (const word of run.split(' · ')) {
-    const longer = line === '' ? word : `${line} · ${word}`
+  for (const part of run.split(' · ')) {
+    const longer = line === '' ? part : `${line} · ${part}`
     if (line !== '' && !fits(longer)) {
       lines.push({ text: line, weight: 400 })
-      line = word
+      line = part
     } else line = longer
   }
   lines.push({ text: line, weight: 400 })

@@ -1,17 +1,16 @@
-/** A picture in dots. */
 import type { Picture } from './picture.ts'
 
-/** Dots to a px: what a sharp screen shows. */
-const density = 2
-/** No canvas is longer than this on any side; a longer picture gets fewer dots. */
-const mostDots = 16_384
+/** Device pixels per CSS pixel, as on a high-density display. */
+const pixelRatio = 2
+/** The maximum length of a canvas side. A larger image is rendered at a lower density. */
+const maxCanvasPx = 16_384
 
-/** The picture as a PNG of twice its size in dots. Rejects when the browser cannot draw it. */
+/** Converts an SVG image to a PNG at twice its size. Rejects if the browser cannot draw it. */
 export async function pngOf({ svg, width, height }: Picture): Promise<Blob> {
   const image = new Image()
   image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`
   await image.decode()
-  const scale = Math.min(density, mostDots / width, mostDots / height)
+  const scale = Math.min(pixelRatio, maxCanvasPx / width, maxCanvasPx / height)
   const canvas = document.createElement('canvas')
   canvas.width = Math.round(width * scale)
   canvas.height = Math.round(height * scale)

@@ -1,24 +1,25 @@
-/** What a picture is gathered on while panes are read: markup, definitions, letters used. */
-
-/** A sheet; places are px from the top left of what is pictured. */
+/**
+ * Collects the markup, definitions, and fonts of an image. Coordinates are pixels from the top left
+ * of the captured element.
+ */
 export class SvgDocument {
   readonly left: number
   readonly top: number
   readonly body: string[] = []
   readonly definitions: string[] = []
-  /** Families by their first name, with `italic` behind it where they lean. */
+  /** The primary names of the font families in use, with ` italic` appended for italic faces. */
   readonly letters = new Set<string>()
-  #ids = 0
+  #lastId = 0
 
-  /** `left` and `top` are where the window has what is pictured. */
+  /** `left` and `top` are the viewport position of the captured element. */
   constructor(left: number, top: number) {
     this.left = left
     this.top = top
   }
 
-  /** An id that nothing else on the sheet has. */
+  /** Returns an ID that is unique in this document. */
   id(): string {
-    this.#ids++
-    return `p${this.#ids}`
+    this.#lastId++
+    return `p${this.#lastId}`
   }
 }

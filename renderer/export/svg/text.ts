@@ -1,17 +1,17 @@
-/** Text of the page as SVG, line by line where the browser has put it. */
+/** Converts DOM text to SVG, placing each line where the browser laid it out. */
 import { length } from './boxes.ts'
 import { painted } from './colour.ts'
 import { element, escaped, px } from './markup.ts'
 import type { SvgDocument } from './svg-document.ts'
 
-/** What of a text's surroundings decides how it is drawn. */
+/** The inherited properties that affect how a text node is drawn. */
 export interface Surroundings {
   readonly style: CSSStyleDeclaration
-  /** Of the page there. */
+  /** The accumulated CSS transform scale. */
   readonly scale: number
-  /** Right edge (px of the window) beyond which text is cut with `…`; infinite for none. */
+  /** The viewport x coordinate beyond which text is truncated with `…`, or Infinity. */
   readonly cutAt: number
-  /** A line through or under it, from whichever element has it. */
+  /** The `text-decoration-line` of the nearest element that sets one. */
   readonly decoration: string
 }
 
@@ -20,74 +20,73 @@ interface Line {
   readonly rect: DOMRect
 }
 
-/** Draws a text node. */
-export function drawText(sheet: SvgDocument, node: Text, around: Surroundings): void {
-  for (const line of linesOf(node, around.style.whiteSpace.startsWith('pre'))) {
-    const text = cut(node, line, around)
-    if (text !== '') drawLine(sheet, text, line.rect, around)
+export function drawText(doc: SvgDocument, node: Text, context: Surroundings): void {
+  for (const line of splitIntoLines(node, context.style.whiteSpace.startsWith('pre'))) {
+    const text = truncateLine(node, line, context)
+    if (text !== '') drawLine(doc, text, line.rect, context)
   }
 }
 
-function drawLine(sheet: SvgDocument, text: string, rect: DOMRect, around: Surroundings): void {
-  const { style, scale, decoration } = around
-  const shown = style.textTransform === 'uppercase' ? text.toUpperCase() : text
-  const { ascent, descent } = metricsOf(style)
-  const keepsSpaces = /\s\s|\t/.test(shown)
-  const font = letters(sheet, style, scale)
-  sheet.body.push(
+function drawLine(doc: SvgDocument, text: string, rect: DOMRect, context: Surroundings): void {
+  const { style, scale, decoration } = context
+  const displayText = style.textTransform === 'uppercase' ? text.toUpperCase() : text
+  const { ascent, descent } = getFontMetrics(style)
+  const keepsSpaces = /\s\s|\t/.test(displayText)
+  const font = letters(doc, style, scale)
+  doc.body.push(
     element(
       'text',
       {
-        x: rect.left - sheet.left,
-        y: rect.top - sheet.top + (rect.height * ascent) / (ascent + descent),
+        x: rect.left - doc.left,
+        y: rect.top - doc.top + (rect.height * ascent) / (ascent + descent),
         ...font,
         ...painted('fill', style.color),
         'text-decoration': decoration,
         style: [font.style, keepsSpaces ? 'white-space:pre' : ''].filter(Boolean).join(';'),
       },
-      escaped(shown),
+      escaped(displayText),
     ),
   )
 }
 
-/** Attributes for the letters of a style; the sheet is told which they are. */
-export function letters(sheet: SvgDocument, style: CSSStyleDeclaration, scale = 1) {
+/** Returns the font attributes for a style, and records the font family in the document. */
+export function letters(doc: SvgDocument, style: CSSStyleDeclaration, scale = 1) {
   const family = style.fontFamily.split(',')[0]!.replaceAll('"', '').trim()
-  const leans = style.fontStyle === 'italic'
-  sheet.letters.add(leans ? `${family} italic` : family)
+  const isItalic = style.fontStyle === 'italic'
+  doc.letters.add(isItalic ? `${family} italic` : family)
   const spacing = length(style.letterSpacing) * scale
   const numeric = style.fontVariantNumeric
   return {
     'font-family': style.fontFamily.replaceAll('"', "'"),
     'font-size': px(length(style.fontSize) * scale),
     'font-weight': style.fontWeight === '400' ? undefined : style.fontWeight,
-    'font-style': leans ? 'italic' : undefined,
+    'font-style': isItalic ? 'italic' : undefined,
     'letter-spacing': spacing === 0 ? undefined : spacing,
-    // Not an attribute of its own: only style sheets know it.
+    // SVG has no attribute for this property, so it must be set as a style.
     style: numeric === 'normal' ? undefined : `font-variant-numeric:${numeric}`,
   }
 }
 
-/** The lines of a node. Spaces at a line's ends are not drawn, so they are not looked at. */
-function linesOf(node: Text, keepsSpaces: boolean): Line[] {
+/** Splits a text node into its rendered lines, ignoring leading and trailing whitespace. */
+function splitIntoLines(node: Text, keepsSpaces: boolean): Line[] {
   const range = document.createRange()
-  const whole = node.data
-  const first = whole.search(/\S/)
+  const content = node.data
+  const first = content.search(/\S/)
   if (first < 0) return []
-  const last = whole.trimEnd().length
+  const last = content.trimEnd().length
   range.setStart(node, first)
   range.setEnd(node, last)
   const rects = range.getClientRects()
   const rect = rects[0]
   if (rect === undefined) return []
   const text = (from: number, to: number) => {
-    const part = whole.slice(from, to)
+    const part = content.slice(from, to)
     return keepsSpaces ? part : part.replace(/\s+/g, ' ')
   }
   if (rects.length === 1) return [{ text: text(first, last), rect }]
-  // Several lines: each word belongs to that where it begins.
+  // When the text wraps, each word is assigned to the line on which it starts.
   const lines: { from: number; to: number; top: number }[] = []
-  for (const { index, 0: word } of whole.matchAll(/\S+/g)) {
+  for (const { index, 0: word } of content.matchAll(/\S+/g)) {
     range.setStart(node, index)
     range.setEnd(node, index + word.length)
     const top = range.getClientRects()[0]?.top ?? 0
@@ -102,11 +101,15 @@ function linesOf(node: Text, keepsSpaces: boolean): Line[] {
   })
 }
 
-/** The text as far as there is room, with `…` behind what is left out. */
-function cut(node: Text, { text, rect }: Line, { cutAt, style, scale }: Surroundings): string {
+/** Truncates the text to the available width and appends `…`. */
+function truncateLine(
+  node: Text,
+  { text, rect }: Line,
+  { cutAt, style, scale }: Surroundings,
+): string {
   if (rect.right <= cutAt + 0.5) return text
   if (rect.left >= cutAt) return ''
-  const room = cutAt - rect.left - widthOf('…', style) * scale
+  const availablePx = cutAt - rect.left - widthOf('…', style) * scale
   const range = document.createRange()
   const first = node.data.search(/\S/)
   let low = 0
@@ -115,34 +118,34 @@ function cut(node: Text, { text, rect }: Line, { cutAt, style, scale }: Surround
     const middle = (low + high + 1) >>> 1
     range.setStart(node, first)
     range.setEnd(node, first + middle)
-    if (range.getBoundingClientRect().width <= room) low = middle
+    if (range.getBoundingClientRect().width <= availablePx) low = middle
     else high = middle - 1
   }
   return `${text.slice(0, low).trimEnd()}…`
 }
 
-let pen: CanvasRenderingContext2D | null = null
-const known = new Map<string, { ascent: number; descent: number }>()
+let sharedContext: CanvasRenderingContext2D | null = null
+const metricsCache = new Map<string, { ascent: number; descent: number }>()
 
-function penFor(style: CSSStyleDeclaration): CanvasRenderingContext2D {
-  pen ??= document.createElement('canvas').getContext('2d')
-  if (pen === null) throw new Error('picture: there is no canvas to measure on')
-  pen.font = `${style.fontStyle} ${style.fontWeight} ${style.fontSize} ${style.fontFamily}`
-  return pen
+function getMeasuringContext(style: CSSStyleDeclaration): CanvasRenderingContext2D {
+  sharedContext ??= document.createElement('canvas').getContext('2d')
+  if (sharedContext === null) throw new Error('picture: there is no canvas to measure on')
+  sharedContext.font = `${style.fontStyle} ${style.fontWeight} ${style.fontSize} ${style.fontFamily}`
+  return sharedContext
 }
 
-/** Width of some text in a style, px. */
+/** Measures the width of text in pixels. */
 export function widthOf(text: string, style: CSSStyleDeclaration): number {
-  return penFor(style).measureText(text).width
+  return getMeasuringContext(style).measureText(text).width
 }
 
-/** How far letters reach above and below their line, px. */
-function metricsOf(style: CSSStyleDeclaration): { ascent: number; descent: number } {
+/** Returns the font's ascent and descent in pixels. */
+function getFontMetrics(style: CSSStyleDeclaration): { ascent: number; descent: number } {
   const key = `${style.fontWeight} ${style.fontSize} ${style.fontFamily}`
-  const found = known.get(key)
-  if (found !== undefined) return found
-  const measured = penFor(style).measureText('x')
+  const cached = metricsCache.get(key)
+  if (cached !== undefined) return cached
+  const measured = getMeasuringContext(style).measureText('x')
   const { fontBoundingBoxAscent: ascent, fontBoundingBoxDescent: descent } = measured
-  known.set(key, { ascent, descent })
+  metricsCache.set(key, { ascent, descent })
   return { ascent, descent }
 }

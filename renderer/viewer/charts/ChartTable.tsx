@@ -3,20 +3,20 @@ import { t } from '../../i18n/translate.ts'
 import { short } from './LineDrawing.tsx'
 import type { Chart } from './specs.ts'
 
-const mostRows = 60
+const maxRows = 60
 
-/** A chart's numbers, for those who can't or won't read lines; a time seeks to it. */
+/** Shows a chart's data as an accessible table. Clicking a time moves the cursor there. */
 export function ChartTable({ chart }: { chart: Chart }) {
   const store = useRunStore()
   const longest = chart.lines.reduce((a, b) => (b.points.length > a.points.length ? b : a))
-  const every = Math.max(1, Math.ceil(longest.points.length / mostRows))
-  const times = longest.points.filter((_, i) => i % every === 0)
+  const stride = Math.max(1, Math.ceil(longest.points.length / maxRows))
+  const times = longest.points.filter((_, i) => i % stride === 0)
   const columns = chart.lines.flatMap(({ label, points, other }) => [
     { label, points },
     ...(other ? [{ label: `${label}, B`, points: other }] : []),
   ])
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be keyboard accessible
     <section className="scroll chart-table" tabIndex={0} aria-label={chart.title}>
       <table>
         <thead>
@@ -28,7 +28,7 @@ export function ChartTable({ chart }: { chart: Chart }) {
           </tr>
         </thead>
         <tbody>
-          {times.map(({ atMs }, at) => (
+          {times.map(({ atMs }, index) => (
             <tr key={atMs}>
               <td>
                 <button
@@ -40,15 +40,15 @@ export function ChartTable({ chart }: { chart: Chart }) {
                 </button>
               </td>
               {columns.map(({ label, points }) => {
-                const next = times[at + 1]?.atMs ?? Number.POSITIVE_INFINITY
-                const value = points.find((one) => one.atMs >= atMs && one.atMs < next)?.value
+                const next = times[index + 1]?.atMs ?? Number.POSITIVE_INFINITY
+                const value = points.find((point) => point.atMs >= atMs && point.atMs < next)?.value
                 return <td key={label}>{value === undefined ? '' : short(value)}</td>
               })}
             </tr>
           ))}
         </tbody>
       </table>
-      {every > 1 && <p className="dim">{t('charts.oneInPointsIs', { every })}</p>}
+      {stride > 1 && <p className="dim">{t('charts.oneInPointsIs', { every: stride })}</p>}
     </section>
   )
 }

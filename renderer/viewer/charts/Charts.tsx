@@ -22,35 +22,38 @@ import { States } from './States.tsx'
 import { type Chart, chartMeant, chartsOf, withOther } from './specs.ts'
 import './charts.css'
 
-/** How the run went over time: rates, latencies, queues, and what the lab itself counts. */
+/** Charts the run's rates, latencies, queues, and custom metrics over time. */
 export function Charts({ SaveMenu }: { SaveMenu: ComponentType<{ title: string }> }) {
   const series = useRun((run) => run.series)
   const reader = useRun((run) => run.reader)
   const phase = useRun((run) => run.phase)
   const lab = useRun((run) => run.spec?.lab)
   const isMeasured = useRun((run) => run.result?.host === 'threads')
-  const described = useStore(labStore, (state) =>
+  const declaredCharts = useStore(labStore, (state) =>
     state.contents?.summary.id === lab ? state.contents?.summary.description?.charts : undefined,
   )
   const services = useMemo(() => servicesOf(reader), [reader])
-  const other = useCompared()
+  const diff = useCompared()
   const readings = useRun((run) => run.readings)
-  const happened = useRun((run) => run.readings.happened.rows.length)
+  const observationCount = useRun((run) => run.readings.happened.rows.length)
   const charts = useMemo(() => {
-    const of = (all: typeof series, { happened: told }: typeof readings) =>
-      chartsOf(all, described ?? [], services, (metric) => told.of(metric))
-    const own = of(series, readings)
-    return other ? withOther(own, of(other.b.series, other.b.readings)) : own
-  }, [series, described, services, other, readings, happened])
-  const box = useRef<HTMLElement>(null)
-  const wanted = useStore(panesStore, (state) => state.chart)
-  const meant = (wanted && chartMeant(charts, wanted.name)) ?? undefined
-  // What the text speaks of, else what the lab itself shows, stands above the others and is large.
-  const main = meant ?? charts[0]
-  // Asked for again it is shown again.
+    const buildCharts = (metrics: typeof series, { happened: eventTimeIndex }: typeof readings) =>
+      chartsOf(metrics, declaredCharts ?? [], services, (metric) => eventTimeIndex.of(metric))
+    const currentCharts = buildCharts(series, readings)
+    return diff
+      ? withOther(currentCharts, buildCharts(diff.b.series, diff.b.readings))
+      : currentCharts
+  }, [series, declaredCharts, services, diff, readings, observationCount])
+  const containerRef = useRef<HTMLElement>(null)
+  const chartRequest = useStore(panesStore, (state) => state.chart)
+  const requestedChart = (chartRequest && chartMeant(charts, chartRequest.name)) ?? undefined
+  // The main chart is large and comes first. It is the one that the lesson refers to, or else the
+  // lab's first chart.
+  const main = requestedChart ?? charts[0]
+  // Each new request for a chart scrolls it into view, even if it is the same chart.
   useEffect(() => {
-    if (meant) box.current?.scrollTo({ top: 0 })
-  }, [meant, wanted])
+    if (requestedChart) containerRef.current?.scrollTo({ top: 0 })
+  }, [requestedChart, chartRequest])
   if (charts.length === 0) {
     return (
       <Empty>
@@ -64,13 +67,18 @@ export function Charts({ SaveMenu }: { SaveMenu: ComponentType<{ title: string }
     )
   }
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard
-    <section ref={box} className="scroll charts" tabIndex={0} aria-label={t('charts.charts')}>
-      {other && (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be keyboard accessible
+    <section
+      ref={containerRef}
+      className="scroll charts"
+      tabIndex={0}
+      aria-label={t('charts.charts')}
+    >
+      {diff && (
         <p className="chart-other">
-          <Stroke colour="var(--ink)" width={1.5} /> {namesOf(other).a}
-          <Stroke colour="var(--ink)" width={1} dash={otherDash} />{' '}
-          {t('charts.compared', { name: namesOf(other).b })}
+          <LineSample colour="var(--ink)" width={1.5} /> {namesOf(diff).a}
+          <LineSample colour="var(--ink)" width={1} dash={otherDash} />{' '}
+          {t('charts.compared', { name: namesOf(diff).b })}
         </p>
       )}
       {isMeasured && (
@@ -86,7 +94,7 @@ export function Charts({ SaveMenu }: { SaveMenu: ComponentType<{ title: string }
           chart={chart}
           services={services}
           isMain={chart === main}
-          isMeant={chart === meant}
+          isMeant={chart === requestedChart}
         />
       ))}
       <Distributions />
@@ -94,8 +102,8 @@ export function Charts({ SaveMenu }: { SaveMenu: ComponentType<{ title: string }
   )
 }
 
-/** A piece of a line, for a legend. */
-function Stroke(props: { colour: string | undefined; width: number; dash?: string }) {
+/** A short line sample for a legend. */
+function LineSample(props: { colour: string | undefined; width: number; dash?: string }) {
   const { colour, width, dash } = props
   return (
     <svg width="18" height="8" aria-hidden="true">
@@ -112,14 +120,17 @@ function Stroke(props: { colour: string | undefined; width: number; dash?: strin
   )
 }
 
-/** A chart of windows as it is known at the shown instant; any other stays as it is. */
-function useKnown(whole: Chart): Chart {
-  const isCut = whole.windowMs !== undefined
-  const isCompared = isCut && whole.lines.some(({ other }) => other)
-  const row = useRun((run) => (isCut ? run.readings.happened.rows.lastUpTo(run.cursorRow) : 0))
+/**
+ * Limits an event-time chart to the data that is known at the cursor. Other charts are returned
+ * unchanged.
+ */
+function useChartAtCursor(fullChart: Chart): Chart {
+  const isWindowed = fullChart.windowMs !== undefined
+  const isCompared = isWindowed && fullChart.lines.some(({ other: diff }) => diff)
+  const row = useRun((run) => (isWindowed ? run.readings.happened.rows.lastUpTo(run.cursorRow) : 0))
   const nowUs = useRun((run) => (isCompared ? run.nowUs : 0))
-  const chart = useMemo(() => knownAt(whole, row, nowUs), [whole, row, nowUs])
-  // While it plays, the drawing may skip what it has no time for.
+  const chart = useMemo(() => knownAt(fullChart, row, nowUs), [fullChart, row, nowUs])
+  // Deferring lets React skip chart updates that it has no time for during playback.
   return useDeferredValue(chart)
 }
 
@@ -130,16 +141,16 @@ function ChartView(props: {
   isMeant: boolean
   SaveMenu: ComponentType<{ title: string }>
 }) {
-  const { SaveMenu, chart: whole, services, isMain, isMeant } = props
-  const chart = useKnown(whole)
+  const { SaveMenu, chart: fullChart, services, isMain, isMeant } = props
+  const chart = useChartAtCursor(fullChart)
   const [asTable, setAsTable] = useState(false)
   const endMs = useRun(endUsOf) / 1_000
   const isCovered = useRun(({ cover }) => Boolean(cover))
   const colours = useMemo(
-    () => whole.lines.map(({ service }) => colourOf(services, service)),
-    [whole, services],
+    () => fullChart.lines.map(({ service }) => colourOf(services, service)),
+    [fullChart, services],
   )
-  if (whole.lines.every(({ points, other = [] }) => points.length + other.length === 0)) {
+  if (fullChart.lines.every(({ points, other: diff = [] }) => points.length + diff.length === 0)) {
     return (
       <figure className="chart">
         <figcaption>
@@ -167,9 +178,9 @@ function ChartView(props: {
         <ChartTable chart={chart} />
       ) : (
         <div className="chart-plot">
-          <LineDrawing chart={chart} whole={whole} colours={colours} endMs={endMs} />
-          <Crashes endMs={endMs} />
-          <Now endMs={endMs} />
+          <LineDrawing chart={chart} whole={fullChart} colours={colours} endMs={endMs} />
+          <CrashOverlay endMs={endMs} />
+          <Playhead endMs={endMs} />
         </div>
       )}
       <Legend chart={chart} colours={colours} />
@@ -183,7 +194,7 @@ const Legend = memo(function Legend(props: { chart: Chart; colours: readonly str
     <ul className="chart-legend">
       {chart.lines.map(({ label, dash }, i) => (
         <li key={label}>
-          <Stroke colour={colours[i]} width={2} dash={dash.trim()} />
+          <LineSample colour={colours[i]} width={2} dash={dash.trim()} />
           {label}
         </li>
       ))}
@@ -194,39 +205,42 @@ const Legend = memo(function Legend(props: { chart: Chart; colours: readonly str
   )
 })
 
-const mostCrashes = 50
+const maxCrashes = 50
 
-/** When somebody was down: what a line does there has its reason. */
-const Crashes = memo(function Crashes({ endMs }: { endMs: number }) {
+/** Shades the periods in which an instance was down, which often explain changes in the lines. */
+const CrashOverlay = memo(function CrashOverlay({ endMs }: { endMs: number }) {
   const readings = useRun((run) => run.readings)
   const rows = useRun((run) => run.rows)
-  const isOver = useRun((run) => run.result !== null)
-  const shares = useMemo(() => {
-    if (!isOver || endMs === 0) return []
+  const hasEnded = useRun((run) => run.result !== null)
+  const spans = useMemo(() => {
+    if (!hasEnded || endMs === 0) return []
     const { outages, trace } = readings
     const share = (row: number) => trace.time(Math.max(1, Math.min(rows, row))) / 1_000 / endMs
     return outages.all
       .filter(({ kind }) => kind === 'crash')
-      .slice(0, mostCrashes)
+      .slice(0, maxCrashes)
       .map(({ from, to }) => ({ from: share(from), to: to > rows ? 1 : share(to) }))
-  }, [readings, rows, isOver, endMs])
+  }, [readings, rows, hasEnded, endMs])
   return (
     <div className="chart-crashes" style={plotEdges} aria-hidden="true">
-      {shares.map(({ from, to }, i) => (
+      {spans.map(({ from, to }, i) => (
         <i key={i} style={{ left: `${from * 100}%`, width: `${(to - from) * 100}%` }} />
       ))}
     </div>
   )
 })
 
-/** The shown instant, over the plot: a line of its own, so that winding draws no chart again. */
-function Now({ endMs }: { endMs: number }) {
+/**
+ * The playhead over the plot. It is a separate element so that seeking does not render the chart
+ * again.
+ */
+function Playhead({ endMs }: { endMs: number }) {
   const nowMs = useRun((run) => run.nowUs) / 1_000
   const store = useRunStore()
   const share = endMs === 0 ? 0 : Math.min(1, nowMs / endMs)
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: the time bar does the same by key
-    // biome-ignore lint/a11y/noStaticElementInteractions: a short cut for the mouse
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the timeline provides keyboard access
+    // biome-ignore lint/a11y/noStaticElementInteractions: this is only a shortcut for mouse users
     <div
       className="chart-now"
       style={plotEdges}

@@ -8,7 +8,7 @@ const axisPx = 44
 const marginPx = { top: 6, right: 12, bottom: 0, left: 0 }
 const axisHeightPx = 18
 
-/** Edges of the plot within the drawing, for what is laid over it. */
+/** The insets of the plot area, for positioning overlays. */
 export const plotEdges = {
   left: axisPx + marginPx.left,
   right: marginPx.right,
@@ -16,9 +16,11 @@ export const plotEdges = {
   bottom: axisHeightPx,
 } as const
 
-/** How the run that is compared with is drawn, thinner than any line of the shown one. */
+/**
+ * The dash pattern of the compared run, whose lines are also thinner than those of the current run.
+ */
 export const otherDash = '1.5 2.5'
-const plain = {
+const baseLineProps = {
   dot: false,
   activeDot: false,
   isAnimationActive: false,
@@ -26,8 +28,8 @@ const plain = {
 } as const
 
 /**
- * The lines of a chart. Drawn once a run, with the cursor laid over it; one of windows at each
- * instant that changes it, as high as its `whole`.
+ * Draws a chart's lines once per run; the cursor is a separate overlay. An event-time chart is
+ * redrawn whenever its known data changes, and takes its y-axis from `whole`.
  */
 export const LineDrawing = memo(function LineDrawing(props: {
   chart: Chart
@@ -36,11 +38,11 @@ export const LineDrawing = memo(function LineDrawing(props: {
   endMs: number
 }) {
   const { chart, whole, colours, endMs } = props
-  const isInWindows = chart.windowMs !== undefined
-  const type = isInWindows ? 'stepAfter' : 'linear'
-  const data = useMemo(() => joined(chart), [chart])
-  const ticks = useMemo(() => roundTimes(endMs), [endMs])
-  const heights = useMemo(() => roundHeights(whole), [whole])
+  const isWindowed = chart.windowMs !== undefined
+  const type = isWindowed ? 'stepAfter' : 'linear'
+  const data = useMemo(() => mergePointsByTime(chart), [chart])
+  const ticks = useMemo(() => computeTimeTicks(endMs), [endMs])
+  const valueTicks = useMemo(() => computeValueTicks(whole), [whole])
   return (
     <ResponsiveContainer width="100%" height="100%" debounce={50}>
       <LineChart data={data} margin={marginPx} accessibilityLayer={false}>
@@ -49,7 +51,7 @@ export const LineDrawing = memo(function LineDrawing(props: {
           dataKey="atMs"
           type="number"
           domain={[0, Math.max(1, endMs)]}
-          allowDataOverflow={isInWindows}
+          allowDataOverflow={isWindowed}
           height={axisHeightPx}
           tick={{ className: 'chart-tick' }}
           tickLine={false}
@@ -66,7 +68,9 @@ export const LineDrawing = memo(function LineDrawing(props: {
           tickLine={false}
           axisLine={false}
           tickFormatter={short}
-          {...(heights ? { ticks: heights, domain: [0, heights.at(-1)!] } : { tickCount: 4 })}
+          {...(valueTicks
+            ? { ticks: valueTicks, domain: [0, valueTicks.at(-1)!] }
+            : { tickCount: 4 })}
         />
         {chart.lines.map(({ label, dash }, i) => (
           <Line
@@ -76,7 +80,7 @@ export const LineDrawing = memo(function LineDrawing(props: {
             strokeWidth={1.5}
             strokeDasharray={dash.trim()}
             type={type}
-            {...plain}
+            {...baseLineProps}
           />
         ))}
         {chart.lines.map(
@@ -89,7 +93,7 @@ export const LineDrawing = memo(function LineDrawing(props: {
                 strokeWidth={1}
                 strokeDasharray={otherDash}
                 type={type}
-                {...plain}
+                {...baseLineProps}
               />
             ),
         )}
@@ -98,8 +102,8 @@ export const LineDrawing = memo(function LineDrawing(props: {
   )
 })
 
-/** Points of all lines by time: what the library reads. */
-function joined({ lines }: Chart): Record<string, number>[] {
+/** Merges the points of all lines by time, in the format that Recharts expects. */
+function mergePointsByTime({ lines }: Chart): Record<string, number>[] {
   const byTime = new Map<number, Record<string, number>>()
   const add = (key: string, points: Chart['lines'][number]['points']) => {
     for (const { atMs, value } of points) {
@@ -115,20 +119,20 @@ function joined({ lines }: Chart): Record<string, number>[] {
   return [...byTime.values()].sort((a, b) => a.atMs! - b.atMs!)
 }
 
-/** Four to nine round times from 0 to the end. */
-function roundTimes(endMs: number): number[] {
+/** Returns four to nine round tick times from 0 to the end. */
+function computeTimeTicks(endMs: number): number[] {
   const step = roundStep(Math.max(1, endMs) / 8)
   return Array.from({ length: Math.floor(endMs / step) + 1 }, (_, i) => i * step)
 }
 
-/** Round numbers beside the lines; null where a line goes below 0. */
-function roundHeights({ lines }: Chart): number[] | null {
+/** Returns round y-axis ticks, or null if any value is negative. */
+function computeValueTicks({ lines }: Chart): number[] | null {
   const values = lines.flatMap(({ points, other = [] }) => [...points, ...other])
-  const least = values.reduce((low, { value }) => Math.min(low, value), 0)
-  return least < 0 ? null : ticksTo(values.reduce((high, { value }) => Math.max(high, value), 0))
+  const minValue = values.reduce((low, { value }) => Math.min(low, value), 0)
+  return minValue < 0 ? null : ticksTo(values.reduce((high, { value }) => Math.max(high, value), 0))
 }
 
-/** A number as an axis writes it: `1.5k`, `0.25`. */
+/** Formats a number compactly for an axis, such as `15k` or `0.25`. */
 export function short(value: number): string {
   const size = Math.abs(value)
   if (size >= 1e6) return `${Number((value / 1e6).toFixed(1))}M`

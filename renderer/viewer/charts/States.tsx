@@ -6,10 +6,16 @@ import { endUsOf } from '../timeline/use-time-window.ts'
 import { useLanes } from '../use-lanes.ts'
 import { stateLines } from './states.ts'
 
-/** How strongly each word of a line is drawn: the first it was is the ordinary one. */
-const strengths = [18, 78, 48, 34, 62, 92] as const
+/**
+ * The color intensity, in percent, of each distinct value. The first value is treated as the normal
+ * state.
+ */
+const intensities = [18, 78, 48, 34, 62, 92] as const
 
-/** What was open, up or leading, and when: a line each, a colour for its service. */
+/**
+ * Shows states such as open, up, or leader over time, with one row per variable in its service's
+ * color.
+ */
 export const States = memo(function States() {
   const readings = useRun((run) => run.readings)
   const isDone = useRun(({ result }) => result !== null)
@@ -21,7 +27,7 @@ export const States = memo(function States() {
     [readings, isDone, rows, endMs],
   )
   if (lines.length === 0) return null
-  const colourOf = (service: string) => lanes.find(({ lane }) => lane.service === service)?.colour
+  const getColor = (service: string) => lanes.find(({ lane }) => lane.service === service)?.colour
   return (
     <figure className="chart states">
       <figcaption>
@@ -29,7 +35,7 @@ export const States = memo(function States() {
         <span className="dim">{t('charts.over', { lasting: formatDuration(endMs * 1_000) })}</span>
       </figcaption>
       {lines.map(({ label, service, stays }) => {
-        const words = [...new Set(stays.map(({ value }) => value))]
+        const values = [...new Set(stays.map(({ value }) => value))]
         return (
           <div key={label} className="state-line">
             <span className="cut">{label}</span>
@@ -45,20 +51,20 @@ export const States = memo(function States() {
                   style={{
                     left: `${(fromMs / endMs) * 100}%`,
                     width: `${((toMs - fromMs) / endMs) * 100}%`,
-                    background: `color-mix(in oklab, ${colourOf(service)} ${strengths[words.indexOf(value)]}%, var(--paper))`,
+                    background: `color-mix(in oklab, ${getColor(service)} ${intensities[values.indexOf(value)]}%, var(--paper))`,
                   }}
                 />
               ))}
             </div>
             <ul>
-              {words.map((word, i) => (
-                <li key={word}>
+              {values.map((stateValue, i) => (
+                <li key={stateValue}>
                   <i
                     style={{
-                      background: `color-mix(in oklab, ${colourOf(service)} ${strengths[i]}%, var(--paper))`,
+                      background: `color-mix(in oklab, ${getColor(service)} ${intensities[i]}%, var(--paper))`,
                     }}
                   />
-                  {word}
+                  {stateValue}
                 </li>
               ))}
             </ul>

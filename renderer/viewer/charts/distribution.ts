@@ -1,71 +1,77 @@
-/** How long requests took, all of them: what a median and a mean do not tell. */
+/** Computes full latency distributions, which show what a median or mean hides. */
 
 import { EventKind } from '../../../app/trace/format.ts'
 import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 import { findRequestRow } from '../../../app/trace/message-endpoints.ts'
 
-/** Answered requests of one kind, by how long they took. */
+/** The latencies of the successful requests of one type. */
 export interface Distribution {
-  /** `clients.get` */
+  /** The load and method, such as `clients.get`. */
   readonly name: string
-  /** Sorted, ms. */
+  /** Latencies in ascending order. */
   readonly tookMs: Float64Array
 }
 
-const mostShown = 2
-const fewest = 20
+const maxDistributions = 2
+const minSamples = 20
 
-/** Requests from outside that were answered, the most frequent kinds first. */
+/**
+ * Returns the distributions of external requests that got a response, starting with the most
+ * frequent type.
+ */
 export function distributionsOf({ trace }: IndexedTrace): Distribution[] {
-  const took = new Map<string, number[]>()
+  const latenciesByName = new Map<string, number[]>()
   for (let row = 1; row <= trace.count; row++) {
     const kind = trace.kind(row)
     if (kind !== EventKind.reply && kind !== EventKind.resume) continue
     const call = findRequestRow(trace, row)
     if (call === 0) continue
-    const isAtDoor = trace.kind(call) === EventKind.arrive
-    // At the door the answer is there as it leaves, else when it has come back.
-    if (isAtDoor !== (kind === EventKind.reply)) continue
+    const isDirectArrival = trace.kind(call) === EventKind.arrive
+    // A request that arrives directly completes when the reply is sent. Other requests complete
+    // when the caller receives the reply.
+    if (isDirectArrival !== (kind === EventKind.reply)) continue
     const lanes = [trace.lane(trace.instance(call)), trace.lane(trace.peer(call))]
     const load = lanes.find((lane) => lane.kind === 'load')
     if (load === undefined) continue
     const name = `${load.name}.${trace.name(call)}`
-    const all = took.get(name) ?? []
-    all.push((trace.time(row) - trace.time(call)) / 1_000)
-    took.set(name, all)
+    const latencies = latenciesByName.get(name) ?? []
+    latencies.push((trace.time(row) - trace.time(call)) / 1_000)
+    latenciesByName.set(name, latencies)
   }
-  return [...took]
-    .filter(([, all]) => all.length >= fewest)
+  return [...latenciesByName]
+    .filter(([, latencies]) => latencies.length >= minSamples)
     .sort(([, a], [, b]) => b.length - a.length)
-    .slice(0, mostShown)
-    .map(([name, all]) => ({ name, tookMs: Float64Array.from(all).sort() }))
+    .slice(0, maxDistributions)
+    .map(([name, latencies]) => ({ name, tookMs: Float64Array.from(latencies).sort() }))
 }
 
-/** The time that a share of all did not exceed. */
-export function quantile(sorted: Float64Array, share: number): number {
-  return sorted[Math.max(0, Math.ceil(share * sorted.length) - 1)] ?? 0
+/** Returns the nearest-rank quantile of sorted values. `fraction` ranges from 0 to 1. */
+export function quantile(sorted: Float64Array, fraction: number): number {
+  return sorted[Math.max(0, Math.ceil(fraction * sorted.length) - 1)] ?? 0
 }
 
-/** A column of a histogram. */
 export interface Column {
   readonly fromMs: number
   readonly toMs: number
   readonly count: number
 }
 
-/** Columns of equal ratio: what is slow is often many times as slow, and would not fit else. */
-export function histogramOf({ tookMs }: Distribution, columns: number): Column[] {
-  const least = Math.max(0.01, tookMs[0]!)
-  const most = Math.max(least * 1.2, tookMs.at(-1)!)
-  const ratio = (most / least) ** (1 / columns)
-  const counts = new Array<number>(columns).fill(0)
+/**
+ * Builds a histogram with logarithmic buckets, because slow requests are often many times slower
+ * than typical ones.
+ */
+export function histogramOf({ tookMs }: Distribution, bucketCount: number): Column[] {
+  const minMs = Math.max(0.01, tookMs[0]!)
+  const maxMs = Math.max(minMs * 1.2, tookMs.at(-1)!)
+  const ratio = (maxMs / minMs) ** (1 / bucketCount)
+  const counts = new Array<number>(bucketCount).fill(0)
   for (const ms of tookMs) {
-    const at = Math.floor(Math.log(Math.max(least, ms) / least) / Math.log(ratio) + 1e-9)
-    counts[Math.min(columns - 1, at)]!++
+    const bucket = Math.floor(Math.log(Math.max(minMs, ms) / minMs) / Math.log(ratio) + 1e-9)
+    counts[Math.min(bucketCount - 1, bucket)]!++
   }
   return counts.map((count, i) => ({
-    fromMs: least * ratio ** i,
-    toMs: least * ratio ** (i + 1),
+    fromMs: minMs * ratio ** i,
+    toMs: minMs * ratio ** (i + 1),
     count,
   }))
 }

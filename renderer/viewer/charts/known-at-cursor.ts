@@ -1,27 +1,29 @@
-/** Charts over the time at which things happened, as they are known at an instant. */
 import type { Chart } from './specs.ts'
 import { windowed } from './time-buckets.ts'
 
-/** The chart as it is known after `row`, which is at `nowUs`. One over the run's time is whole. */
+/**
+ * Limits an event-time chart to the data reported up to `row`, whose time is `nowUs`. Other charts
+ * are returned unchanged.
+ */
 export function knownAt(chart: Chart, row: number, nowUs: number): Chart {
   const { lines, windowMs } = chart
   if (windowMs === undefined) return chart
-  const own = windowed(
-    lines.map(({ told = [] }) => told),
+  const currentPoints = windowed(
+    lines.map(({ told: observations = [] }) => observations),
     windowMs,
-    (one) => one.row <= row,
+    (observation) => observation.row <= row,
   )
-  const others = windowed(
-    lines.map(({ otherTold = [] }) => otherTold),
+  const comparedPoints = windowed(
+    lines.map(({ otherTold: observations = [] }) => observations),
     windowMs,
-    (one) => one.toldUs <= nowUs,
+    (observation) => observation.toldUs <= nowUs,
   )
   return {
     ...chart,
     lines: lines.map((line, i) => ({
       ...line,
-      points: own[i]!,
-      ...(line.other === undefined ? {} : { other: others[i]! }),
+      points: currentPoints[i]!,
+      ...(line.other === undefined ? {} : { other: comparedPoints[i]! }),
     })),
   }
 }

@@ -5,15 +5,15 @@ import { distributionsOf, histogramOf, quantile } from './distribution.ts'
 import { chartsOf } from './specs.ts'
 import { stateLines } from './states.ts'
 
-function readingsOf(text: string): IndexedTrace {
+function indexTrace(text: string): IndexedTrace {
   const readings = new IndexedTrace()
   for (const part of drawnBy(text).parts()) readings.trace.append(part)
   readings.fold(() => false)
   return readings
 }
 
-test('states: a line for what changes between a few words; a crash ends what was told', () => {
-  const readings = readingsOf(`
+test('charts a state that alternates between a few values, and ends its interval at a crash', () => {
+  const readings = indexTrace(`
     service checkout
     1000  checkout  state  breaker 'closed'
     1000  checkout  state  failures {"n":1}
@@ -36,30 +36,30 @@ test('states: a line for what changes between a few words; a crash ends what was
   ])
 })
 
-test('distribution: what callers from outside waited for, refusals left out', () => {
+test('measures the latency of external requests and excludes rejected ones', () => {
   const calls = Array.from({ length: 40 }, (_, i) => {
-    const at = 100_000 * (i + 1)
+    const timeUs = 100_000 * (i + 1)
     const call = 1 + 2 * i
-    return `${at}  shop  arrive →order place\n${at + 1_000 * (i + 1)}  order reply →shop place <${call} =${call}`
+    return `${timeUs}  shop  arrive →order place\n${timeUs + 1_000 * (i + 1)}  order reply →shop place <${call} =${call}`
   })
-  const readings = readingsOf(`
+  const readings = indexTrace(`
     load shop · service order
     ${calls.join('\n')}
     9000000  shop  arrive →order place
     9000000  shop  reject →order place =81 {"code":"refused"}
   `)
-  const [one, ...more] = distributionsOf(readings)
-  expect(more).toEqual([])
-  expect(one!.name).toBe('shop.place')
-  expect(one!.tookMs).toHaveLength(40)
-  expect([0.5, 0.95, 1].map((share) => quantile(one!.tookMs, share))).toEqual([20, 38, 40])
-  const columns = histogramOf(one!, 10)
+  const [distribution, ...rest] = distributionsOf(readings)
+  expect(rest).toEqual([])
+  expect(distribution!.name).toBe('shop.place')
+  expect(distribution!.tookMs).toHaveLength(40)
+  expect([0.5, 0.95, 1].map((share) => quantile(distribution!.tookMs, share))).toEqual([20, 38, 40])
+  const columns = histogramOf(distribution!, 10)
   expect(columns.reduce((sum, { count }) => sum + count, 0)).toBe(40)
   expect(columns[0]!.fromMs).toBe(1)
   expect(columns.at(-1)!.toMs).toBeCloseTo(40)
 })
 
-test('charts: percentiles that share a chart have a name and a dash each', () => {
+test('gives each percentile in a shared chart its own label and dash pattern', () => {
   const points = [{ atMs: 10, value: 3, p50: 1, p95: 2, p99: 3 }]
   const measured = ['a.get', 'b.get'].map((name) => ({
     name,
@@ -67,9 +67,9 @@ test('charts: percentiles that share a chart have a name and a dash each', () =>
     stepMs: 10,
     points,
   }))
-  const linesOf = (...series: string[]) =>
+  const getLines = (...series: string[]) =>
     chartsOf(measured, [{ title: 'Waits', unit: 'ms', series }], [])[0]!.lines
-  const both = linesOf('a.get', 'b.get')
+  const both = getLines('a.get', 'b.get')
   expect(both.map(({ label }) => label)).toEqual([
     'a.get P50',
     'a.get P99',
@@ -77,5 +77,5 @@ test('charts: percentiles that share a chart have a name and a dash each', () =>
     'b.get P99',
   ])
   expect(new Set(both.map(({ dash }) => dash)).size).toBe(4)
-  expect(linesOf('a.get.p50', 'a.get.p99').map((line) => line.points[0]!.value)).toEqual([1, 3])
+  expect(getLines('a.get.p50', 'a.get.p99').map((line) => line.points[0]!.value)).toEqual([1, 3])
 })

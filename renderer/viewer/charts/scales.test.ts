@@ -2,18 +2,18 @@ import { expect, test } from 'vitest'
 import { ticksTo } from './scales.ts'
 import { type Chart, chartMeant } from './specs.ts'
 
-test('ticks: are round, begin at 0, reach beyond the highest value, and are few', () => {
+test('produces at most six round ticks from 0 that cover the maximum', () => {
   expect(ticksTo(372)).toEqual([0, 100, 200, 300, 400])
   expect(ticksTo(0.7)).toEqual([0, 0.2, 0.4, 0.6, 0.8])
   expect(ticksTo(0)).toEqual([0, 1])
-  for (const most of [1, 3, 7, 19, 99, 101, 250, 999]) {
-    const ticks = ticksTo(most)
-    expect(ticks.at(-1)).toBeGreaterThanOrEqual(most)
+  for (const max of [1, 3, 7, 19, 99, 101, 250, 999]) {
+    const ticks = ticksTo(max)
+    expect(ticks.at(-1)).toBeGreaterThanOrEqual(max)
     expect(ticks.length).toBeLessThanOrEqual(6)
   }
 })
 
-test('charts: a note asks for one by its title, or by what it tells', () => {
+test('finds a chart by title or by topic', () => {
   const chart = (id: string, title: string, unit: string) =>
     ({ id, title, unit, lines: [], left: 0 }) satisfies Chart
   const charts = [
@@ -22,8 +22,8 @@ test('charts: a note asks for one by its title, or by what it tells', () => {
     chart('throughput', 'Throughput', '1/s'),
     chart('own-clients.get.failed', 'clients.get.failed', 'in total'),
   ]
-  const meant = ['Parcels', 'latency', 'throughput', 'errors', 'no such chart']
-  expect(meant.map((name) => chartMeant(charts, name)?.title)).toEqual([
+  const names = ['Parcels', 'latency', 'throughput', 'errors', 'no such chart']
+  expect(names.map((name) => chartMeant(charts, name)?.title)).toEqual([
     'Parcels',
     'What clients wait',
     'Throughput',

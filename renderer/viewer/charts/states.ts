@@ -1,50 +1,58 @@
-/** Values of `state` that are one of a few words, over time: a breaker, a leader, who is up. */
+/**
+ * Builds timelines of `state` variables that have a few discrete values, such as a circuit
+ * breaker's state or the current leader.
+ */
 import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 
-/** A stretch in which a value stayed the same. */
+/** An interval during which a value did not change. */
 export interface Stay {
   readonly fromMs: number
   readonly toMs: number
   readonly value: string
 }
-/** One value over the run. */
+/** The history of one state variable. */
 export interface StateLine {
-  /** `checkout breaker` */
+  /** The instance and variable, such as `checkout breaker`. */
   readonly label: string
   readonly service: string
   readonly stays: readonly Stay[]
 }
 
-const mostWords = 6
-const mostLines = 12
-const mostTold = 2_000
+const maxDistinctValues = 6
+const maxLines = 12
+const maxUpdates = 2_000
 
-/** The lines worth drawing: words that change, and not too many different ones. */
+/** Returns the timelines of variables that alternate between two to six short values. */
 export function stateLines({ trace, values, lanes }: IndexedTrace, endMs: number): StateLine[] {
   const lines: StateLine[] = []
   for (const lane of lanes.shown) {
     const { name: instance, service, kind } = trace.lane(lane)
-    if (kind !== 'service' || values.countOf(lane) > mostLines) continue
+    if (kind !== 'service' || values.countOf(lane) > maxLines) continue
     const crashes = values.crashesOf(lane)
-    for (const { name, told } of values.histories(lane)) {
-      const words = new Set(told.map(({ value }) => wordOf(value)))
-      if (words.has(null) || words.size < 2 || words.size > mostWords) continue
-      if (told.length > mostTold) continue
-      const msOf = (row: number) => trace.time(row) / 1_000
-      const stays = told.flatMap(({ row, value }, i): Stay[] => {
-        const next = told[i + 1]?.row ?? Number.POSITIVE_INFINITY
-        const died = crashes.find((crash) => crash > row && crash < next)
-        const toMs = died !== undefined ? msOf(died) : next > trace.count ? endMs : msOf(next)
-        return value === undefined ? [] : [{ fromMs: msOf(row), toMs, value: wordOf(value)! }]
+    for (const { name, told: updates } of values.histories(lane)) {
+      const labels = new Set(updates.map(({ value }) => toLabel(value)))
+      if (labels.has(null) || labels.size < 2 || labels.size > maxDistinctValues) continue
+      if (updates.length > maxUpdates) continue
+      const getTimeMs = (row: number) => trace.time(row) / 1_000
+      const intervals = updates.flatMap(({ row, value }, i): Stay[] => {
+        const next = updates[i + 1]?.row ?? Number.POSITIVE_INFINITY
+        const crashRow = crashes.find((crash) => crash > row && crash < next)
+        const toMs =
+          crashRow !== undefined
+            ? getTimeMs(crashRow)
+            : next > trace.count
+              ? endMs
+              : getTimeMs(next)
+        return value === undefined ? [] : [{ fromMs: getTimeMs(row), toMs, value: toLabel(value)! }]
       })
-      lines.push({ label: `${instance} ${name}`, service, stays })
+      lines.push({ label: `${instance} ${name}`, service, stays: intervals })
     }
   }
-  return lines.slice(0, mostLines)
+  return lines.slice(0, maxLines)
 }
 
-/** A word, or null for what is none. */
-function wordOf(value: unknown): string | null {
+/** Returns the label for a boolean, undefined, or a short string, and null for any other value. */
+function toLabel(value: unknown): string | null {
   if (typeof value === 'boolean' || value === undefined) return String(value)
   return typeof value === 'string' && value.length <= 16 ? value : null
 }

@@ -1,24 +1,24 @@
-/** Sums of what happened, by windows of the time at which it did. */
 import type { Happening } from '../../../app/trace/indexes/event-time-metrics.ts'
 
-type Told = readonly Happening[]
+type Observations = readonly Happening[]
 type Points = readonly { readonly atMs: number; readonly value: number }[]
 
 /**
- * What was counted by window, as far as `isKnown`. All lines have points at the same times, the
- * beginnings of windows, and one behind the last.
+ * Sums observations by event-time window, stopping at the first one for which `isKnown` is false.
+ * All nonempty lines have points at the same times: the start of each window and the end of the
+ * last.
  */
 export function windowed(
-  lines: readonly Told[],
+  lines: readonly Observations[],
   windowMs: number,
-  isKnown: (one: Happening) => boolean = () => true,
+  isKnown: (observation: Happening) => boolean = () => true,
 ): Points[] {
-  const sums = lines.map((told) => {
+  const sums = lines.map((observations) => {
     const byWindow = new Map<number, number>()
-    for (const one of told) {
-      if (!isKnown(one)) break
-      const window = Math.floor(one.atMs / windowMs)
-      byWindow.set(window, (byWindow.get(window) ?? 0) + one.by)
+    for (const observation of observations) {
+      if (!isKnown(observation)) break
+      const window = Math.floor(observation.atMs / windowMs)
+      byWindow.set(window, (byWindow.get(window) ?? 0) + observation.by)
     }
     return byWindow
   })

@@ -9,7 +9,7 @@ import { verdictText } from '../../run-history/tree.ts'
 import { Comparisons } from './Comparisons.tsx'
 import './checks.css'
 
-/** What the lab promises, and whether it held: what failed first, with the way to the place. */
+/** Lists the lab's checks and their outcomes, failures first, with links to the witness events. */
 export function Checks({ onMakeCard }: { onMakeCard: (check: CheckResult) => void }) {
   const result = useRun((run) => run.result)
   const phase = useRun((run) => run.phase)
@@ -32,7 +32,7 @@ export function Checks({ onMakeCard }: { onMakeCard: (check: CheckResult) => voi
   const failed = result.checks.filter(isViolated)
   const others = result.checks.filter((check) => !isViolated(check))
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be keyboard accessible
     <section className="scroll" tabIndex={0} aria-label={t('checks.checks')}>
       {problem && <p className="run-problem">{problem.message}</p>}
       {failed.length > 0 && result.host === 'threads' && (
@@ -40,7 +40,12 @@ export function Checks({ onMakeCard }: { onMakeCard: (check: CheckResult) => voi
       )}
       <ul className="checks">
         {[...failed, ...others].map((check) => (
-          <Check key={check.name} check={check} events={result.events} onMakeCard={onMakeCard} />
+          <CheckItem
+            key={check.name}
+            check={check}
+            events={result.events}
+            onMakeCard={onMakeCard}
+          />
         ))}
       </ul>
       {spec && result.host !== 'threads' && <Comparisons of={spec} />}
@@ -49,7 +54,7 @@ export function Checks({ onMakeCard }: { onMakeCard: (check: CheckResult) => voi
   )
 }
 
-function Check({
+function CheckItem({
   check,
   events,
   onMakeCard,
@@ -60,7 +65,7 @@ function Check({
 }) {
   const store = useRunStore()
   const rows = useRun((run) => run.rows)
-  const { words, link } = verdictOf(check, events)
+  const { words: description, link } = verdictOf(check, events)
   const row = Math.min(check.witness?.event ?? rows, rows)
   return (
     <li className={verdictWord(check).replace(' ', '-')}>
@@ -71,7 +76,7 @@ function Check({
       <div>
         <b>{check.name}</b>
         <p>
-          {check.kind} · {words}
+          {check.kind} · {description}
           {link && (
             <>
               {' '}
@@ -102,7 +107,7 @@ function Check({
   )
 }
 
-/** `3 held, 2 failed`, for the head of the pane. */
+/** Summarizes the check outcomes for the pane's header. */
 export function CheckCount() {
   const result = useRun((run) => run.result)
   if (result === null || result.checks.length === 0) return null

@@ -8,60 +8,67 @@ import { showRun } from '../../run-settings/actions.ts'
 import { labStore } from '../../store/lab.ts'
 import { comparingStore, judgeComparisons, specOf } from './comparisons-store.ts'
 
-/** What the lab claims of several runs side by side: judged when asked, each run to be opened. */
-export function Comparisons({ of }: { of: Params<'startRun'> }) {
-  const claims = useStore(labStore, ({ contents }) => contents?.summary.description?.comparisons)
-  const state = useStore(comparingStore, (one) => one)
-  const isAsked = state.of === of
-  const results = isAsked ? state.results : null
-  if (claims === undefined || claims.length === 0) return null
+/**
+ * Lists the lab's checks that compare several runs. They are evaluated on demand, and each run can
+ * be opened.
+ */
+export function Comparisons({ of: request }: { of: Params<'startRun'> }) {
+  const comparisons = useStore(
+    labStore,
+    ({ contents }) => contents?.summary.description?.comparisons,
+  )
+  const state = useStore(comparingStore, (item) => item)
+  const isRequested = state.of === request
+  const results = isRequested ? state.results : null
+  if (comparisons === undefined || comparisons.length === 0) return null
   return (
     <>
       <h3 className="several-runs">
         {t('checks.overSeveralRuns')}
-        {!isAsked && (
-          <button type="button" className="link" onClick={() => void judgeComparisons(of)}>
+        {!isRequested && (
+          <button type="button" className="link" onClick={() => void judgeComparisons(request)}>
             {t('checks.makeAndCompareThem')}
           </button>
         )}
-        {isAsked && results === null && <span className="dim">{t('checks.beingMade')}</span>}
+        {isRequested && results === null && <span className="dim">{t('checks.beingMade')}</span>}
       </h3>
-      {isAsked && state.problem && <p className="run-problem">{state.problem}</p>}
+      {isRequested && state.problem && <p className="run-problem">{state.problem}</p>}
       <ul className="checks" aria-label={t('checks.overSeveralRuns')}>
-        {claims.map(({ name, runs }) => {
-          const result = results?.find((one) => one.name === name)
-          return <Claim key={name} {...{ name, runs, result, of }} />
+        {comparisons.map(({ name, runs }) => {
+          const result = results?.find((item) => item.name === name)
+          return <ComparisonItem key={name} {...{ name, runs, result, of: request }} />
         })}
       </ul>
     </>
   )
 }
 
-function signOf(result: ComparisonResult | undefined): ['check' | 'cross' | 'minus', string] {
+function getOutcome(result: ComparisonResult | undefined): ['check' | 'cross' | 'minus', string] {
   if (result?.held) return ['check', 'held']
   return result?.judged ? ['cross', 'failed'] : ['minus', 'not judged']
 }
 
-function Claim(props: {
+function ComparisonItem(props: {
   name: string
   runs: readonly string[]
   result: ComparisonResult | undefined
   of: Params<'startRun'>
 }) {
-  const { name, runs, result, of } = props
-  const [sign, word] = signOf(result)
+  const { name, runs, result, of: request } = props
+  const [icon, outcome] = getOutcome(result)
   return (
-    <li className={word.replace(' ', '-')}>
+    <li className={outcome.replace(' ', '-')}>
       <span className="check-sign">
-        <Icon name={sign} size={14} />
-        <span className="hidden-text">{t('checks.verdict', { word })}</span>
+        <Icon name={icon} size={14} />
+        <span className="hidden-text">{t('checks.verdict', { word: outcome })}</span>
       </span>
       <div>
         <b>{name}</b>
         <p>
           {result === undefined && t('checks.compares', { runs: runs.join(', ') })}
           {result?.judged === false && result.because}
-          {result?.judged && result.runs.map((run) => <Measured key={run.name} {...{ run, of }} />)}
+          {result?.judged &&
+            result.runs.map((run) => <MeasuredRunLink key={run.name} {...{ run, of: request }} />)}
           {result?.judged && result.unit}
         </p>
       </div>
@@ -69,12 +76,12 @@ function Claim(props: {
   )
 }
 
-/** A run with its number; a press makes it the run that is looked at. */
-function Measured({ run, of }: { run: MeasuredRun; of: Params<'startRun'> }) {
+/** Shows a run's measured value, with a link that makes it the current run. */
+function MeasuredRunLink({ run, of: request }: { run: MeasuredRun; of: Params<'startRun'> }) {
   return (
     <>
       {run.name} <b className="num">{formatCount(run.value)}</b>{' '}
-      <button type="button" className="link" onClick={() => showRun(specOf(of, run), 0)}>
+      <button type="button" className="link" onClick={() => showRun(specOf(request, run), 0)}>
         {t('checks.open')}
         <Icon name="jump" size={12} />
         <span className="hidden-text">{run.name}</span>

@@ -1,4 +1,4 @@
-/** What the lab claims of several runs: asked for, being judged, judged. */
+/** Evaluates the lab's checks that compare several runs, and stores the results. */
 import type { Params } from '../../../app/contract/api.ts'
 import type { Client } from '../../../app/contract/client.ts'
 import { failureOf } from '../../../app/contract/errors.ts'
@@ -7,61 +7,68 @@ import { createStore } from '../../create-store.ts'
 import { client } from '../../store/client.ts'
 import { pattern, userVariant } from '../../store/variant-files.ts'
 
-type Spec = Params<'startRun'>
+type RunRequest = Params<'startRun'>
 
-/** State of the comparisons; they belong to one run, whose seed and code theirs have. */
+/** The evaluation belongs to one run, whose seed and code all of the compared runs use. */
 export interface ComparingState {
-  /** The run they were judged with; null until somebody asks. */
-  of: Spec | null
+  /** The request of that run, or null until an evaluation is requested. */
+  of: RunRequest | null
   run: number | null
-  /** Null while their runs are made. */
+  /** Null while the runs are in progress. */
   results: readonly ComparisonResult[] | null
   problem: string | null
 }
 
-const nothing: ComparingState = { of: null, run: null, results: null, problem: null }
+const initialState: ComparingState = { of: null, run: null, results: null, problem: null }
 
-/** The comparisons that were judged last. */
-export const comparingStore = createStore<ComparingState>(nothing)
+/** The most recent evaluation. */
+export const comparingStore = createStore<ComparingState>(initialState)
 
-let listening: Client | null = null
+let subscribedClient: Client | null = null
 
 function listen(): void {
-  if (listening === client()) return
-  listening = client()
-  listening.on('sweepDone', ({ run, result: { comparisons, error } }) => {
+  if (subscribedClient === client()) return
+  subscribedClient = client()
+  subscribedClient.on('sweepDone', ({ run, result: { comparisons, error } }) => {
     const state = comparingStore.get()
-    // Its end may come before main's answer that names it: only these have comparisons.
+    // The result can arrive before the response that assigns the run ID. In that case it is
+    // recognized by its `comparisons` field.
     const isOurs = state.run === null ? comparisons !== undefined : state.run === run
     if (state.of === null || state.results !== null || !isOurs) return
     comparingStore.set({ run, results: comparisons ?? [], problem: error?.message ?? null })
   })
 }
 
-/** Has the runs of all comparisons made, with the seed and the code of a run. */
-export async function judgeComparisons(of: Spec): Promise<void> {
+/** Runs all of the lab's comparisons with the seed and code of the given run. */
+export async function judgeComparisons(request: RunRequest): Promise<void> {
   listen()
-  comparingStore.set({ ...nothing, of })
-  const { lab, variant, base, scenario, seed, code, definition } = of
-  const asked = { lab, variant, base, scenario, seed, code, definition, knobs: {}, faults: [] }
+  comparingStore.set({ ...initialState, of: request })
+  const { lab, variant, base, scenario, seed, code, definition } = request
+  const params = { lab, variant, base, scenario, seed, code, definition, knobs: {}, faults: [] }
   try {
-    const { run } = await client().startSweep({ ...asked, mode: 'comparisons', seeds: 1 })
-    if (comparingStore.get().of === of) comparingStore.set({ run })
+    const { run } = await client().startSweep({ ...params, mode: 'comparisons', seeds: 1 })
+    if (comparingStore.get().of === request) comparingStore.set({ run })
     else void client().stopRun({ run })
   } catch (error) {
-    if (comparingStore.get().of !== of) return
+    if (comparingStore.get().of !== request) return
     comparingStore.set({ results: [], problem: failureOf(error).message })
   }
 }
 
-/** One of the compared runs as a run of its own. */
-export function specOf(of: Spec, { variant, scenario, seed, knobs }: MeasuredRun): Spec {
-  const { lab, base, code, definition } = of
+/** Builds the request that opens one of the compared runs on its own. */
+export function specOf(
+  request: RunRequest,
+  { variant, scenario, seed, knobs }: MeasuredRun,
+): RunRequest {
+  const { lab, base, code, definition } = request
   const settings = { scenario, seed, knobs: { ...knobs }, faults: [], history: true }
-  const own = { lab, ...settings, ...(definition === undefined ? {} : { definition }) }
-  // The reader's files lie over the variant they were made of.
-  const isMine = of.variant === userVariant && variant === (base ?? pattern)
-  if (!isMine) return { ...own, variant }
-  const made = { ...(base === undefined ? {} : { base }), ...(code === undefined ? {} : { code }) }
-  return { ...own, variant: userVariant, ...made }
+  const common = { lab, ...settings, ...(definition === undefined ? {} : { definition }) }
+  // The user's code replaces the variant that it is based on.
+  const usesUserCode = request.variant === userVariant && variant === (base ?? pattern)
+  if (!usesUserCode) return { ...common, variant }
+  const userCode = {
+    ...(base === undefined ? {} : { base }),
+    ...(code === undefined ? {} : { code }),
+  }
+  return { ...common, variant: userVariant, ...userCode }
 }

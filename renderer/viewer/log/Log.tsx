@@ -16,7 +16,7 @@ import './log.css'
 
 const budgetMs = 6
 
-/** What services and faults have to say, or every event, as lines to search. */
+/** A searchable list of log messages and faults, or of every event. */
 export function Log() {
   const rows = useRun((run) => run.rows)
   const [scope, setScope] = useState<LogScope>('said')
@@ -56,23 +56,23 @@ export function Log() {
           {t('log.countLines', { count: log.found.length })}
         </span>
       </div>
-      {log.found.length === 0 && log.seen >= rows ? <NoLines log={log} /> : <Lines log={log} />}
+      {log.found.length === 0 && log.seen >= rows ? <EmptyLog log={log} /> : <LogLines log={log} />}
     </div>
   )
 }
 
-function NoLines({ log }: { log: LogRows }) {
+function EmptyLog({ log }: { log: LogRows }) {
   const { scope, text, request } = log.query
-  const isNarrowed = text.trim() !== '' || request !== 0
+  const isFiltered = text.trim() !== '' || request !== 0
   return (
     <Empty>
-      <p>{isNarrowed ? t('log.noLineIsAs') : t('log.thisRunHasNo')}</p>
+      <p>{isFiltered ? t('log.noLineIsAs') : t('log.thisRunHasNo')}</p>
       {scope === 'said' && <p>{t('log.everyEventListsAll')}</p>}
     </Empty>
   )
 }
 
-/** Finds the lines while the trace grows and when another search is made. */
+/** Finds the matching rows incrementally as the trace grows or the search changes. */
 function useLogRows(scope: LogScope, text: string): LogRows {
   const reader = useRun((run) => run.reader)
   const rows = useRun((run) => run.rows)
@@ -81,13 +81,13 @@ function useLogRows(scope: LogScope, text: string): LogRows {
     () => new LogRows(reader, { scope, text, request }),
     [reader, scope, text, request],
   )
-  const [, drawAgain] = useState(0)
+  const [, rerender] = useState(0)
   useEffect(() => {
     let frame = 0
     const search = () => {
-      const until = performance.now() + budgetMs
-      const done = log.extend(rows, () => performance.now() > until)
-      drawAgain((times) => times + 1)
+      const deadlineMs = performance.now() + budgetMs
+      const done = log.extend(rows, () => performance.now() > deadlineMs)
+      rerender((count) => count + 1)
       if (!done) frame = requestAnimationFrame(search)
     }
     if (log.seen < rows) frame = requestAnimationFrame(search)
@@ -96,12 +96,13 @@ function useLogRows(scope: LogScope, text: string): LogRows {
   return log
 }
 
-function Lines({ log }: { log: LogRows }) {
+function LogLines({ log }: { log: LogRows }) {
   const store = useRunStore()
   const reader = useRun((run) => run.reader)
   const cursor = log.indexAt(useRun((run) => run.cursorRow))
   const colours = useLaneColours()
-  const placeOf = (index: number) => (index === cursor ? 'now' : index > cursor ? 'later' : 'past')
+  const getTimeClass = (index: number) =>
+    index === cursor ? 'now' : index > cursor ? 'later' : 'past'
   return (
     <LongList
       label={t('log.linesOfTheLog')}
@@ -113,17 +114,17 @@ function Lines({ log }: { log: LogRows }) {
         store.seek(log.found.at(index))
       }}
       onContextMenu={whatIfMenu(store)}
-      classOf={(index) => `log-line ${placeOf(index)}`}
+      classOf={(index) => `log-line ${getTimeClass(index)}`}
     >
       {(index) => {
         const row = log.found.at(index)
-        return <Line trace={reader} row={row} colour={colours(reader.instance(row))} />
+        return <LogLine trace={reader} row={row} colour={colours(reader.instance(row))} />
       }}
     </LongList>
   )
 }
 
-function Line({ trace, row, colour }: { trace: TraceReader; row: number; colour: string }) {
+function LogLine({ trace, row, colour }: { trace: TraceReader; row: number; colour: string }) {
   return (
     <>
       <span className="step-time">{formatTime(trace.time(row))}</span>

@@ -1,23 +1,22 @@
-/** Which rows a log shows, found a slice at a time: searching a long run must not hold up a key. */
+/** Finds the log's rows in slices, so that searching a long run does not delay typing. */
 
 import { EventKind } from '../../../app/trace/format.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
 import { sentence } from '../../../app/trace/text/describe-event.ts'
 import { Uint32List } from '../../../app/trace/uint32-list.ts'
 
-/** What is listed: what services and faults have to say, or every event. */
+/** `said` selects log messages and faults, and `all` selects every event. */
 export type LogScope = 'said' | 'all'
 
-/** What a log is searched by. */
 export interface LogQuery {
   readonly scope: LogScope
-  /** Words that all must occur, in any case. */
+  /** Space-separated terms that must all occur. Matching is case-insensitive. */
   readonly text: string
-  /** One request's rows, or 0 for all. */
+  /** The row of the only request to show, or 0 for all requests. */
   readonly request: number
 }
 
-const saying = new Set<number>([
+const logEventKinds = new Set<number>([
   EventKind.log,
   EventKind.uncaught,
   EventKind.limit,
@@ -43,45 +42,48 @@ const saying = new Set<number>([
   EventKind.disconnect,
   EventKind.connect,
 ])
-const slice = 256
-const searchedRoom = 400
+const rowsPerSlice = 256
+const maxSearchedChars = 400
 
-/** The rows found so far in a trace that is still growing. */
+/** The rows that match a query so far, in a trace that may still be growing. */
 export class LogRows {
   readonly query: LogQuery
   readonly found = new Uint32List()
   seen = 0
   readonly #trace: TraceReader
-  readonly #words: readonly string[]
+  readonly #terms: readonly string[]
 
   constructor(trace: TraceReader, query: LogQuery) {
     this.#trace = trace
     this.query = query
-    this.#words = query.text.toLowerCase().split(/\s+/).filter(Boolean)
+    this.#terms = query.text.toLowerCase().split(/\s+/).filter(Boolean)
   }
 
-  /** Looks at rows up to `to` until `late` says to stop. True when all have been looked at. */
-  extend(to: number, late: () => boolean): boolean {
+  /**
+   * Scans rows up to `to` until `isOverBudget` returns true. Returns true when the scan is
+   * complete.
+   */
+  extend(to: number, isOverBudget: () => boolean): boolean {
     while (this.seen < to) {
-      const end = Math.min(to, this.seen + slice)
-      for (let row = this.seen + 1; row <= end; row++) if (this.#shows(row)) this.found.push(row)
+      const end = Math.min(to, this.seen + rowsPerSlice)
+      for (let row = this.seen + 1; row <= end; row++) if (this.#matches(row)) this.found.push(row)
       this.seen = end
-      if (late()) break
+      if (isOverBudget()) break
     }
     return this.seen >= to
   }
 
-  #shows(row: number): boolean {
+  #matches(row: number): boolean {
     const trace = this.#trace
     const { scope, request } = this.query
-    if (scope === 'said' && !saying.has(trace.kind(row))) return false
+    if (scope === 'said' && !logEventKinds.has(trace.kind(row))) return false
     if (request !== 0 && row !== request && trace.request(row) !== request) return false
-    if (this.#words.length === 0) return true
-    const text = sentence(trace, row, searchedRoom).toLowerCase()
-    return this.#words.every((word) => text.includes(word))
+    if (this.#terms.length === 0) return true
+    const text = sentence(trace, row, maxSearchedChars).toLowerCase()
+    return this.#terms.every((term) => text.includes(term))
   }
 
-  /** Index of the last found row at or before a row; -1 before the first. */
+  /** Returns the index of the last match at or before a row, or -1 if there is none. */
   indexAt(row: number): number {
     return this.found.countUpTo(row) - 1
   }

@@ -7,31 +7,35 @@ import type { Lanes } from './nodes.ts'
 import { instanceAt } from './scene.ts'
 
 const gapPx = 7
-/** Beside a service there is always some room before the next. */
-const besidePx = 24
-/** Less is not worth reading. */
-const leastPx = 40
+/** How far a label may extend past its service. There is always a gap before the next card. */
+const overhangPx = 24
+/** A narrower label would be unreadable. */
+const minWidthPx = 40
 
-/** Beside the short arrow below a load: what it calls, and whether anybody is there to answer. */
+/**
+ * Labels the short arrow below each load with the method that it calls, or indicates that the
+ * service is down.
+ */
 export function Calls({ map, lanes }: { map: MapLayout; lanes: Lanes }) {
   const readings = useRun((run) => run.readings)
   const row = useRun((run) => run.cursorRow)
-  const links = useRun((run) => (run.rows === 0 ? 0 : run.readings.traffic.count))
-  // The readings grow: their count says when there is another link.
+  const linkCount = useRun((run) => (run.rows === 0 ? 0 : run.readings.traffic.count))
+  // The indexed trace is mutated in place, so the link count signals when to recompute.
   const names = useMemo(() => {
-    const found = new Map<string, string>()
-    if (links === 0) return found
-    for (const [party, [lane]] of lanes) {
+    const namesByNode = new Map<string, string>()
+    if (linkCount === 0) return namesByNode
+    for (const [nodeId, [lane]] of lanes) {
       const calls = readings.traffic.all.filter(({ from }) => from === lane)
-      const [one] = calls
-      const isMixed = calls.some(({ name, hasOthers }) => hasOthers || name !== one!.name)
-      if (one !== undefined) found.set(party, isMixed ? `${one.name} …` : one.name)
+      const [firstCall] = calls
+      const isMixed = calls.some(({ name, hasOthers }) => hasOthers || name !== firstCall!.name)
+      if (firstCall !== undefined)
+        namesByNode.set(nodeId, isMixed ? `${firstCall.name} …` : firstCall.name)
     }
-    return found
-  }, [readings, links, lanes])
-  const isDead = (party: string) =>
-    (lanes.get(party) ?? []).every((lane) => instanceAt(readings, lane, row).state === 'crashed')
-  const below = ({ x, w, y, h }: Card) =>
+    return namesByNode
+  }, [readings, linkCount, lanes])
+  const isCrashed = (nodeId: string) =>
+    (lanes.get(nodeId) ?? []).every((lane) => instanceAt(readings, lane, row).state === 'crashed')
+  const findServiceBelow = ({ x, w, y, h }: Card) =>
     map.cards.find((card) => {
       const middle = x + w / 2
       const isUnder = card.y - (y + h) === px.drop && card.x <= middle && card.x + card.w >= middle
@@ -39,17 +43,17 @@ export function Calls({ map, lanes }: { map: MapLayout; lanes: Lanes }) {
     })
   const loads = map.cards.filter(({ kind }) => kind === 'load')
   return loads.map((load) => {
-    const service = below(load)
+    const service = findServiceBelow(load)
     const name = names.get(load.party)
     if (service === undefined || name === undefined) return null
     const left = load.x + load.w / 2 + gapPx
     const next = loads.filter(({ x, y }) => y === load.y && x > load.x).map(({ x, w }) => x + w / 2)
-    const width = Math.min(service.x + service.w + besidePx, ...next) - left - gapPx
-    if (width < leastPx) return null
-    const place = { left, top: load.y + load.h, maxWidth: width, height: px.drop }
+    const width = Math.min(service.x + service.w + overhangPx, ...next) - left - gapPx
+    if (width < minWidthPx) return null
+    const style = { left, top: load.y + load.h, maxWidth: width, height: px.drop }
     return (
-      <span key={load.party} className="map-call cut" style={place}>
-        {isDead(service.party) ? <b>{t('map.noAnswer')}</b> : name}
+      <span key={load.party} className="map-call cut" style={style}>
+        {isCrashed(service.party) ? <b>{t('map.noAnswer')}</b> : name}
       </span>
     )
   })

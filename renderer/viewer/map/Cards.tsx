@@ -8,35 +8,35 @@ import type { Lanes } from './nodes.ts'
 import { QueueCard } from './QueueCard.tsx'
 import { ServiceCard } from './ServiceCard.tsx'
 
-/** All cards, as a list that arrow keys walk. */
+/** Renders all map cards as a list that supports arrow-key navigation. */
 export function Cards(props: { map: MapLayout; lanes: Lanes; apart: ReadonlySet<string> }) {
   const { map, lanes, apart } = props
-  const [at, setAt] = useState(0)
+  const [focusedIndex, setFocusedIndex] = useState(0)
   const list = useRef<HTMLDivElement>(null)
-  const walk = (event: KeyboardEvent) => {
-    const by = steps[event.key]
-    if (by === undefined) return
+  const handleKeyDown = (event: KeyboardEvent) => {
+    const delta = keyDeltas[event.key]
+    if (delta === undefined) return
     event.preventDefault()
-    const next = Math.max(0, Math.min(map.cards.length - 1, at + by))
-    setAt(next)
+    const next = Math.max(0, Math.min(map.cards.length - 1, focusedIndex + delta))
+    setFocusedIndex(next)
     list.current?.querySelectorAll<HTMLElement>('[role=option]')[next]?.focus()
   }
   return (
-    <div ref={list} role="listbox" aria-label={t('map.mapOfTheSystem')} onKeyDown={walk}>
+    <div ref={list} role="listbox" aria-label={t('map.mapOfTheSystem')} onKeyDown={handleKeyDown}>
       {map.cards.map((card, i) => {
-        const place = {
+        const cardProps = {
           card,
           isApart: apart.has(card.party),
-          tabIndex: i === Math.min(at, map.cards.length - 1) ? 0 : -1,
-          onFocus: () => setAt(i),
+          tabIndex: i === Math.min(focusedIndex, map.cards.length - 1) ? 0 : -1,
+          onFocus: () => setFocusedIndex(i),
         }
-        return <Placed key={`${card.party} ${card.replica}`} {...place} lanes={lanes} />
+        return <CardByKind key={`${card.party} ${card.replica}`} {...cardProps} lanes={lanes} />
       })}
     </div>
   )
 }
 
-const steps: Readonly<Record<string, number>> = {
+const keyDeltas: Readonly<Record<string, number>> = {
   ArrowRight: 1,
   ArrowDown: 1,
   ArrowLeft: -1,
@@ -45,11 +45,11 @@ const steps: Readonly<Record<string, number>> = {
   End: Number.POSITIVE_INFINITY,
 }
 
-function Placed(props: CardProps & { lanes: Lanes }) {
-  const { lanes, ...place } = props
-  const own = lanes.get(place.card.party)
-  if (place.card.kind === 'queue') return <QueueCard {...place} />
-  if (place.card.kind === 'disk') return <DiskCard {...place} />
-  if (place.card.kind === 'load') return <LoadCard {...place} lanes={own ?? []} />
-  return own === undefined ? null : <ServiceCard {...place} lanes={own} />
+function CardByKind(props: CardProps & { lanes: Lanes }) {
+  const { lanes, ...cardProps } = props
+  const nodeLanes = lanes.get(cardProps.card.party)
+  if (cardProps.card.kind === 'queue') return <QueueCard {...cardProps} />
+  if (cardProps.card.kind === 'disk') return <DiskCard {...cardProps} />
+  if (cardProps.card.kind === 'load') return <LoadCard {...cardProps} lanes={nodeLanes ?? []} />
+  return nodeLanes === undefined ? null : <ServiceCard {...cardProps} lanes={nodeLanes} />
 }

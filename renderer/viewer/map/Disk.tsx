@@ -4,10 +4,12 @@ import { t } from '../../i18n/translate.ts'
 import { type Ailment, databaseStateAt } from './scene.ts'
 import { Trays } from './TablePreviews.tsx'
 
-/** What a crash does not take: the tables of a service that has its database alone. */
+/**
+ * Shows the tables of a service that has a dedicated database. They survive a crash of the service.
+ */
 export function Disk(props: {
   lane: number
-  /** Rows there is room for. */
+  /** The number of rows that fit. */
   rows: number
   widthPx: number
 }) {
@@ -16,17 +18,17 @@ export function Disk(props: {
   const shapes = useRun((run) => run.shapes)
   const row = useRun((run) => run.cursorRow)
   const { name, service, database = '' } = readings.trace.lane(lane)
-  // An instance may have a disk of its own.
-  const keeper = shapes.some((shape) => shape.service === name) ? name : service
+  // An instance may have its own database.
+  const owner = shapes.some((shape) => shape.service === name) ? name : service
   const state = databaseStateAt(readings, database, row)
   return (
     <div className={`map-disk ${state ?? ''}`}>
-      <Trays keepers={new Set([keeper])} rows={rows} widthPx={widthPx} ails={ailing(state)} />
+      <Trays keepers={new Set([owner])} rows={rows} widthPx={widthPx} ails={ailing(state)} />
     </div>
   )
 }
 
-/** What ails a database, in a word. */
+/** Renders a label for a database's fault state, if it has one. */
 export const ailing = (state: Ailment | undefined) =>
   state && (
     <span className="map-state">

@@ -8,7 +8,7 @@ import { databaseOn, keepersOn } from './disks.ts'
 import { databaseStateAt } from './scene.ts'
 import { Trays } from './TablePreviews.tsx'
 
-/** A database that several use, with the tables of each. */
+/** The card for a shared database, with the tables of every service that uses it. */
 export function DiskCard({ card, tabIndex, onFocus }: CardProps) {
   const readings = useRun((run) => run.readings)
   const row = useRun((run) => run.cursorRow)

@@ -6,45 +6,46 @@ import { trackOf } from './layout/points.ts'
 import type { Lanes } from './nodes.ts'
 import { cutsAt, databaseStateAt, instanceAt } from './scene.ts'
 
-/** Px of an arrow's tip that lie on its card. */
-const tipPx = 6
+/** The length of an arrowhead along its path. */
+const arrowheadPx = 6
 
-/** Who may send whom anything; red where nothing gets through. */
+/** Draws the connections between nodes. A connection is red if no messages can get through. */
 export function Lines({ map, lanes }: { map: MapLayout; lanes: Lanes }) {
   const readings = useRun((run) => run.readings)
   const row = useRun((run) => run.cursorRow)
-  const cuts = cutsAt(readings, lanes, row)
-  const isDead = ({ party, replica, kind }: Card) => {
-    const database = databaseOn(party)
+  const partitions = cutsAt(readings, lanes, row)
+  const isCrashed = ({ party: nodeId, replica, kind }: Card) => {
+    const database = databaseOn(nodeId)
     if (database !== undefined) return databaseStateAt(readings, database, row) === 'crashed'
-    const own = lanes.get(party) ?? []
-    const meant = replica === 0 ? own : own.slice(replica - 1, replica)
-    const states = meant.map((lane) => instanceAt(readings, lane, row).state)
+    const nodeLanes = lanes.get(nodeId) ?? []
+    const cardLanes = replica === 0 ? nodeLanes : nodeLanes.slice(replica - 1, replica)
+    const states = cardLanes.map((lane) => instanceAt(readings, lane, row).state)
     return kind === 'service' && states.every((state) => state === 'crashed')
   }
-  const isQueue = (party: string) => !lanes.has(party) && databaseOn(party) === undefined
-  const isParted = ({ from, to, kind }: Line) => {
-    const [a, b] = [from, to].map((party) => (isQueue(party) ? 'broker' : party))
-    return kind !== 'rail' && cuts.has(`${a} ${b}`)
+  const isQueue = (nodeId: string) => !lanes.has(nodeId) && databaseOn(nodeId) === undefined
+  const isPartitioned = ({ from, to, kind }: Line) => {
+    const [a, b] = [from, to].map((nodeId) => (isQueue(nodeId) ? 'broker' : nodeId))
+    return kind !== 'rail' && partitions.has(`${a} ${b}`)
   }
-  const isCut = (line: Line) =>
-    isParted(line) || (line.kind !== 'rail' && !isQueue(line.from) && line.stops.every(isDead))
+  const isBlocked = (line: Line) =>
+    isPartitioned(line) ||
+    (line.kind !== 'rail' && !isQueue(line.from) && line.stops.every(isCrashed))
   return (
     <svg className="map-lines" width={map.width} height={map.height} aria-hidden="true">
       {map.lines.map((line) => (
-        <g key={line.path} className={isCut(line) ? 'cut-off' : undefined}>
+        <g key={line.path} className={isBlocked(line) ? 'cut-off' : undefined}>
           <path d={line.path} />
-          {line.tip && <Tip path={line.path} />}
-          {line.tail && <Tip path={line.path} isTail />}
-          {isParted(line) && <Parted path={line.path} />}
+          {line.tip && <Arrowhead path={line.path} />}
+          {line.tail && <Arrowhead path={line.path} isTail />}
+          {isPartitioned(line) && <PartitionLabel path={line.path} />}
         </g>
       ))}
     </svg>
   )
 }
 
-/** Tells a network that is cut from a receiver who is dead. */
-function Parted({ path }: { path: string }) {
+/** Labels a partitioned link, to distinguish it from a link whose receiver has crashed. */
+function PartitionLabel({ path }: { path: string }) {
   const track = trackOf(path)
   const [x, y] = track.at(track.length / 2)
   return (
@@ -54,13 +55,13 @@ function Parted({ path }: { path: string }) {
   )
 }
 
-function Tip({ path, isTail }: { path: string; isTail?: boolean }) {
+function Arrowhead({ path, isTail }: { path: string; isTail?: boolean }) {
   const track = trackOf(path)
   const [end, before] = isTail
-    ? [track.at(0), track.at(tipPx)]
-    : [track.at(track.length), track.at(track.length - tipPx)]
-  const turn = (Math.atan2(end[1] - before[1], end[0] - before[0]) * 180) / Math.PI
+    ? [track.at(0), track.at(arrowheadPx)]
+    : [track.at(track.length), track.at(track.length - arrowheadPx)]
+  const angle = (Math.atan2(end[1] - before[1], end[0] - before[0]) * 180) / Math.PI
   return (
-    <path d="M-6 -4.5L0 0L-6 4.5" transform={`translate(${end[0]} ${end[1]}) rotate(${turn})`} />
+    <path d="M-6 -4.5L0 0L-6 4.5" transform={`translate(${end[0]} ${end[1]}) rotate(${angle})`} />
   )
 }

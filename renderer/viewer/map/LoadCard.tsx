@@ -3,12 +3,12 @@ import { t } from '../../i18n/translate.ts'
 import { placeOf } from './card-position.ts'
 import type { CardProps } from './card-props.ts'
 
-interface Lanes {
+interface LaneProps {
   readonly lanes: readonly number[]
 }
 
-/** Who calls from outside, and how often in these moments. */
-export function LoadCard({ card, lanes, tabIndex, onFocus }: CardProps & Lanes) {
+/** The card for an external client, with its current request rate. */
+export function LoadCard({ card, lanes, tabIndex, onFocus }: CardProps & LaneProps) {
   const rate = useRun(({ readings, cursorRow }) =>
     lanes.reduce((sum, lane) => sum + readings.traffic.rateAt(lane, cursorRow), 0),
   )

@@ -7,13 +7,15 @@ import { trackOf } from './layout/points.ts'
 import type { Lanes } from './nodes.ts'
 import { idOfMessage, type Travelling, travellingAt } from './scene.ts'
 
-/** Room a message needs to be named, and the part of its way that is kept clear at each end. */
-const namedPx = 62
-const clearPx = 10
+/**
+ * The minimum path length for a labeled message. `endMarginPx` stays clear at each end of the path.
+ */
+const minLabeledPathPx = 62
+const endMarginPx = 10
 const pillPx = 26
-const letterPx = 6.4
+const charWidthPx = 6.4
 
-/** Messages on their way, each where it is at this instant. */
+/** Draws each in-flight message at its current position. */
 export function Messages(props: { map: MapLayout; lanes: Lanes }) {
   const { map, lanes } = props
   const readings = useRun((run) => run.readings)
@@ -26,7 +28,7 @@ export function Messages(props: { map: MapLayout; lanes: Lanes }) {
     const { key } = message
     const isFollowed = followed !== 0 && trace.request(key) === followed
     return (
-      <Message
+      <MessageMarker
         key={key}
         map={map}
         message={message}
@@ -38,7 +40,7 @@ export function Messages(props: { map: MapLayout; lanes: Lanes }) {
   })
 }
 
-function Message(props: {
+function MessageMarker(props: {
   map: MapLayout
   message: Travelling
   id: string
@@ -46,24 +48,24 @@ function Message(props: {
   isFollowed: boolean
 }) {
   const { map, message, id, colour, isFollowed } = props
-  const way = wayOf(map, message.from, message.to)
-  if (way === undefined) return null
-  const track = trackOf(way.path)
-  const isNamed = id !== '' && track.length >= namedPx
-  const rim = Math.min(track.length / 2, clearPx + (isNamed ? pillPx / 2 : 0))
-  const share = way.back ? 1 - message.share : message.share
-  const [at, y] = track.at(rim + share * (track.length - 2 * rim))
-  // A line may run along the map's edge.
-  const half = isNamed ? (id.length * letterPx + 16) / 2 : 6
-  const x = Math.max(half, Math.min(map.width - half, at))
+  const route = wayOf(map, message.from, message.to)
+  if (route === undefined) return null
+  const track = trackOf(route.path)
+  const isLabeled = id !== '' && track.length >= minLabeledPathPx
+  const margin = Math.min(track.length / 2, endMarginPx + (isLabeled ? pillPx / 2 : 0))
+  const progress = route.back ? 1 - message.share : message.share
+  const [pathX, y] = track.at(margin + progress * (track.length - 2 * margin))
+  // A path can run along the edge of the map, so the message is clamped to stay inside.
+  const halfWidth = isLabeled ? (id.length * charWidthPx + 16) / 2 : 6
+  const x = Math.max(halfWidth, Math.min(map.width - halfWidth, pathX))
   const state = `${isFollowed ? 'followed' : ''} ${message.lost ? 'lost' : ''}`
   return (
     <span
-      className={`${isNamed ? 'map-pill' : 'map-dot'} ${state}`}
+      className={`${isLabeled ? 'map-pill' : 'map-dot'} ${state}`}
       style={{ left: x, top: y, '--c': colour } as CSSProperties}
       aria-hidden="true"
     >
-      {isNamed && id}
+      {isLabeled && id}
     </span>
   )
 }

@@ -7,32 +7,35 @@ import { trackOf } from './layout/points.ts'
 import { type Lanes, queueId } from './nodes.ts'
 import { insideOf, instanceAt, neverSent } from './scene.ts'
 
-/** Room the words below the message need. */
-const wordsPx = 60
+/** The minimum path length for showing the caption below the message. */
+const minCaptionPathPx = 60
 
-/** What crashed instances were about to send: it stays as a ghost until they live again. */
+/**
+ * Shows the message that a crashed instance was about to send, as a ghost that remains until the
+ * instance restarts.
+ */
 export function NeverSentOnes({ map, lanes }: { map: MapLayout; lanes: Lanes }) {
   const readings = useRun((run) => run.readings)
   const row = useRun((run) => run.cursorRow)
-  const lineOf = useCodeLine()
-  return [...lanes].flatMap(([party, own]) =>
-    own.map((lane, i) => {
+  const getCodeLine = useCodeLine()
+  return [...lanes].flatMap(([nodeId, nodeLanes]) =>
+    nodeLanes.map((lane, i) => {
       const instance = instanceAt(readings, lane, row)
       if (instance.state !== 'crashed') return null
-      const inside = insideOf(readings, instance, row, 0)
-      const ghost = neverSent(readings, inside, lineOf(inside.executing))
+      const activity = insideOf(readings, instance, row, 0)
+      const ghost = neverSent(readings, activity, getCodeLine(activity.executing))
       if (ghost === undefined) return null
-      const from = { party, replica: i + 1 }
+      const from = { party: nodeId, replica: i + 1 }
       const to = [queueId(ghost.name), `service:${ghost.name}`]
         .map((id) => ({ party: id, replica: 1 }))
         .find((end) => cardOf(map, end) !== undefined)
-      const way = to && wayOf(map, from, to)
-      return way && <Ghost key={lane} path={way.path} id={ghost.id} />
+      const route = to && wayOf(map, from, to)
+      return route && <GhostMessage key={lane} path={route.path} id={ghost.id} />
     }),
   )
 }
 
-function Ghost({ path, id }: { path: string; id: string }) {
+function GhostMessage({ path, id }: { path: string; id: string }) {
   const track = trackOf(path)
   const [x, y] = track.at(track.length / 2)
   return (
@@ -40,7 +43,7 @@ function Ghost({ path, id }: { path: string; id: string }) {
       <span className="map-pill ghost" style={{ left: x, top: y }}>
         {id === '' ? '?' : id}
       </span>
-      {track.length >= wordsPx && (
+      {track.length >= minCaptionPathPx && (
         <span className="map-says" style={{ left: x, top: y + 18 }}>
           {t('map.neverLeft')}
         </span>

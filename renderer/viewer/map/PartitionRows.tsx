@@ -3,10 +3,10 @@ import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import { mostPartitions } from './nodes.ts'
 
-/** Records that are drawn one by one: the last of a partition. */
-const drawn = 8
+/** The number of most recent records to draw for each partition. */
+const visibleRecords = 8
 
-/** A log: a line for each partition, with its last records and how far they have been read. */
+/** Shows one row per partition of a log, with its latest records and the consumers' progress. */
 export function PartitionRows({ topic }: { topic: string }) {
   const readings = useRun((run) => run.readings)
   const row = useRun((run) => run.cursorRow)
@@ -16,29 +16,29 @@ export function PartitionRows({ topic }: { topic: string }) {
     .map((partition) => <PartitionRow key={partition.number} partition={partition} />)
 }
 
-/** Records that the slowest group has still to read are full. */
+/** Records that the slowest consumer group has not read yet are filled. */
 function PartitionRow({ partition }: { partition: PartitionAt }) {
-  const { number, first, end, readers } = partition
-  const next = Math.min(end, ...readers.map((reader) => reader.next))
-  const from = Math.max(0, end - drawn)
-  const told = readers
-    .map((reader) => t('map.at', { group: reader.group, next: reader.next }))
+  const { number, first, end, readers: consumers } = partition
+  const next = Math.min(end, ...consumers.map((consumer) => consumer.next))
+  const from = Math.max(0, end - visibleRecords)
+  const offsetsText = consumers
+    .map((consumer) => t('map.at', { group: consumer.group, next: consumer.next }))
     .join(', ')
   return (
-    <span className="map-fact map-partition" title={told}>
+    <span className="map-fact map-partition" title={offsetsText}>
       <span className="num">{number}</span>
       <span className="map-waiting" aria-hidden="true">
-        {Array.from({ length: drawn }, (_, i) => from + i).map((offset) => (
-          <i key={offset} className={recordClass(offset, first, next, end)} />
+        {Array.from({ length: visibleRecords }, (_, i) => from + i).map((offset) => (
+          <i key={offset} className={getRecordClass(offset, first, next, end)} />
         ))}
       </span>
       <b className="num">{end}</b>
-      <span className="hidden-text">{` ${t('map.recordsInPartition', { number, told })}`}</span>
+      <span className="hidden-text">{` ${t('map.recordsInPartition', { number, told: offsetsText })}`}</span>
     </span>
   )
 }
 
-function recordClass(offset: number, first: number, next: number, end: number) {
+function getRecordClass(offset: number, first: number, next: number, end: number) {
   if (offset >= end || offset < first) return 'none'
   return offset < next ? undefined : 'full'
 }
