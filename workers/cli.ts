@@ -1,4 +1,4 @@
-/** The command line: `npm run orrery -- …`. Reads the words, runs, tells the outcome. */
+/** The entry point of the command line (`npm run orrery -- …`). */
 import { fileURLToPath } from 'node:url'
 import { createSupervisor, type JobHandle } from '../app/supervisor/supervisor.ts'
 import { parseArguments, UsageError } from './cli/args/parse.ts'
@@ -17,70 +17,70 @@ import { Terminal } from './cli/output/terminal.ts'
 import { BrokenLab, type CommandContext } from './cli/resolve-run.ts'
 import { nodeFork, realClock } from './fork-lab-process.ts'
 
-// This file is built to out/workers/cli.js.
-const beside = (name: string) => fileURLToPath(new URL(name, import.meta.url))
+// Paths are relative to the built file, out/workers/cli.js.
+const resolveBuiltPath = (name: string) => fileURLToPath(new URL(name, import.meta.url))
 
-async function main(words: readonly string[]): Promise<number> {
+async function main(args: readonly string[]): Promise<number> {
   const terminal = new Terminal(process.stdout, process.stderr, process.env)
-  const fork = nodeFork(beside('lab.process.js'), 'cold')
-  // One command needs one process; a second is made only when the first is lost.
+  const fork = nodeFork(resolveBuiltPath('lab.process.js'), 'cold')
+  // A command needs only one process, so no spare is started.
   const supervisor = createSupervisor({ fork, clock: realClock, spares: 0, keep: 1 })
   const current: { work: JobHandle<unknown> | null } = { work: null }
-  const bench: CommandContext = {
+  const context: CommandContext = {
     terminal,
     supervisor,
-    folder: beside('../../patterns'),
+    folder: resolveBuiltPath('../../patterns'),
     working: (work) => {
       current.work = work
     },
   }
   process.on('SIGINT', () => interrupt(current.work))
   try {
-    return await dispatch(bench, words)
+    return await dispatch(context, args)
   } catch (error) {
-    return told(terminal, error)
+    return reportError(terminal, error)
   } finally {
     supervisor.close()
   }
 }
 
-async function dispatch(bench: CommandContext, words: readonly string[]): Promise<number> {
-  const request = parseArguments(words)
+async function dispatch(context: CommandContext, args: readonly string[]): Promise<number> {
+  const request = parseArguments(args)
   switch (request.command) {
     case 'help':
-      await bench.terminal.print(usage.trimEnd())
+      await context.terminal.print(usage.trimEnd())
       return 0
     case 'list':
-      return list(bench.terminal, bench.supervisor, bench.folder, request.json)
+      return list(context.terminal, context.supervisor, context.folder, request.json)
     case 'run':
-      return run(bench, request)
+      return run(context, request)
     case 'exercise':
-      return exercise(bench, request)
+      return exercise(context, request)
     case 'note':
-      return note(bench, request)
+      return note(context, request)
     case 'replay':
-      return replay(bench, request)
+      return replay(context, request)
     case 'sweep':
-      return sweep(bench, request)
+      return sweep(context, request)
     case 'trace':
-      return trace(bench, request)
+      return trace(context, request)
     case 'compare':
-      return compare(bench, request)
+      return compare(context, request)
     case 'sql':
-      return sql(bench, request)
+      return sql(context, request)
   }
 }
 
 let interrupts = 0
 
-/** The first Ctrl-C ends the run and shows what there is; the second ends everything. */
+/** The first Ctrl-C stops the job and shows its partial result. The second exits immediately. */
 function interrupt(work: JobHandle<unknown> | null): void {
   interrupts++
   if (work === null || interrupts > 1) process.exit(1)
   work.stop()
 }
 
-function told(terminal: Terminal, error: unknown): number {
+function reportError(terminal: Terminal, error: unknown): number {
   if (error instanceof UsageError) {
     terminal.tell(error.message)
     return 2
@@ -89,16 +89,16 @@ function told(terminal: Terminal, error: unknown): number {
     terminal.tell(terminal.style('red', problemLine(error.problem)))
     return 1
   }
-  // Not the reader's doing: everything that helps to find it.
+  // This is an internal error, so the stack trace is printed.
   terminal.tell(error instanceof Error ? (error.stack ?? error.message) : String(error))
   return 1
 }
 
-/** Whoever reads our output may stop reading, as `head` does: then there is nothing left to do. */
-function leaveQuietly(error: NodeJS.ErrnoException): void {
+/** A consumer such as `head` may close the pipe early, which is not an error. */
+function exitOnStreamError(error: NodeJS.ErrnoException): void {
   process.exit(error.code === 'EPIPE' ? 0 : 1)
 }
-process.stdout.on('error', leaveQuietly)
-process.stderr.on('error', leaveQuietly)
+process.stdout.on('error', exitOnStreamError)
+process.stderr.on('error', exitOnStreamError)
 
 process.exitCode = await main(process.argv.slice(2))

@@ -1,9 +1,9 @@
-/** Solutions and wrong answers are lists of replacements; here they become files. */
+/** Applies the text replacements that define an exercise's solution and its wrong answers. */
 import type { Edit } from '../sdk/orrery.d.ts'
 
 /**
- * The files that `edits` change, as they are afterwards. Throws a sentence where a piece is not to
- * be found exactly once, which is the lab author's mistake.
+ * Returns the new contents of the files that `edits` change. Throws if a `find` text does not occur
+ * exactly once, which is a mistake in the lab.
  */
 export function editedFiles(
   services: Readonly<Record<string, string>>,

@@ -1,19 +1,19 @@
-/** From the checks of one run to what of them speaks against an answer. */
+/** Determines from the check results of one run why a submission fails. */
 import { type CheckResult, isViolated } from '../protocol/run.ts'
 import type { Exercise } from '../sdk/orrery.d.ts'
 import { isPlain } from './trials.ts'
 
-/** A check that an answer does not pass in some run. */
+/** A check that a submission fails in one run. */
 export interface Failure {
   readonly check: string
   readonly because: string
-  /** 0 where there is none to look at. */
+  /** The trace row that shows the failure, or 0 if there is none. */
   readonly event: number
 }
 
 /**
- * Checks of the lab that an answer may break: those the exercise suspends, and those that exercises
- * before it do. A reader goes on in the same code, so their solutions may still be in there.
+ * Returns the lab checks that a submission may violate: those suspended by this exercise or by an
+ * earlier one. Users keep editing the same code, so it may still contain earlier solutions.
  */
 export function suspendedFor(
   exercises: readonly Exercise[],
@@ -24,8 +24,9 @@ export function suspendedFor(
 }
 
 /**
- * The first check that does not hold: the exercise's own, which also has to be judged, then the
- * lab's but for those suspended. `checks` are a run's that was asked to judge the exercise.
+ * Returns the first failed check. The exercise's own check comes first and must have been
+ * evaluated, followed by the lab checks that are not suspended. `checks` must come from a run that
+ * included the exercise.
  */
 export function failureIn(
   exercise: Exercise,
@@ -34,31 +35,34 @@ export function failureIn(
   checks: readonly CheckResult[],
 ): Failure | null {
   const { check } = exercise
-  const isAsked = check.scenarios?.includes(scenario) ?? true
-  const own = isAsked ? checks.find(({ name }) => name === check.name) : undefined
-  if (isAsked && own === undefined) {
+  const appliesToScenario = check.scenarios?.includes(scenario) ?? true
+  const own = appliesToScenario ? checks.find(({ name }) => name === check.name) : undefined
+  if (appliesToScenario && own === undefined) {
     return { check: check.name, because: 'this run gives no occasion to see it', event: 0 }
   }
-  if (own !== undefined && !own.held) return { ...failure(own), because: told(own) }
+  if (own !== undefined && !own.held) return { ...toFailure(own), because: explainFailure(own) }
   if (isPlain(exercise)) return null
-  const broken = checks.find((one) => {
-    return one !== own && !suspended.has(one.name) && (isViolated(one) || !one.judged)
+  const broken = checks.find((result) => {
+    return result !== own && !suspended.has(result.name) && (isViolated(result) || !result.judged)
   })
-  return broken === undefined ? null : failure(broken)
+  return broken === undefined ? null : toFailure(broken)
 }
 
-function failure(result: CheckResult): Failure {
+function toFailure(result: CheckResult): Failure {
   const { event = 0, because = 'it did not happen' } = result.witness ?? {}
   return { check: result.name, because, event }
 }
 
 /**
- * Before an answer gives what the task asks for, its check compares nothing with something. That
- * “undefined” is not 12 helps nobody; an error message that has the word in it does.
+ * Until a submission produces the values that the task requires, its check compares against
+ * `undefined` or `NaN`. Such a message is replaced with a hint, but a JavaScript error message that
+ * mentions those values is kept.
  */
-function told(own: CheckResult): string {
-  const { because } = failure(own)
-  const isHollow =
+function explainFailure(own: CheckResult): string {
+  const { because } = toFailure(own)
+  const hasMissingValue =
     /\b(undefined|NaN)\b/.test(because) && !/Cannot |is not (a|def|iter)/.test(because)
-  return isHollow ? 'what this compares is not there yet: look for the names in the task' : because
+  return hasMissingValue
+    ? 'what this compares is not there yet: look for the names in the task'
+    : because
 }

@@ -1,58 +1,69 @@
-/** A solution as a diff: the lines that go and come, with a few around them. */
+/** Computes the diff that displays an exercise's solution. */
 import type { Edit } from '../sdk/orrery.d.ts'
 import { editedFiles } from './edits.ts'
 
-/** A line as both files have it, as only the first has it, or as only the second. */
+/** An unchanged, removed, or added line. */
 export interface DiffLine {
   readonly sign: ' ' | '-' | '+'
   readonly text: string
 }
 
-/** A place where a file changes. */
+/** A group of changed lines with their context. */
 export interface Change {
   readonly file: string
-  /** Where its first line stands in the file as it was, from 1. */
+  /** The 1-based number of the hunk's first line in the original file. */
   readonly line: number
   readonly lines: readonly DiffLine[]
 }
 
-/** Unchanged lines shown around a change. */
-const around = 2
+/** The number of unchanged lines to show on each side of a change. */
+const contextLines = 2
 
-/** What `edits` change, file by file; throws as {@link editedFiles} does. */
+/**
+ * Returns the hunks that `edits` produce in each file. Throws if an edit does not match exactly
+ * once.
+ */
 export function changesOf(
   services: Readonly<Record<string, string>>,
   edits: readonly Edit[],
 ): Change[] {
   return Object.entries(editedFiles(services, edits)).flatMap(([file, text]) =>
-    places(aligned(services[file]!.split('\n'), text.split('\n'))).map((place) => {
-      return { file, ...place }
+    groupIntoHunks(diffLines(services[file]!.split('\n'), text.split('\n'))).map((hunk) => {
+      return { file, ...hunk }
     }),
   )
 }
 
-/** Returns the places where two versions of one file differ. */
+/** Returns the hunks in which two versions of a file differ. */
 export function diffTexts(before: string, after: string): Omit<Change, 'file'>[] {
-  return places(aligned(before.split('\n'), after.split('\n')))
+  return groupIntoHunks(diffLines(before.split('\n'), after.split('\n')))
 }
 
-/** Both texts in one, with as few lines that go or come as there can be. */
-function aligned(before: readonly string[], after: readonly string[]): DiffLine[] {
+/** Returns a line diff with the fewest possible additions and removals. */
+function diffLines(before: readonly string[], after: readonly string[]): DiffLine[] {
   const shorter = Math.min(before.length, after.length)
-  let head = 0
-  while (head < shorter && before[head] === after[head]) head++
-  let foot = 0
-  while (foot < shorter - head && before.at(-1 - foot) === after.at(-1 - foot)) foot++
+  let prefixLength = 0
+  while (prefixLength < shorter && before[prefixLength] === after[prefixLength]) prefixLength++
+  let suffixLength = 0
+  while (
+    suffixLength < shorter - prefixLength &&
+    before.at(-1 - suffixLength) === after.at(-1 - suffixLength)
+  )
+    suffixLength++
   const same = (lines: readonly string[]) => lines.map((text) => ({ sign: ' ', text }) as const)
   return [
-    ...same(before.slice(0, head)),
-    ...differing(before.slice(head, before.length - foot), after.slice(head, after.length - foot)),
-    ...same(before.slice(before.length - foot)),
+    ...same(before.slice(0, prefixLength)),
+    ...diffByCommonSubsequence(
+      before.slice(prefixLength, before.length - suffixLength),
+      after.slice(prefixLength, after.length - suffixLength),
+    ),
+    ...same(before.slice(before.length - suffixLength)),
   ]
 }
 
-function differing(before: readonly string[], after: readonly string[]): DiffLine[] {
-  // shared[i][j]: how many lines `before` from i on and `after` from j on can have in common.
+function diffByCommonSubsequence(before: readonly string[], after: readonly string[]): DiffLine[] {
+  // `shared[i][j]` is the length of the longest common subsequence of `before.slice(i)` and
+  // `after.slice(j)`.
   const shared = Array.from({ length: before.length + 1 }, () => new Uint32Array(after.length + 1))
   for (let i = before.length - 1; i >= 0; i--) {
     for (let j = after.length - 1; j >= 0; j--) {
@@ -78,17 +89,19 @@ function differing(before: readonly string[], after: readonly string[]): DiffLin
   return lines
 }
 
-/** The parts that change, each with the lines around it; parts that touch are one. */
-function places(lines: readonly DiffLine[]): Omit<Change, 'file'>[] {
+/** Groups changed lines and their context into hunks. Adjacent hunks are merged. */
+function groupIntoHunks(lines: readonly DiffLine[]): Omit<Change, 'file'>[] {
   const isNear = lines.map((_, at) =>
-    lines.slice(Math.max(0, at - around), at + around + 1).some(({ sign }) => sign !== ' '),
+    lines
+      .slice(Math.max(0, at - contextLines), at + contextLines + 1)
+      .some(({ sign }) => sign !== ' '),
   )
-  const found: { line: number; lines: DiffLine[] }[] = []
+  const hunks: { line: number; lines: DiffLine[] }[] = []
   let line = 1
-  lines.forEach((one, at) => {
-    if (isNear[at] && !isNear[at - 1]) found.push({ line, lines: [] })
-    if (isNear[at]) found.at(-1)!.lines.push(one)
-    if (one.sign !== '+') line++
+  lines.forEach((diffLine, at) => {
+    if (isNear[at] && !isNear[at - 1]) hunks.push({ line, lines: [] })
+    if (isNear[at]) hunks.at(-1)!.lines.push(diffLine)
+    if (diffLine.sign !== '+') line++
   })
-  return found
+  return hunks
 }

@@ -11,21 +11,21 @@ const exercise = {
 } as Partial<Exercise> as Exercise
 const measured = (endMs: number) => measuredIn(exercise, { endMs } as Run)
 
-test('targets: what can’t be measured yet is left out', () => {
+test('omits a target that cannot be measured yet', () => {
   expect(measured(4)).toEqual([
     { title: 'calls', unit: '', value: 4, atMost: 5 },
     { title: 'served', unit: '%', value: 96, atLeast: 90 },
   ])
 })
 
-test('targets: of several runs the worst counts, whichever way a target lies', () => {
+test('keeps the worst result of several runs for both upper and lower limits', () => {
   const worst = [measured(4), measured(7), measured(5)].reduce(worseOf, [])
   expect(worst.map(({ value }) => value)).toEqual([7, 93])
   expect(worst.map(isReached)).toEqual([false, true])
   expect(isBetter(measured(4)[1]!, measured(7)[1]!)).toBe(true)
 })
 
-test('targets: the best is a solution’s, however well a refused answer measured', () => {
+test('takes the best result only from submissions that solve the exercise', () => {
   const answer = (solved: boolean, value: number) => ({
     solved,
     measured: [{ title: 'wait', unit: 's', value, atMost: 2 }],

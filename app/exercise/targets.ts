@@ -1,60 +1,68 @@
-/** What an answer to an exercise comes to, in numbers. */
+/** Measures a submission against the numeric targets of an exercise. */
 import type { ExerciseVerdict, TargetMeasurement } from '../protocol/exercise.ts'
 import type { Exercise, Run, Target } from '../sdk/orrery.d.ts'
 
-/** Measures a finished run; what can't be measured in it is left out. */
+/** Measures a finished run. Targets that cannot be measured are omitted. */
 export function measuredIn({ targets = [] }: Exercise, run: Run): readonly TargetMeasurement[] {
   return targets.flatMap(({ measure, title, unit = '', ...limit }) => {
-    const value = measuredBy(measure, run)
+    const value = tryMeasure(measure, run)
     return value === null ? [] : [{ title, unit, value, ...limit }]
   })
 }
 
-function measuredBy(measure: Target['measure'], run: Run): number | null {
+function tryMeasure(measure: Target['measure'], run: Run): number | null {
   try {
     const value = measure(run)
     return Number.isFinite(value) ? Number(value.toPrecision(6)) : null
   } catch {
-    // What it looks for may not be there before the task is done.
+    // The data that the target reads may not exist until the task is solved.
     return null
   }
 }
 
-/** Of two results the worse one, target by target. */
+/** Returns the worse of two measurements for each target. */
 export function worseOf(
-  one: readonly TargetMeasurement[],
-  other: readonly TargetMeasurement[],
+  first: readonly TargetMeasurement[],
+  second: readonly TargetMeasurement[],
 ): readonly TargetMeasurement[] {
-  const titles = new Set([...one, ...other].map(({ title }) => title))
+  const titles = new Set([...first, ...second].map(({ title }) => title))
   return [...titles].map((title) => {
-    const [a, b] = [one, other].map((all) => all.find((it) => it.title === title))
+    const [a, b] = [first, second].map((all) =>
+      all.find((measurement) => measurement.title === title),
+    )
     if (a === undefined || b === undefined) return (a ?? b)!
     return isBetter(a, b) ? b : a
   })
 }
 
-/** Whether the first comes nearer to the target, or is further beyond it. */
-export function isBetter(one: TargetMeasurement, other: TargetMeasurement): boolean {
-  return one.atLeast === undefined ? one.value < other.value : one.value > other.value
+/**
+ * Returns whether the first measurement is better: higher for an `atLeast` target, and lower
+ * otherwise.
+ */
+export function isBetter(first: TargetMeasurement, second: TargetMeasurement): boolean {
+  return first.atLeast === undefined ? first.value < second.value : first.value > second.value
 }
 
 /**
- * The best that a solution came to by one target; null while there is none. Refused answers do not
- * count: one that serves nobody keeps nobody waiting.
+ * Returns the best measurement of a target among the passing submissions, or null if there is none.
+ * Failing submissions are ignored because, for example, code that serves no requests has no
+ * latency.
  */
 export function bestOf(
   answers: readonly Pick<ExerciseVerdict, 'solved' | 'measured'>[],
   title: string,
 ): TargetMeasurement | null {
   return answers
-    .flatMap(({ solved, measured }) => (solved ? measured.filter((it) => it.title === title) : []))
+    .flatMap(({ solved, measured }) =>
+      solved ? measured.filter((measurement) => measurement.title === title) : [],
+    )
     .reduce<TargetMeasurement | null>(
-      (best, it) => (best === null || isBetter(it, best) ? it : best),
+      (best, measurement) => (best === null || isBetter(measurement, best) ? measurement : best),
       null,
     )
 }
 
-/** Whether a result is enough. */
+/** Returns whether a measurement is within its target's limits. */
 export function isReached({
   value,
   atMost = Number.POSITIVE_INFINITY,

@@ -1,13 +1,16 @@
-/** The runs an answer has to pass: the exercise's own on a few seeds, then its trials. */
+/**
+ * Plans the runs that a submission must pass: the exercise's scenario on several seeds, and then
+ * its trials.
+ */
 import type { Exercise, Fault, LabSpec, Trial } from '../sdk/orrery.d.ts'
 
-/** Runs of one kind, which differ in their seeds, or in where somebody dies. */
+/** A group of runs that differ only in their seed or crash point. */
 export interface PlannedTrial {
   readonly scenario: string
   readonly knobs: Readonly<Record<string, number | string>>
-  /** Besides the scenario's. */
+  /** Faults in addition to those of the scenario. */
   readonly faults: readonly Fault[]
-  /** The first of `seeds` in a row. */
+  /** The first of `seeds` consecutive seeds. */
   readonly seed: number
   readonly seeds: number
   /**
@@ -19,15 +22,15 @@ export interface PlannedTrial {
 }
 
 /**
- * An exercise that has none of these was written when one run and its own check decided. They still
- * do: its solution may have been tried no further.
+ * Returns whether an exercise predates trials. Such an exercise is still graded by one run and its
+ * own check, because its solution may not have been tested on anything else.
  */
 export const isPlain = ({ trials, suspends, wrong }: Exercise): boolean =>
   trials === undefined && suspends === undefined && wrong === undefined
 
-/** All runs of an exercise, in the order they are tried. */
+/** Returns the trials of an exercise in grading order. */
 export function trialsOf(spec: LabSpec, exercise: Exercise, ownSeeds?: number): PlannedTrial[] {
-  const usual = isPlain(exercise) ? 1 : 5
+  const defaultSeeds = isPlain(exercise) ? 1 : 5
   return [{ seeds: ownSeeds }, ...(exercise.trials ?? [])].map((trial: Trial) => {
     const { scenario = exercise.scenario, faults = [], crashPoints = false } = trial
     return {
@@ -36,8 +39,8 @@ export function trialsOf(spec: LabSpec, exercise: Exercise, ownSeeds?: number): 
       crashPoints,
       knobs: { ...exercise.knobs, ...trial.knobs },
       seed: exercise.seed ?? spec.scenarios[scenario]?.seed ?? 1,
-      // A crash at every call is many runs already.
-      seeds: trial.seeds ?? (crashPoints ? 1 : usual),
+      // Crash points already multiply the number of runs, so they default to one seed.
+      seeds: trial.seeds ?? (crashPoints ? 1 : defaultSeeds),
     }
   })
 }

@@ -1,22 +1,27 @@
-/** What the compiler makes of a file. The runtime twins are implemented by the SDK. */
+/**
+ * Defines the compiler's output and the names that it uses. The SDK implements the line-tracking
+ * variants.
+ */
 import type { Problem } from './run.ts'
 
 /**
- * A compiled module: the body of an async function (`services`) or a plain function (`lab`),
- * line for line with its source, whose parameters are the words it imports and the `$` twins.
+ * A compiled module. Its code is the body of an async function (`services`) or a plain function
+ * (`lab`) and keeps the line numbers of its source. The parameters are the imported SDK functions
+ * and their `$` variants.
  */
 export interface Compiled {
   readonly file: string
   readonly code: string
-  /** Names imported from `orrery` (after renaming), which the host must pass. */
+  /** The names imported from `orrery` and their local aliases. The host must pass them in. */
   readonly imports: readonly { readonly name: string; readonly as: string }[]
 }
-/** What compiling a file gives: the module, or why there is none. */
+/** A compiled module, or the problem that prevented compilation. */
 export type CompileResult = { ok: true; module: Compiled } | { ok: false; problem: Problem }
 
 /**
- * Names the compiler's output uses. Every SDK word that is located has a `$` twin taking the
- * source line first: `call(a)` becomes `$call(7, a)`, `db.query(a)` becomes `db.$query(7, a)`.
+ * SDK functions that have a line-tracking `$` variant, which takes the source line as its first
+ * argument. For example, `call(a)` becomes `$call(7, a)`, and `db.query(a)` becomes `db.$query(7,
+ * a)`.
  */
 export const locatedWords = [
   'handle',
@@ -39,34 +44,39 @@ export const locatedWords = [
   'setImmediate',
 ] as const
 /**
- * Words with a second twin, `$$`: `$$handle` is given a handler that waits for nothing but the
- * engine, as a generator function, and yields where it calls one of the others.
+ * SDK functions that also have a `$$` coroutine variant. `$$handle` receives a handler that awaits
+ * only the engine, compiled to a generator that yields wherever it calls one of the other
+ * functions.
  */
 export const coroutineWords = ['handle', 'call', 'sleep', 'work'] as const
-/** What the global `console` can do; each has a `$` twin as the words have. */
+/** The methods of the global `console`. Each has a line-tracking `$` variant. */
 export const consoleMethods = [
   ...(['log', 'info', 'warn', 'error', 'debug', 'trace', 'dir', 'dirxml', 'table'] as const),
   ...(['assert', 'count', 'countReset', 'time', 'timeLog', 'timeEnd'] as const),
   ...(['group', 'groupCollapsed', 'groupEnd', 'clear'] as const),
 ] as const
-/** What `platform` can do; each has a `$` twin as the words have. */
+/** The methods of `platform`. Each has a line-tracking `$` variant. */
 export const platformMethods = ['start', 'stop'] as const
-/** Located methods: on `db`, and on the parameter of a `transaction` body. */
+/** The line-tracking methods of `db` and of the parameter of a `transaction` callback. */
 export const locatedMethods = ['query', 'migrate', 'transaction'] as const
 
 /**
- * The guards, passed to every module:
- * `$g()` the current request context; `$r(value, context)` restores it after an await and
- * returns the value; `$s(context)` restores it at the start of a catch, finally or for-await body;
- * `$w(promise, line)` counts an await against the budget and answers a promise that never settles
- * when the instance is dead or the budget is spent; `$t(line)` counts a loop turn and throws a
- * RangeError when the budget is spent; `$b(target)` marks what is written to, which may be one of
- * the language's own objects, and returns it. Lab files have `$t` and `$b` alone.
+ * The guard functions that every module receives. Lab files use only `$t` and `$b`.
+ * - `$g()` returns the current request context.
+ * - `$r(value, context)` restores the context after an await and returns the value.
+ * - `$s(context)` restores the context at the start of a catch, finally, or for-await body.
+ * - `$w(promise, line)` counts an await against the budget. It returns a promise that never settles
+ *   if the instance has crashed or the budget is exhausted.
+ * - `$t(line)` counts a loop iteration and throws a RangeError if the budget is exhausted.
+ * - `$b(target)` records the target of a write, which may be a built-in object, and returns it.
  */
 export const guardNames = ['$g', '$r', '$s', '$w', '$t', '$b'] as const
 
-/** Makes a function of a module's code; its parameters are `names`. Cached by the host. */
+/**
+ * Creates a function from a module's code, with `names` as its parameters. The host caches the
+ * result.
+ */
 export type MakeFunction = (
   module: Compiled,
   names: readonly string[],
-) => (...words: unknown[]) => unknown
+) => (...args: unknown[]) => unknown

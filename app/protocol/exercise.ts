@@ -1,25 +1,31 @@
-/** What is asked when an answer to an exercise is judged, and what is said of it. */
+/** The request and result types of exercise grading. */
 import type { Edit, Fault } from '../sdk/orrery.d.ts'
 import type { Limits } from './limits.ts'
 import type { LabFiles, Problem } from './run.ts'
 
-/** An answer to an exercise: service files as its reader left them. */
+/** The service files that a user submits for an exercise. */
 export interface ExerciseSubmission {
   readonly lab: LabFiles
-  /** The exercise's id. */
+  /** The exercise's ID. */
   readonly exercise: string
-  /** Edited service files (`order.ts` → text), over those of `variant`. */
+  /** Edited service files by name, such as `order.ts`. They override the files of `variant`. */
   readonly code: Readonly<Record<string, string>>
-  /** Default: the one the exercise begins from. */
+  /** Defaults to the variant that the exercise starts from. */
   readonly variant?: string
-  /** On how many seeds the exercise's own run is made. Default: a few. */
+  /**
+   * The number of seeds for the exercise's own scenario. Defaults to 5, or to 1 for an exercise
+   * that predates trials.
+   */
   readonly seeds?: number
   readonly limits?: Partial<Limits>
-  /** Events of all runs after which one seed of each further trial is enough. Default: never. */
+  /**
+   * Once all runs together have this many events, each remaining trial uses only one seed. By
+   * default, there is no limit.
+   */
   readonly enoughEvents?: number
 }
 
-/** What an answer came to, as measured by one of the exercise's targets. */
+/** The result of measuring a submission against one of the exercise's targets. */
 export interface TargetMeasurement {
   readonly title: string
   readonly unit: string
@@ -28,54 +34,57 @@ export interface TargetMeasurement {
   readonly atLeast?: number
 }
 
-/** A run that an answer does not pass, and all that makes it again. */
+/** A run that a submission fails, with the settings that reproduce it. */
 export interface FailedRun {
   readonly scenario: string
   readonly seed: number
   readonly knobs: Readonly<Record<string, number | string>>
-  /** Besides the scenario's. */
+  /** Faults in addition to those of the scenario. */
   readonly faults: readonly Fault[]
   readonly withoutScenarioFaults: boolean
-  /** The check that does not hold; null where the run broke off before there was any. */
+  /** The failed check, or null if the run aborted before any check was evaluated. */
   readonly check: string | null
-  /** What is wrong, in a sentence. */
+  /** The failure message. */
   readonly because: string
-  /** Where in the trace. */
+  /** The trace row that shows the failure. */
   readonly event: number
-  /** Why the run broke off, or an error in it that nobody caught and that may be the reason. */
+  /** The reason why the run aborted, or an uncaught error that may have caused the failure. */
   readonly problem: Problem | null
 }
 
-/** What is said of an answer: the first run it does not pass, or that it passed them all. */
+/** The result of grading: either the first failed run, or that all runs passed. */
 export interface ExerciseVerdict {
   readonly lab: string
   readonly exercise: string
-  /** What its files were laid over. */
+  /** The variant whose files the submission overrides. */
   readonly variant: string
   readonly solved: boolean
-  /** Runs that were made. */
+  /** The number of runs that were executed. */
   readonly runs: number
-  /** Seeds on which the exercise's own run was asked for. */
+  /** The number of seeds requested for the exercise's own scenario. */
   readonly seeds: number
-  /** The worst that each target saw in the exercise's own runs. */
+  /** The worst measurement of each target in the runs of the exercise's own scenario. */
   readonly measured: readonly TargetMeasurement[]
   readonly failed: FailedRun | null
-  /** Why there is no verdict: code that does not compile or hangs, or a reader's stop. */
+  /**
+   * The reason why grading did not finish: the code does not compile or hangs, or the user stopped
+   * it.
+   */
   readonly error: Problem | null
 }
 
-/** The last word about an answer. */
+/** The final report of a grading job. */
 export interface Judged {
   readonly type: 'judged'
   readonly run: number
   readonly verdict: ExerciseVerdict
 }
 
-/** What solves an exercise, and what answers its question: for those who have tried. */
+/** The reference solution of an exercise and the answer to its question. */
 export interface Solution {
   readonly exercise: string
-  /** Of the files the exercise begins from. */
+  /** Edits to the files that the exercise starts from. */
   readonly edits: readonly Edit[]
-  /** Markdown; empty where there is none. */
+  /** Markdown text, which is empty if the exercise has no answer. */
   readonly answer: string
 }

@@ -1,9 +1,8 @@
-/** What is known of a lab without running it. */
 import type { ChartSpec, Fault } from '../sdk/orrery.d.ts'
 import type { Solution } from './exercise.ts'
 import type { CheckResult, Problem } from './run.ts'
 
-/** What a catalogue shows of a lab without running it. */
+/** The information about a lab that the catalogue can show without running it. */
 export interface LabDescription {
   readonly id: string
   readonly variants: readonly string[]
@@ -13,11 +12,11 @@ export interface LabDescription {
     readonly title: string
     readonly about: string
     readonly variant: string
-    /** What it is run with unless another seed is asked for. */
+    /** The default seed. */
     readonly seed: number
     readonly endMs: number
     readonly knobs: Readonly<Record<string, number | string>>
-    /** As they are with these knobs. */
+    /** The scenario's faults, resolved with these knob values. */
     readonly faults?: readonly Fault[]
   }[]
   readonly knobs: readonly {
@@ -31,7 +30,7 @@ export interface LabDescription {
     readonly default: number | string
   }[]
   readonly checks: readonly { readonly name: string; readonly kind: CheckResult['kind'] }[]
-  /** Claims over several runs, with the names of those. */
+  /** Comparisons across several runs, with the names of those runs. */
   readonly comparisons?: readonly { readonly name: string; readonly runs: readonly string[] }[]
   readonly charts: readonly ChartSpec[]
   readonly exercises: readonly {
@@ -41,17 +40,19 @@ export interface LabDescription {
     readonly hint: string
     readonly scenario: string
     readonly variant: string
-    /** What its run is made with, besides the scenario's; absent where it asks for nothing. */
+    /** Knob values that override those of the scenario. Absent if the exercise sets none. */
     readonly knobs?: Readonly<Record<string, number | string>>
     readonly seed?: number
   }[]
 }
-/** What became of reading a lab: its description, or why there is none. */
+/**
+ * The final report of a `describe` job: the lab's description, or the problem that prevented it.
+ */
 export interface Described {
   readonly type: 'described'
   readonly run: number
   readonly lab: LabDescription | null
-  /** Of its exercises; apart from what a catalogue shows. */
+  /** The solutions of the lab's exercises, kept separate from what the catalogue shows. */
   readonly solutions?: readonly Solution[]
   readonly error: Problem | null
 }

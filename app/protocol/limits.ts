@@ -1,22 +1,27 @@
-/** What a run may use. */
-
-/** Where a run is stopped, with a sentence, rather than allowed to eat the machine. */
+/** Resource limits that stop a run with an error before it can exhaust the machine. */
 export interface Limits {
   readonly events: number
   readonly traceRows: number
   readonly payloadBytes: number
-  /** The same of what checks read: more, since it goes nowhere else. */
+  /**
+   * The row and byte limits for the trace that checks read. They are higher because that trace
+   * never leaves the process.
+   */
   readonly checkedRows: number
   readonly checkedBytes: number
-  /** Messages waiting in one queue or at one instance. */
+  /** The maximum number of messages waiting in one queue or at one instance. */
   readonly queueLength: number
-  /** Processor time of the whole run, and what may pass without an event or another sign, ms. */
+  /**
+   * The maximum CPU time of the whole run. `stillMs` is the maximum CPU time without an event or
+   * other progress.
+   */
   readonly cpuMs: number
   readonly stillMs: number
-  /** Resident memory, MB, that a run may add to what its process held when its code began. */
+  /**
+   * The resident memory that a run may add to what its process used when the service code started.
+   */
   readonly memoryMb: number
 }
-/** Limits of a run that asks for no others. */
 export const defaultLimits: Limits = {
   events: 50_000_000,
   traceRows: 1_000_000,

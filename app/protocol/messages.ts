@@ -1,4 +1,7 @@
-/** What a lab process is asked and what it answers: plain data over any process boundary. */
+/**
+ * The messages to and from a lab process. They are plain data, so they can cross any process
+ * boundary.
+ */
 import type { TracePart } from '../trace/format.ts'
 import type { ExerciseSubmission, Judged } from './exercise.ts'
 import type { Described } from './lab-description.ts'
@@ -6,7 +9,7 @@ import type { LabFiles, Progress, RunDoneReport, RunPosition, RunSpec } from './
 import type { Answered, QueryCommand } from './sql-query.ts'
 import type { SweepDone, SweepProgress, SweepSpec } from './sweep.ts'
 
-/** To a lab process. */
+/** A message to a lab process. */
 export type Command =
   | { readonly type: 'run'; readonly run: number; readonly spec: RunSpec }
   | { readonly type: 'sweep'; readonly run: number; readonly spec: SweepSpec }
@@ -15,16 +18,16 @@ export type Command =
   | { readonly type: 'describe'; readonly run: number; readonly lab: LabFiles }
   | QueryCommand
 
-/** From a lab process. `alive` is its heartbeat, with resident memory. */
+/** A message from a lab process. `alive` is its heartbeat and includes its resident memory. */
 export type Report =
   | { readonly type: 'ready' }
   | {
       readonly type: 'alive'
       readonly memoryMb: number
-      /** Processor time the process has used so far, ms. */
+      /** The CPU time that the process has used so far. */
       readonly cpuMs?: number
       readonly at: RunPosition | null
-      /** Work since the last sign that it gets on, ms; its supervisor adds it. */
+      /** The CPU time since the last sign of progress. The supervisor adds this field. */
       readonly stillMs?: number
     }
   | TracePart

@@ -1,40 +1,50 @@
-/** What a run is made of, and all that is known of it: plain data. */
+/** The inputs and results of a run, as plain data. */
 import type { Fault, MissingRow } from '../sdk/orrery.d.ts'
 import type { MetricSeries, RowChange, TableShape, Told } from '../trace/format.ts'
 import type { Limits } from './limits.ts'
 
-/** A lab's files as they lie in its folder, or as a learner edited them. */
+/** A lab's files, as stored in its folder or as edited by the user. */
 export interface LabFiles {
   readonly id: string
-  /** Path inside the folder (`services/order.ts`, `naive/order.ts`, `lab.ts`, …) → text. */
+  /**
+   * File contents by path within the folder, such as `services/order.ts`, `naive/order.ts`, or
+   * `lab.ts`.
+   */
   readonly files: Readonly<Record<string, string>>
 }
 
-/** Everything a run is a function of. */
+/** All inputs that determine a run. */
 export interface RunSpec {
   readonly lab: LabFiles
-  /** `pattern`, or the name of a variant's folder. */
+  /** Either `pattern` or the name of a variant's folder. */
   readonly variant: string
   readonly scenario: string
   readonly seed: number
-  /** Values set by the reader, over the scenario's and the lab's defaults. */
+  /** Values set by the user, which override the defaults of the scenario and the lab. */
   readonly knobs: Readonly<Record<string, number | string>>
-  /** Edited service files (`order.ts` → text), over the variant's. */
+  /** Edited service files by name, such as `order.ts`. They override the variant's files. */
   readonly code?: Readonly<Record<string, string>>
-  /** Faults besides the scenario's. */
+  /** Faults in addition to those of the scenario. */
   readonly faults?: readonly Fault[]
-  /** Leave the scenario's own faults out: what a crash-point sweep does, one fault at a time. */
+  /** Omits the scenario's own faults, as a crash-point sweep does to test one fault at a time. */
   readonly withoutScenarioFaults?: boolean
-  /** Record every committed row change, for the tables pane. Leaves the fingerprint as it is. */
+  /**
+   * Records every committed row change for the tables pane. This does not affect the fingerprint.
+   */
   readonly history?: boolean
-  /** Id of an exercise to judge too: its check then comes first among the result's. */
+  /** The ID of an exercise whose check is also evaluated. That check comes first in the result. */
   readonly exercise?: string
   readonly limits?: Partial<Limits>
-  /** Who executes it; absent: the simulation. On threads it is measured, and cannot be repeated. */
+  /**
+   * Defaults to `simulation`. A run on threads is measured in real time and is not reproducible.
+   */
   readonly host?: 'simulation' | 'threads'
 }
 
-/** Why code did not compile or a run did not complete; `file` and `line` where there is one. */
+/**
+ * The reason why code did not compile or a run did not complete, with the source location if it is
+ * known.
+ */
 export interface Problem {
   readonly code:
     | 'syntax'
@@ -48,59 +58,65 @@ export interface Problem {
     | 'limit'
     | 'stopped'
     | 'database'
-  /** A whole sentence: what, where, what to do. */
+  /** A complete message that says what failed, where, and how to fix it. */
   readonly message: string
   readonly file?: string
   readonly line?: number
   readonly column?: number
   readonly service?: string
   readonly handler?: string
-  /** Last trace row before it. */
+  /** The last trace row before the problem. */
   readonly event?: number
 }
 
-/** What a reader should know of a run, though nothing is wrong with it, and where in the code. */
+/** A warning about a run that did not fail, with its source location. */
 export interface RunWarning {
-  /** Whole sentences, which do not name the place. */
+  /** Complete sentences that do not include the location. */
   readonly message: string
   readonly file: string
   readonly line: number
   readonly service: string
 }
 
-/** What a check said of a finished run. */
+/** The result of evaluating a check on a finished run. */
 export interface CheckResult {
   readonly name: string
   readonly kind: 'always' | 'sometimes' | 'eventually'
   /**
-   * False where nothing can be said: the end of the trace is missing, or the check expects what
-   * this run does not have. `held` is false then, and `witness` tells why.
+   * False if the check could not be evaluated, because the trace is truncated or the run lacks data
+   * that the check expects. In that case, `held` is false and `witness` gives the reason.
    */
   readonly judged: boolean
   readonly held: boolean
-  /** What breaks a failed check, or where a held `sometimes` happened; first of `count`. */
+  /**
+   * The counterexample of a failed check, or the occurrence of an observed `sometimes` check. It is
+   * the first of `count`.
+   */
   readonly witness: { readonly event: number; readonly because: string } | null
   readonly count: number
-  /** Rows that ought to be there, as the witnesses name them: the first fifty. Absent: none. */
+  /** The first 50 table rows that the witnesses report as missing. Absent if there are none. */
   readonly missing?: readonly MissingRow[]
 }
 
-/** A check that ought to hold and does not; a `sometimes` that did not happen breaks nothing. */
+/**
+ * Returns whether a check failed. A `sometimes` check that was not observed does not count as a
+ * failure.
+ */
 export function isViolated({ judged, held, kind }: CheckResult): boolean {
   return judged && !held && kind !== 'sometimes'
 }
 
-/** A check's verdict in a word or two. */
+/** Returns the label that describes a check's result. */
 export function verdictWord({ judged, held, kind }: CheckResult) {
   if (!judged) return 'not judged'
   if (kind === 'sometimes') return held ? 'seen' : 'unseen'
   return held ? 'held' : 'failed'
 }
 
-/** Totals of one metric over the run. Latencies in ms. */
+/** The totals of one metric over the whole run. Latencies are in milliseconds. */
 export interface MetricTotal {
   readonly count: number
-  /** Per virtual second. */
+  /** The count per second of virtual time. */
   readonly rate: number
   readonly mean?: number
   readonly p50?: number
@@ -108,11 +124,11 @@ export interface MetricTotal {
   readonly p99?: number
   readonly p999?: number
   readonly max?: number
-  /** Last value, of a gauge. */
+  /** The last value of a gauge. */
   readonly value?: number
 }
 
-/** What is known of a run once it has ended, by itself or not. */
+/** The result of a run that has completed or aborted. */
 export interface RunResult {
   readonly lab: string
   readonly variant: string
@@ -124,43 +140,51 @@ export interface RunResult {
   readonly virtualMs: number
   readonly wallMs: number
   readonly events: number
-  /** A limit cut the trace or the run; `problem` says which. */
+  /**
+   * Whether a limit truncated the trace or the run. `error` identifies the limit that ended a run.
+   */
   readonly truncated: boolean
   readonly checks: readonly CheckResult[]
   readonly metrics: Readonly<Record<string, MetricTotal>>
-  /** service → table → rows at the end. */
+  /** The final rows of each table, by service and then by table. */
   readonly tables: Readonly<Record<string, Readonly<Record<string, readonly unknown[]>>>>
   readonly error: Problem | null
-  /** Errors nobody caught while the run went on; at most 100. */
+  /** The first 100 uncaught errors that did not end the run. */
   readonly uncaught: readonly Problem[]
-  /** Faults that met nothing: no such call was made, no such message sent. Empty on threads. */
+  /**
+   * Faults that did not trigger because the matching call or message never occurred. Empty on
+   * threads.
+   */
   readonly idleFaults: readonly Fault[]
-  /** What would be otherwise on real servers, and what never came to an end. */
+  /**
+   * Warnings about behavior that would differ on real servers and about operations that never
+   * finished.
+   */
   readonly remarks: readonly RunWarning[]
 }
 
-/** A piece of work that is no event: a migration, a check. */
+/** An activity that is not an event, such as a migration or a check. */
 export interface Doing {
-  /** As in "the migration at order.ts:5": what a sentence may say. */
+  /** A noun phrase for messages, such as "the migration at order.ts:5". */
   readonly what: string
   readonly file?: string
   readonly line?: number
 }
-/** How far a run has come; sent a few times a second. */
+/** The progress of a run, which is sent several times per second. */
 export interface Progress {
   readonly type: 'progress'
   readonly run: number
-  /** `loading`: Postgres is brought to where the run begins; no service's code runs. */
+  /** During `loading`, Postgres is restored to the run's initial state and no service code runs. */
   readonly phase: 'compiling' | 'booting' | 'loading' | 'running' | 'checking'
-  /** What is done in it, where no event tells. */
+  /** The current activity, if no event describes it. */
   readonly doing?: Doing
   readonly virtualMs: number
   readonly endMs: number
   readonly events: number
-  /** What has been measured so far, now and then. */
+  /** The metrics so far. Only some reports include them. */
   readonly series?: readonly MetricSeries[]
 }
-/** The last word about a run, with all that its panes show besides the trace. */
+/** The final report of a run, with everything that the panes show except the trace. */
 export interface RunDoneReport extends Told {
   readonly type: 'done'
   readonly run: number
@@ -168,16 +192,19 @@ export interface RunDoneReport extends Told {
   readonly series: readonly MetricSeries[]
   readonly shapes: readonly TableShape[]
   readonly changes: readonly RowChange[]
-  /** What the fingerprint had come to after each 1,024 rows; absent for a run that broke off. */
+  /** The running fingerprint after every 1,024 rows. Absent if the run aborted. */
   readonly batches?: readonly string[]
 }
 
-/** Where the simulation is: read from shared memory, so true even when its thread hangs. */
+/**
+ * The current position of the simulation. It is read from shared memory, so it is accurate even if
+ * the simulation thread hangs.
+ */
 export interface RunPosition {
   readonly run: number
-  /** Events executed; it moves also where nothing is recorded. */
+  /** The number of executed events, including those that are not recorded. */
   readonly events: number
-  /** Last row of the trace. */
+  /** The last row of the trace. */
   readonly row: number
   readonly virtualMs: number
   readonly instance: string

@@ -1,33 +1,35 @@
-/** What callers may send: names that are safe as paths, knobs, seeds and faults, all checked. */
+/** Schemas that validate input from callers: path-safe names, knobs, seeds, and faults. */
 import { z } from 'zod'
 import type { Fault, When } from '../sdk/orrery.d.ts'
 
-/** A lab's id, which is the name of its folder. */
+/** A lab's ID, which is the name of its folder. */
 export const labId = z.string().regex(/^[a-z0-9](?:[a-z0-9-]{0,62}[a-z0-9])?$/)
-/** A variant's id: `pattern`, or the name of its folder. */
+/** A variant's ID, which is either `pattern` or the name of its folder. */
 export const variantId = labId
-/** An exercise's id, as its lab names it. */
 export const exerciseId = z.string().min(1).max(100)
-/** Stages of {@link LabProgress}, lowest first. */
+/** The stages of {@link LabProgress} in ascending order. */
 export const progress = z.enum(['new', 'opened', 'run', 'passed'])
-/** How far a reader has come with a lab. */
+/** The user's progress in a lab. */
 export type LabProgress = z.infer<typeof progress>
 /**
- * A service's file: `order.ts`, `order@v2.ts`. No folder, no leading dot, no name that is a device
- * on Windows.
+ * The name of a service file, such as `order.ts` or `order@v2.ts`. Folders, leading dots, and
+ * Windows device names are rejected.
  */
 export const fileName = z
   .string()
   .regex(/^(?!(?:con|prn|aux|nul|com\d|lpt\d)[.@])[a-z0-9][a-z0-9_-]{0,62}(?:@[a-z0-9_-]+)?\.ts$/i)
-/** A source file as edited; 512 kB is fifty times the longest a lab ships. */
+/**
+ * The text of an edited source file. The 512 kB limit is about 50 times the size of the longest
+ * shipped file.
+ */
 export const sourceText = z.string().max(512 << 10)
 /** A version of a text file, as `hashText` computes it. */
 export const textHash = z.string().regex(/^[0-9a-f]{16}$/)
 /** The version that an edit started from; null if the file did not exist. */
 export const baseHash = textHash.nullable().optional()
-/** A number as a run is seeded with: a whole number from 0 to 2⁵³ − 1. */
+/** A seed, which is an integer from 0 to 2⁵³ − 1. */
 export const seed = z.int().nonnegative()
-/** Knob id → value. */
+/** Knob values by ID. */
 export const knobs = z.record(z.string().max(100), z.union([z.number(), z.string().max(200)]))
 
 const name = z.string().min(1).max(100)
@@ -40,7 +42,7 @@ const when: z.ZodType<When, When> = z.union([
   z.strictObject({ side, point: name, nth }),
   z.strictObject({ side, call: nth }),
 ])
-/** A fault, as {@link Fault} declares it. */
+/** The schema of {@link Fault}. */
 export const fault: z.ZodType<Fault, Fault> = z
   .discriminatedUnion('kind', [
     z.strictObject({
@@ -85,40 +87,38 @@ export const fault: z.ZodType<Fault, Fault> = z
   ])
   .meta({ title: 'Fault' })
 
-/** Which run, or which to search around: fields of whatever starts one. */
+/** The fields that identify a run. They are shared by all requests that start a run or a sweep. */
 export const whichRun = {
   lab: labId,
-  /** A shipped variant, or `mine`: the reader's files over those of `base`. */
+  /** A shipped variant, or `mine` for the user's files on top of `base`. */
   variant: variantId,
-  /** What `mine` lies over. Default `pattern`. */
+  /** The variant that `mine` overrides. Defaults to `pattern`. */
   base: variantId.optional(),
   scenario: name,
   seed,
   knobs,
-  /** Besides the scenario's; of a search, in every schedule. */
+  /** Faults in addition to those of the scenario. A sweep includes them in every schedule. */
   faults: z.array(fault).max(1_000).readonly(),
-  /** Leave the scenario's own faults out. */
+  /** Omits the scenario's own faults. */
   withoutScenarioFaults: z.boolean().optional(),
-  /** Files laid over everything else, saved or not. */
+  /** Service files, saved or unsaved, that override all others. */
   code: z.record(fileName, sourceText).optional(),
-  /** The same for `lab.ts` and its like, in a lab of the reader's own. */
+  /** Overrides for `lab.ts` and the other definition files of a custom lab. */
   definition: z.record(fileName, sourceText).optional(),
 }
 
-/** Anything JSON can say. */
 export type Json = null | boolean | number | string | Json[] | { [key: string]: Json }
-/** {@link Json}, checked. */
 export const json: z.ZodType<Json, Json> = z.json()
 
 /**
- * A value that is only looked at, not walked: what our own code made and may hold a million rows.
- * `name` is its type's, for the reference.
+ * Accepts any object without validating its contents. Use it for values that Orrery itself
+ * produced, which may contain a million rows. `name` is the type name in the API reference.
  */
 export function uncheckedSchema<T>(name: string): z.ZodType<T, T> {
   return z.custom<T>((value) => typeof value === 'object' && value !== null).meta({ title: name })
 }
 
-/** An object with a name, for the reference. */
+/** Creates an object schema with a title for the API reference. */
 export function titled<S extends z.core.$ZodLooseShape>(name: string, fields: S): z.ZodObject<S> {
   return z.object(fields).meta({ title: name })
 }

@@ -1,47 +1,54 @@
-/** Questions to a finished run, and what Postgres answers. */
+/** The types for SQL queries against a finished run. */
 
-/** A question in SQL to a finished run. It is answered over a copy: nothing it does stays. */
+/**
+ * A SQL query against a finished run. It executes on a copy of the data, so its changes are
+ * discarded.
+ */
 export interface SqlQuestion {
-  /** Whose tables, as they were at `at`; null: the run's own, see `runTables`. */
+  /**
+   * The service whose tables are queried as of `at`, or null for the tables that describe the run.
+   */
   readonly service: string | null
-  /** Row of the trace after which the tables are looked at; null: when the run had ended. */
+  /** The trace row after which the tables are read, or null for the end of the run. */
   readonly at: number | null
   readonly sql: string
-  /** Rows wanted at most. */
+  /** The maximum number of rows to return. */
   readonly rows: number
 }
-/** Puts a question to the process that holds run `of`; answered beside whatever that is doing. */
+/**
+ * Sends a query to the process that holds run `of`. The process responds even while it has another
+ * job.
+ */
 export interface QueryCommand {
   readonly type: 'query'
   readonly run: number
   readonly of: number
   readonly question: SqlQuestion
 }
-/** Why there is no answer, or only a part of one. */
+/** The reason why a query returned no result or an incomplete one. */
 export interface SqlProblem {
-  /** A whole sentence. */
   readonly message: string
-  /** SQLSTATE, where Postgres itself refused. */
+  /** The SQLSTATE code, if Postgres rejected the query. */
   readonly code?: string
-  /** Line and column in the question, from 1. */
+  /** The 1-based line and column in the query. */
   readonly line?: number
   readonly column?: number
 }
-/** What Postgres answered, every cell as it prints it; null for SQL null. */
+/** The result of a query. Cells are in the Postgres text format, and SQL NULL is null. */
 export interface SqlAnswer {
   readonly columns: readonly { readonly name: string; readonly type: string }[]
   readonly rows: readonly (readonly (string | null)[])[]
-  /** `SELECT 3`; empty where a limit cut it. */
+  /** The command tag, such as `SELECT 3`. It is empty if a limit truncated the result. */
   readonly tag: string
-  /** Row of the trace it is true of. */
+  /** The trace row that the result reflects. */
   readonly at: number
-  /** What a limit left out, or what is not in the tables at that instant; sentences, or empty. */
+  /** Messages about rows that a limit omitted or data that the tables lack at that point. */
   readonly notes: readonly string[]
   readonly problem: SqlProblem | null
-  /** Real time from the question to the answer, ms. */
+  /** The wall-clock duration of the query. */
   readonly tookMs: number
 }
-/** The last word about a question; null: this process does not hold the run (any more). */
+/** The final report of a query. `answer` is null if this process does not hold the run. */
 export interface Answered {
   readonly type: 'answered'
   readonly run: number

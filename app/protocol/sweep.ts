@@ -1,12 +1,17 @@
-/** What is asked of a sweep and what it answers: many runs in search of one that breaks a check. */
+/**
+ * The request and result types of a sweep, which executes many runs to find one that fails a check.
+ */
 import type { Fault } from '../sdk/orrery.d.ts'
 import type { Problem, RunSpec } from './run.ts'
 
 /**
- * What varies between the runs of a sweep, besides the seed. `seeds`: nothing. `crash-points`: a
- * crash at each point of a `CrashSet`. `messages`: messages lost, doubled and delayed. `orders`:
- * which message comes first. `mix`: a few of all these, drawn at random. `comparisons` is another
- * thing: the runs are those that the lab's comparisons are about, and no others.
+ * What varies between the runs of a sweep in addition to the seed.
+ * - `seeds`: nothing else.
+ * - `crash-points`: a crash at each point of a `CrashSet`.
+ * - `messages`: dropped, duplicated, and delayed messages.
+ * - `orders`: the delivery order.
+ * - `mix`: a random combination of these faults.
+ * - `comparisons`: no search; only the runs that the lab's comparisons name.
  */
 export type SweepMode = 'seeds' | 'crash-points' | 'messages' | 'orders' | 'mix' | 'comparisons'
 
@@ -17,78 +22,85 @@ export type SweepMode = 'seeds' | 'crash-points' | 'messages' | 'orders' | 'mix'
  */
 export type CrashSet = 'all' | 'calls'
 
-/** Many runs in search of one that breaks a check: seeds × fault plans. */
+/** The inputs of a sweep, which runs each fault plan on each seed. */
 export interface SweepSpec {
-  /** All modes but `seeds` leave out the scenario's own faults. */
+  /** All modes except `seeds` omit the scenario's own faults. */
   readonly base: RunSpec
   readonly mode: SweepMode
-  /** base.seed, base.seed + 1, … */
+  /** The number of consecutive seeds, starting at `base.seed`. */
   readonly seeds: number
-  /** Most faults in one plan of `messages`, `orders` and `mix`. Default 1, in `mix` 3. */
+  /**
+   * The maximum number of faults per plan in `messages`, `orders`, and `mix`. Defaults to 1, or to
+   * 3 in `mix`.
+   */
   readonly bound?: number
-  /** How late a delayed message is, how long an overtaken one waits; virtual ms, default 250. */
+  /** The virtual time by which a message is delayed or waits to be overtaken. Defaults to 250. */
   readonly delayMs?: number
-  /** Most schedules that are tried. Default 1,000 where their number follows from a bound. */
+  /** The maximum number of schedules. Defaults to 1,000 in the modes that use `bound`. */
   readonly max?: number
-  /** Only faults that concern these services; default all. */
+  /** Restricts faults to these services. Defaults to all services. */
   readonly services?: readonly string[]
   /** The crash points of `crash-points` and `mix`. The default is `all`. */
   readonly crashes?: CrashSet
-  /** Only every `of`-th schedule, from the `index`-th on: how a sweep is spread over processes. */
+  /**
+   * Runs only every `of`-th schedule, starting at `index`. This divides a sweep among processes.
+   */
   readonly part?: { readonly index: number; readonly of: number }
-  /** Instead of sweeping, reduce these violations of the same sweep to their smallest schedule. */
+  /**
+   * Instead of sweeping, shrinks these violations from the same sweep to their smallest schedules.
+   */
   readonly reduce?: readonly Violation[]
 }
-/** A check that a schedule of a sweep broke. */
+/** A check that failed under one schedule of a sweep. */
 export interface Violation {
   readonly seed: number
   readonly faults: readonly Fault[]
   readonly check: string
   readonly because: string
   readonly event: number
-  /** Place of its schedule in the whole sweep, from 0. */
+  /** The 0-based index of the schedule in the whole sweep. */
   readonly schedule: number
 }
-/** The smallest schedule found that breaks a check. */
+/** The smallest schedule found that fails a check. */
 export interface Shrunk extends Violation {
   readonly fingerprint: string
-  /** Faults of the schedule it was made of; `schedule` is that one's place. */
+  /** The number of faults in the original schedule, whose index is `schedule`. */
   readonly from: number
-  /** Runs it took. */
+  /** The number of runs that shrinking took. */
   readonly tries: number
 }
-/** Schedules without a verdict; `schedule` is the place of the first. */
+/** The schedules that produced no verdict. `schedule` is the index of the first one. */
 export interface Unfinished {
   readonly count: number
   readonly schedule: number
   readonly because: string
 }
-/** One of the runs of a comparison, with all that makes it again. */
+/** One run of a comparison, with the settings that reproduce it. */
 export interface MeasuredRun {
-  /** As the comparison calls it. */
+  /** The name that the comparison gives this run. */
   readonly name: string
   readonly variant: string
   readonly scenario: string
-  /** The first, where there are several. */
+  /** The first seed, if there are several. */
   readonly seed: number
   readonly knobs: Readonly<Record<string, number | string>>
   readonly fingerprint: string
-  /** The number that is compared; over several seeds their mean. */
+  /** The compared value, or its mean if there are several seeds. */
   readonly value: number
 }
-/** What became of a claim over several runs. */
+/** The result of a comparison across several runs. */
 export interface ComparisonResult {
   readonly name: string
   readonly unit: string
-  /** False where a number could not be had: `because` tells why. */
+  /** False if a value could not be measured. `because` gives the reason. */
   readonly judged: boolean
-  /** On every seed. */
+  /** Whether the comparison passed on every seed. */
   readonly held: boolean
-  /** The numbers, in a sentence. */
+  /** A message that lists the measured values. */
   readonly because: string
-  /** Of the first seed that speaks against it, else of the first. */
+  /** The runs of the first failing seed, or of the first seed if none failed. */
   readonly runs: readonly MeasuredRun[]
-  /** Seeds it was judged on, and on how many it does not hold. */
+  /** The number of seeds that were evaluated. `failed` is the number that failed. */
   readonly seeds: number
   readonly failed: number
 }
@@ -146,45 +158,51 @@ export interface SweepCoverage {
   /** A process ended without a report, so the counts leave out its runs. */
   readonly isRecordIncomplete: boolean
 }
-/** What a sweep has found. */
 export interface SweepResult {
   readonly lab: string
   readonly variant: string
   readonly scenario: string
-  /** Schedules that were run. */
+  /** The number of schedules that were run. */
   readonly schedules: number
-  /** Order choices left out: they change only the order of messages that have no order. */
+  /**
+   * The number of order choices that were skipped because they reorder only independent messages.
+   */
   readonly pruned: number
-  /** There were more schedules than `max`. */
+  /** Whether there were more schedules than `max`. */
   readonly limited: boolean
   readonly perSecond: number
   readonly violations: number
-  /** Violations of each check. */
+  /** The number of violations of each check. */
   readonly byCheck: Readonly<Record<string, number>>
   readonly first: (Violation & { readonly fingerprint: string }) | null
-  /** One example a check. */
+  /** One example for each failed check. */
   readonly examples: readonly Violation[]
-  /** Examples reduced, one a check; empty until they are. */
+  /** The shrunk example for each failed check. Empty until shrinking has finished. */
   readonly shrunk: readonly Shrunk[]
-  /** Schedules whose run did not come to its end, or could not be judged, and why not. */
+  /** The schedules whose run aborted or could not be evaluated, with the reason. */
   readonly unfinished: Unfinished | null
   readonly error: Problem | null
-  /** The result of `search` always has this, but a single process may have reported none. */
+  /**
+   * The result of `sweepAndShrink` always has this, but a single process may have reported none.
+   */
   readonly coverage?: SweepCoverage
-  /** In the mode of that name. */
+  /** Present only in `comparisons` mode. */
   readonly comparisons?: readonly ComparisonResult[]
 }
-/** How far a sweep has come; sent a few times a second. */
+/** The progress of a sweep, which is sent several times per second. */
 export interface SweepProgress {
   readonly type: 'sweep-progress'
   readonly run: number
   readonly done: number
   readonly total: number
   readonly violations: number
-  /** What broke is being reduced; `done` and `total` are tries, `total` the most there will be. */
+  /**
+   * True while violations are being shrunk. `done` and `total` then count attempts, and `total` is
+   * an upper bound.
+   */
   readonly reducing?: boolean
 }
-/** The last word about a sweep. */
+/** The final report of a sweep. */
 export interface SweepDone {
   readonly type: 'sweep-done'
   readonly run: number

@@ -1,13 +1,11 @@
-/** What a lab ships that a run is made of, as a short digest: has the lab changed since? */
-
 import { fnv1a } from '../formats/fnv1a.ts'
 import { servicesOf } from '../lab/lab-files.ts'
 import type { LabFiles } from '../protocol/run.ts'
 
 /**
- * Sixteen hexadecimal digits over `lab.ts` and the shipped service files that a variant runs, less
- * those that `edited` replaces: what decides the events of a run besides the run's own settings.
- * Not a proof against somebody who wants two labs to look the same.
+ * Returns a digest of 16 hexadecimal digits that detects whether a lab has changed. It covers
+ * `lab.ts` and the variant's shipped service files that `edited` does not replace, which together
+ * with the run's settings determine its events. It is not a cryptographic hash.
  */
 export function shippedDigest(
   { id, files }: LabFiles,
@@ -18,7 +16,7 @@ export function shippedDigest(
   const used = [['lab.ts', files['lab.ts'] ?? ''] as const, ...services]
   const parts = used
     .filter(([name]) => !(name in edited))
-    // A checkout on Windows may have other line ends, which no run can see.
+    // A Windows checkout may use CRLF line endings, which cannot affect a run.
     .map(([name, text]) => `${id}\0${name}\0${text.replace(/\r\n/g, '\n')}\0`)
   return fnv1a(parts.join(''))
 }

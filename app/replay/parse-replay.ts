@@ -1,4 +1,4 @@
-/** Reads a replay file, which may come from anybody: whatever is wrong with it is a sentence. */
+/** Parses a replay file. The file is untrusted, so every defect produces an error message. */
 import { z } from 'zod'
 import { readLooseJson } from '../formats/lenient-json.ts'
 import { formatList } from '../lab/suggestions.ts'
@@ -7,10 +7,10 @@ import { type Replay, replayCharacters, replayFormat } from './replay.ts'
 
 const name = z.string().min(1).max(100)
 const digest = (digits: number) => z.string().regex(new RegExp(`^[0-9a-f]{${digits}}$`))
-/** A file's lines; what lies between them may be long, what they make together may not. */
+/** A source file stored as an array of lines. The size limit applies to the joined text. */
 const source = z.array(z.string()).transform((lines) => lines.join('\n'))
 
-const file = z.strictObject({
+const replayFileSchema = z.strictObject({
   orrery: z.literal(replayFormat),
   simulation: z.int().positive().default(1),
   lab: labId,
@@ -29,13 +29,13 @@ const file = z.strictObject({
   rows: z.array(z.string().regex(/^[A-Za-z0-9+/=]{1,100}$/)).default([]),
 })
 
-/** What a replay file says, or why it can't be read, as a sentence. */
+/** Returns the parsed replay, or an error message. */
 export function readReplay(text: string): Replay | string {
   if (text.length > replayCharacters) {
-    const most = replayCharacters / 1_000_000
-    return `This file is too long for a replay: at most ${most} million characters are read.`
+    const maxMillions = replayCharacters / 1_000_000
+    return `This file is too long for a replay: at most ${maxMillions} million characters are read.`
   }
-  // Editors on Windows put a mark before the first letter.
+  // Some Windows editors add a byte order mark.
   const { value: data, lost } = readLooseJson(text.replace(/^\uFEFF/, ''))
   if (data === undefined) {
     return 'This is no replay file: a replay is one JSON object, and this is not JSON.'
@@ -50,11 +50,11 @@ export function readReplay(text: string): Replay | string {
   if (data.orrery !== replayFormat) {
     return `This replay is of format ${data.orrery}; this Orrery reads format ${replayFormat}.`
   }
-  // Half of a run would be another one.
+  // A partly parsed replay would describe a different run.
   if (lost[0] !== undefined) return `This replay is damaged: ${lost[0]} can't be read.`
-  const read = file.safeParse(data, { reportInput: true })
-  if (!read.success) return whatIsWrong(read.error)
-  const { orrery: _, ...replay } = read.data
+  const parsed = replayFileSchema.safeParse(data, { reportInput: true })
+  if (!parsed.success) return describeSchemaError(parsed.error)
+  const { orrery: _, ...replay } = parsed.data
   return replay
 }
 
@@ -69,12 +69,12 @@ const expectedFormats = new Map([
   ['code', 'the name of a service file without a folder, such as "order.ts"'],
 ])
 
-function whatIsWrong({ issues }: z.ZodError): string {
+function describeSchemaError({ issues }: z.ZodError): string {
   const issue = issues[0]!
   const at = issue.path.map(String).join('.')
-  const place = at === '' ? '' : `${at}.`
+  const prefix = at === '' ? '' : `${at}.`
   if (issue.code === 'unrecognized_keys') {
-    const keys = issue.keys.map((key) => `"${place}${key}"`.slice(0, 60))
+    const keys = issue.keys.map((key) => `"${prefix}${key}"`.slice(0, 60))
     return `This replay says ${formatList(keys.slice(0, 5))}, which format ${replayFormat} does not have.`
   }
   if (issue.message.endsWith('received undefined')) {

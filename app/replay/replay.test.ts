@@ -13,8 +13,8 @@ const lab = {
   },
 }
 const spec: RunSpec = { lab, variant: 'naive', scenario: 'crash', seed: 7, knobs: {} }
-const known = { fingerprint: 'ab'.repeat(32), events: 118 }
-const whole: RunSpec = {
+const outcome = { fingerprint: 'ab'.repeat(32), events: 118 }
+const fullSpec: RunSpec = {
   ...spec,
   knobs: { rate: 150, algorithm: 'round-robin' },
   faults: [{ kind: 'crash', target: 'order', when: { side: 'after', call: 3 } }],
@@ -22,11 +22,11 @@ const whole: RunSpec = {
   exercise: 'announce-once',
   code: { 'stock.ts': 'reserve\n', 'order.ts': 'mine “ü”\r\n\n  two\n' },
 }
-const kept = (of: RunSpec = spec) => replayOf(of, known) as Replay
+const makeReplay = (of: RunSpec = spec) => replayOf(of, outcome) as Replay
 const read = (text: string) => readReplay(text)
 
-test('replay: what is as usual takes no room', () => {
-  expect(writeReplay(kept())).toMatchInlineSnapshot(`
+test('omits fields that have their default value', () => {
+  expect(writeReplay(makeReplay())).toMatchInlineSnapshot(`
     "{
       "orrery": 1,
       "simulation": 3,
@@ -40,45 +40,45 @@ test('replay: what is as usual takes no room', () => {
     }
     "
   `)
-  expect(writeReplay(kept()).length).toBeLessThan(280)
+  expect(writeReplay(makeReplay()).length).toBeLessThan(280)
 })
 
-test('replay: whatever a run is made of comes back as it was', () => {
-  const replay = { ...kept(whole), batches: ['0123456789abcdef'], rows: ['AAAA', 'BB=='] }
+test('preserves every input of a run through serialization', () => {
+  const replay = { ...makeReplay(fullSpec), batches: ['0123456789abcdef'], rows: ['AAAA', 'BB=='] }
   const text = writeReplay(replay)
   expect(read(text)).toEqual(replay)
   expect(read(`\uFEFF${text.replaceAll('\n', '\r\n')}`)).toEqual(replay)
-  // A file as shipped is no edit, and an edited one is there line by line.
+  // A file that equals the shipped one is omitted, and an edited file is stored line by line.
   expect(text).toContain('"order.ts": [\n      "mine “ü”\\r",\n      "",\n      "  two",\n      ""')
   const { limits: _, ...again } = specOf(replay, lab) as RunSpec
-  expect(again).toEqual({ ...whole, code: { 'order.ts': whole.code!['order.ts'] } })
+  expect(again).toEqual({ ...fullSpec, code: { 'order.ts': fullSpec.code!['order.ts'] } })
 })
 
-test('replay: a run that did not come to its end can not be repeated', () => {
+test('rejects a run that did not complete', () => {
   const stopped = { code: 'stopped', message: 'The run was stopped.' } as const
-  expect(replayOf(spec, { ...known, error: stopped })).toBe(
+  expect(replayOf(spec, { ...outcome, error: stopped })).toBe(
     'Only a run that came to its end can be replayed. It ended so: The run was stopped.',
   )
   expect(replayOf(spec, { fingerprint: '', events: 0 })).toMatch(/^Only a run that came to its end/)
-  expect(replayOf({ ...spec, host: 'threads' }, known)).toMatch(/^A run on threads/)
+  expect(replayOf({ ...spec, host: 'threads' }, outcome)).toMatch(/^A run on threads/)
   const thrown = { code: 'uncaught', message: 'order.ts:3 threw' } as const
-  expect(replayOf(spec, { ...known, error: thrown })).toMatchObject(known)
+  expect(replayOf(spec, { ...outcome, error: thrown })).toMatchObject(outcome)
 })
 
-test('replay: a lab that lacks something is said to', () => {
-  expect(specOf({ ...kept(), lab: 'retry' }, lab)).toBe(
+test('reports a lab, variant, or file that does not match', () => {
+  expect(specOf({ ...makeReplay(), lab: 'retry' }, lab)).toBe(
     'This is a run of the lab retry, not of outbox.',
   )
-  expect(specOf({ ...kept(), variant: 'naives' }, lab)).toBe(
+  expect(specOf({ ...makeReplay(), variant: 'naives' }, lab)).toBe(
     'outbox has no variant naives: there are pattern and naive. Did you mean naive?',
   )
-  expect(specOf({ ...kept(), code: { 'email.ts': '' } }, lab)).toBe(
+  expect(specOf({ ...makeReplay(), code: { 'email.ts': '' } }, lab)).toBe(
     'outbox has no service file email.ts: it has order.ts and stock.ts.',
   )
 })
 
-test('replay: only files the run is made of make its lab another', () => {
-  const replay = kept({ ...spec, code: { 'order.ts': 'mine' } })
+test('detects a lab change only in the files that the run uses', () => {
+  const replay = makeReplay({ ...spec, code: { 'order.ts': 'mine' } })
   const changed = (file: string) =>
     labHasChanged(replay, { ...lab, files: { ...lab.files, [file]: 'changed' } })
   expect(labHasChanged(replay, lab)).toBe(false)
@@ -90,7 +90,7 @@ test('replay: only files the run is made of make its lab another', () => {
   ).toBe(true)
   expect(changed('lab.ts')).toBe(true)
   expect(changed('services/stock.ts')).toBe(true)
-  // Edited, so what ships does not matter.
+  // The replay overrides this file, so its shipped version does not matter.
   expect(changed('naive/order.ts')).toBe(false)
   expect(changed('note.md')).toBe(false)
   const windows = Object.entries(lab.files).map(([file, text]) => [
@@ -100,18 +100,19 @@ test('replay: only files the run is made of make its lab another', () => {
   expect(labHasChanged(replay, { ...lab, files: Object.fromEntries(windows) })).toBe(false)
 })
 
-test('replay: what a hand has changed is read, what is damaged is named', () => {
-  const text = writeReplay(kept(whole))
+test('accepts a hand-edited file and identifies the damage in a broken one', () => {
+  const text = writeReplay(makeReplay(fullSpec))
   const byHand = text.replace('"seed": 7,', '"seed": 7, // again').replace(/\n}\s*$/, ',\n}\n')
   expect(byHand.length).toBeGreaterThan(text.length + 9)
-  expect(read(byHand)).toEqual(kept(whole))
+  expect(read(byHand)).toEqual(makeReplay(fullSpec))
   expect(read(text.replace('"seed": 7', '"seed": seven'))).toBe(
     'This replay is damaged: “"seed" : seven” can\'t be read.',
   )
   expect(read(text.slice(0, -20))).toBe("This replay is damaged: its end can't be read.")
 })
 
-const edited = (change: object) => JSON.stringify({ ...JSON.parse(writeReplay(kept())), ...change })
+const edited = (change: object) =>
+  JSON.stringify({ ...JSON.parse(writeReplay(makeReplay())), ...change })
 
 test.each([
   ['nothing', '', /^This is no replay file: .* this is not JSON/],
@@ -184,9 +185,9 @@ test.each([
   ['depth', `{"orrery":1,"knobs":${'['.repeat(100_000)}${']'.repeat(100_000)}}`, /^This replay/],
   [
     'length',
-    `${writeReplay(kept())}${' '.repeat(3_000_000)}`,
+    `${writeReplay(makeReplay())}${' '.repeat(3_000_000)}`,
     /^This file is too long for a replay/,
   ],
-])('replay: refuses %s', (_what, text, sentence) => {
-  expect(read(text)).toMatch(sentence)
+])('rejects %s', (_what, text, message) => {
+  expect(read(text)).toMatch(message)
 })

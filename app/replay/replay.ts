@@ -1,6 +1,7 @@
 /**
- * A run that can be handed on: everything it is made of besides its lab, and what it was known by.
- * As text it is JSON (`.orrery`), small enough to be sent by mail and clear enough to be read.
+ * Creates and serializes replays. A replay contains the inputs of a run, except for its lab, and
+ * the fingerprint of its result. It is stored as readable JSON (`.orrery`) that is small enough to
+ * email.
  */
 import { servicesOf, variantsOf } from '../lab/lab-files.ts'
 import { formatList, suggestAlternatives } from '../lab/suggestions.ts'
@@ -8,21 +9,21 @@ import type { LabFiles, RunResult, RunSpec } from '../protocol/run.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 import { shippedDigest } from './lab-digest.ts'
 
-/** The version written, and the only one read. */
+/** The file format version. Only this version is read and written. */
 export const replayFormat = 1
 /**
- * Which simulation makes the runs: counted up when a corrected one makes another run of the same
- * schedule, which `reasons.ts` then explains. Files of the first do not name it.
+ * The version of the simulation. Increment it when a correction changes the run that a schedule
+ * produces, and explain the change in `version-changes.ts`. Files from version 1 omit the field.
  */
 export const simulationVersion = 3
-/** The longest file that is read or written, in characters. */
+/** The maximum length of a replay file in characters. */
 export const replayCharacters = 3_000_000
-/** A run of more events than this is kept without its rows. */
+/** A run with more events than this is saved without its rows. */
 export const replayRows = 50_000
 
-/** What a replay file says. */
+/** The contents of a replay file. */
 export interface Replay {
-  /** {@link simulationVersion} of the Orrery that made the run. */
+  /** The {@link simulationVersion} that produced the run. */
   readonly simulation: number
   readonly lab: string
   readonly variant: string
@@ -31,33 +32,33 @@ export interface Replay {
   readonly knobs: Readonly<Record<string, number | string>>
   readonly faults: readonly Fault[]
   readonly withoutScenarioFaults: boolean
-  /** Exercise that was judged as well. */
+  /** The exercise whose check was also evaluated. */
   readonly exercise: string | null
-  /** Edited service files over the variant's: file → text. */
+  /** Edited service files by name, which override the variant's files. */
   readonly code: Readonly<Record<string, string>>
-  /** {@link shippedDigest} of the lab the run was made with. */
+  /** The {@link computeLabDigest} of the lab that produced the run. */
   readonly shipped: string
   readonly fingerprint: string
   readonly events: number
-  /** What the fingerprint had come to after each 1,024 rows; see `Done.batches`. */
+  /** The running fingerprint after every 1,024 rows. See `RunDoneReport.batches`. */
   readonly batches: readonly string[]
-  /** The recorded rows, as `packedRows` makes them; empty where they were left out. */
+  /** The recorded rows, as encoded by `encodeReplayRows`. Empty if they were omitted. */
   readonly rows: readonly string[]
 }
 
-/** What a finished run is known by. */
+/** The values that identify the outcome of a finished run. */
 export type Known = Pick<RunResult, 'fingerprint' | 'events'> & {
   readonly error?: RunResult['error']
   readonly batches?: readonly string[] | undefined
 }
 
-/** A run as a replay, without its rows; or why it can't be repeated, as a sentence. */
-export function replayOf(spec: RunSpec, known: Known): Replay | string {
+/** Returns a replay without rows, or an error message if the run is not reproducible. */
+export function replayOf(spec: RunSpec, outcome: Known): Replay | string {
   const { lab, variant, scenario, seed, knobs, faults = [], withoutScenarioFaults = false } = spec
   if (spec.host === 'threads') {
     return 'A run on threads is another one each time: only a simulated run can be replayed.'
   }
-  const { fingerprint, events, error = null, batches = [] } = known
+  const { fingerprint, events, error = null, batches = [] } = outcome
   if (fingerprint === '' || error?.code === 'stopped') {
     const why = error === null ? '' : ` It ended so: ${error.message}`
     return `Only a run that came to its end can be replayed.${why}`
@@ -77,11 +78,11 @@ export function replayOf(spec: RunSpec, known: Known): Replay | string {
   }
 }
 
-/** The replay as a file's text. What is as usual is left out. */
+/** Returns the text of a replay file. Fields that have their default value are omitted. */
 export function writeReplay(replay: Replay): string {
   const { knobs, faults, withoutScenarioFaults, exercise, code, batches, rows } = replay
   const lines = Object.entries(code).map(([file, text]) => [file, text.split('\n')])
-  const present = (value: object) => Object.keys(value).length > 0
+  const isNonEmpty = (value: object) => Object.keys(value).length > 0
   const written = {
     orrery: replayFormat,
     ...(replay.simulation === 1 ? {} : { simulation: replay.simulation }),
@@ -89,22 +90,25 @@ export function writeReplay(replay: Replay): string {
     variant: replay.variant,
     scenario: replay.scenario,
     seed: replay.seed,
-    ...(present(knobs) ? { knobs } : {}),
-    ...(present(faults) ? { faults } : {}),
+    ...(isNonEmpty(knobs) ? { knobs } : {}),
+    ...(isNonEmpty(faults) ? { faults } : {}),
     ...(withoutScenarioFaults ? { withoutScenarioFaults } : {}),
     ...(exercise === null ? {} : { exercise }),
     shipped: replay.shipped,
     fingerprint: replay.fingerprint,
     events: replay.events,
-    // A line of source is a line of the file.
-    ...(present(code) ? { code: Object.fromEntries(lines) } : {}),
-    ...(present(batches) ? { batches } : {}),
-    ...(present(rows) ? { rows } : {}),
+    // Each source line becomes one line of the file, which keeps the code readable.
+    ...(isNonEmpty(code) ? { code: Object.fromEntries(lines) } : {}),
+    ...(isNonEmpty(batches) ? { batches } : {}),
+    ...(isNonEmpty(rows) ? { rows } : {}),
   }
   return `${JSON.stringify(written, null, 2)}\n`
 }
 
-/** The run a replay asks for, over the lab as it is here; or what the lab lacks, as a sentence. */
+/**
+ * Returns the run that a replay describes for the local copy of the lab, or an error message if the
+ * lab does not match.
+ */
 export function specOf(replay: Replay, lab: LabFiles): RunSpec | string {
   const { variant, scenario, seed, knobs, faults, withoutScenarioFaults, exercise, code } = replay
   if (lab.id !== replay.lab) return `This is a run of the lab ${replay.lab}, not of ${lab.id}.`
@@ -126,12 +130,12 @@ export function specOf(replay: Replay, lab: LabFiles): RunSpec | string {
   }
 }
 
-/** Whether the lab is another than the one the replay was made with. */
+/** Returns whether the lab differs from the one that produced the replay. */
 export function labHasChanged({ variant, code, shipped }: Replay, lab: LabFiles): boolean {
   return shippedDigest(lab, variant, code) !== shipped
 }
 
-/** What a replay's file is called: `transactional-outbox-7-3fa2c1d0.orrery`. */
+/** Returns the default file name, such as `transactional-outbox-7-3fa2c1d0.orrery`. */
 export function replayName({ lab, seed, fingerprint }: Replay): string {
   return `${lab}-${seed}-${fingerprint.slice(0, 8)}.orrery`
 }

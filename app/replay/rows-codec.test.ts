@@ -10,40 +10,40 @@ import { packedRows, unpackedRows } from './rows-codec.ts'
 import { packTrace, unpackTrace } from './trace-codec.ts'
 import { Input, Output } from './varint.ts'
 
-function made(orders: number): TraceReader {
+function makeTrace(orders: number): TraceReader {
   const trace = new TraceReader()
   for (const part of outboxRun({ orders, crashEvery: 5 }).parts) trace.append(part)
   return trace
 }
 
-test('rows: a trace comes back row by row', async () => {
-  const trace = made(40)
+test('preserves every row of a trace', async () => {
+  const trace = makeTrace(40)
   const lines = await packedRows(trace)
-  const back = (await unpackedRows(lines)) as TraceReader
-  expect(firstDivergence(trace, back)).toBeNull()
-  expect(traceText(back)).toBe(traceText(trace))
-  expect(back.lanes).toEqual(trace.lanes)
-  for (let row = 1; row <= trace.count; row++) expect(back.line(row)).toBe(trace.line(row))
+  const decoded = (await unpackedRows(lines)) as TraceReader
+  expect(firstDivergence(trace, decoded)).toBeNull()
+  expect(traceText(decoded)).toBe(traceText(trace))
+  expect(decoded.lanes).toEqual(trace.lanes)
+  for (let row = 1; row <= trace.count; row++) expect(decoded.line(row)).toBe(trace.line(row))
   for (const line of lines) expect(line.length).toBeLessThanOrEqual(96)
 })
 
-test('rows: over several chunks, in a few bytes each', async () => {
-  const trace = made(3_200)
+test('encodes a trace of several chunks in a few bytes per row', async () => {
+  const trace = makeTrace(3_200)
   expect(trace.count).toBeGreaterThan(2 * 16_384)
   const lines = await packedRows(trace)
   expect(lines.join('').length / trace.count).toBeLessThan(12)
   expect(firstDivergence(trace, (await unpackedRows(lines)) as TraceReader)).toBeNull()
 })
 
-test('rows: too many are left out, and none are none', async () => {
-  const trace = made(1)
+test('encodes no rows for an empty or oversized trace', async () => {
+  const trace = makeTrace(1)
   trace.count = replayRows + 1
   expect(await packedRows(trace)).toEqual([])
   expect(await packedRows(new TraceReader())).toEqual([])
   expect(await unpackedRows([])).toBeNull()
 })
 
-test('numbers: any number comes back', () => {
+test('preserves any number through delta encoding', () => {
   const number = fc.oneof(fc.double(), fc.maxSafeInteger(), fc.integer(), fc.constant(-0))
   fc.assert(
     fc.property(fc.array(fc.tuple(number, number)), (pairs) => {
@@ -56,8 +56,8 @@ test('numbers: any number comes back', () => {
   )
 })
 
-test('rows: whatever is done to the bytes, they are read or refused', () => {
-  const packed = packTrace(made(3))
+test('either decodes or rejects arbitrarily corrupted bytes', () => {
+  const packed = packTrace(makeTrace(3))
   const change = fc.record({
     at: fc.nat(packed.length - 1),
     bytes: fc.uint8Array({ minLength: 1, maxLength: 8 }),
@@ -74,21 +74,21 @@ test('rows: whatever is done to the bytes, they are read or refused', () => {
       } catch {
         return
       }
-      // What was read can be shown.
+      // Any trace that decodes must also be printable.
       expect(traceText(trace).split('\n').length).toBeGreaterThanOrEqual(trace.count)
     }),
     { numRuns: 500, seed: 1 },
   )
 })
 
-test('rows: what is no deflated trace is said to be damaged', async () => {
+test('reports data that is not a compressed trace as damaged', async () => {
   expect(await unpackedRows(['AAAA'])).toBe('The rows in this replay are damaged.')
   expect(await unpackedRows(['====', '!'])).toBe('The rows in this replay are damaged.')
   const lines = await packedRows(drawn(''))
   expect(lines).toEqual([])
 })
 
-test('rows: a few bytes that would fill the memory are not let out', async () => {
+test('rejects a decompression bomb', async () => {
   const bomb = new Uint8Array(80 << 20)
   const stream = new Blob([bomb]).stream().pipeThrough(new CompressionStream('deflate-raw'))
   const deflated = Buffer.from(await new Response(stream).arrayBuffer())

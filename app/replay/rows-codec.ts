@@ -1,12 +1,12 @@
 /**
- * The rows of a trace as a few lines of text, so that a run that goes another way elsewhere can be
- * held against them: columns of small differences, deflated, in base 64.
+ * Encodes the rows of a trace as lines of text, so that a replay that diverges can be compared with
+ * them. The columns are delta-encoded, deflated, and written in Base64.
  */
 import { TraceReader } from '../trace/reader.ts'
 import { replayRows } from './replay.ts'
 import { packTrace, unpackTrace } from './trace-codec.ts'
 
-/** Every host has these, though the language's own library does not. */
+/** Every host provides these APIs, but the ECMAScript library types do not declare them. */
 interface Transform {
   readonly readable: {
     getReader(): { read(): Promise<{ done: boolean; value?: Uint8Array }>; cancel(): Promise<void> }
@@ -22,20 +22,24 @@ declare function atob(text: string): string
 
 const method = 'deflate-raw'
 const lineCharacters = 96
-/** Rows and payloads, inflated, may take so much; a run of {@link replayRows} takes a tenth. */
-const inflatedBytes = 64 << 20
-/** And deflated, so that a replay stays short enough to be read: two thirds of its characters. */
-const deflatedBytes = 1_500_000
+/**
+ * The maximum uncompressed size of the rows and payloads. A run with the maximum number of rows
+ * needs about a tenth of it.
+ */
+const maxInflatedBytes = 64 << 20
+/** The maximum compressed size, which in Base64 fills two thirds of the longest allowed replay. */
+const maxDeflatedBytes = 1_500_000
 
 /**
- * The rows of a complete trace for `Replay.rows`; none where there are too many, or where they
+ * Encodes a complete trace for `Replay.rows`. Returns no lines if the trace has too many rows or
  * would make the file too long.
  */
 export async function packedRows(trace: TraceReader): Promise<string[]> {
   if (trace.count === 0 || trace.count > replayRows) return []
   const packed = packTrace(trace)
-  const deflated = packed.length > inflatedBytes ? null : await through(packed, CompressionStream)
-  if (deflated === null || deflated.length > deflatedBytes) return []
+  const deflated =
+    packed.length > maxInflatedBytes ? null : await transformBytes(packed, CompressionStream)
+  if (deflated === null || deflated.length > maxDeflatedBytes) return []
   let binary = ''
   for (let at = 0; at < deflated.length; at += 8192) {
     binary += String.fromCharCode(...deflated.subarray(at, at + 8192))
@@ -43,13 +47,16 @@ export async function packedRows(trace: TraceReader): Promise<string[]> {
   return btoa(binary).match(new RegExp(`.{1,${lineCharacters}}`, 'g')) ?? []
 }
 
-/** The trace in `Replay.rows`, null where there is none; or what is wrong with it, a sentence. */
+/**
+ * Decodes `Replay.rows`. Returns null if there are no rows, or an error message if they are
+ * invalid.
+ */
 export async function unpackedRows(lines: readonly string[]): Promise<TraceReader | null | string> {
   if (lines.length === 0) return null
   try {
     const binary = atob(lines.join(''))
     const deflated = Uint8Array.from(binary, (character) => character.charCodeAt(0))
-    const packed = await through(deflated, DecompressionStream)
+    const packed = await transformBytes(deflated, DecompressionStream)
     if (packed === null) return 'The rows in this replay are too many to be read.'
     return unpackTrace(packed, new TraceReader())
   } catch {
@@ -57,14 +64,14 @@ export async function unpackedRows(lines: readonly string[]): Promise<TraceReade
   }
 }
 
-/** All that comes out of a transformation; null when that is too much. */
-async function through(
+/** Pipes bytes through a stream. Returns null if the output exceeds the size limit. */
+async function transformBytes(
   bytes: Uint8Array,
   kind: typeof CompressionStream,
 ): Promise<Uint8Array | null> {
   const { readable, writable } = new kind(method)
   const writer = writable.getWriter()
-  // Reading tells of the same failure.
+  // The reader rejects with the same error.
   writer.write(bytes).catch(() => {})
   writer.close().catch(() => {})
   const reader = readable.getReader()
@@ -74,7 +81,7 @@ async function through(
     const { done, value } = await reader.read()
     if (done || value === undefined) break
     length += value.length
-    if (length > inflatedBytes) {
+    if (length > maxInflatedBytes) {
       await reader.cancel()
       return null
     }

@@ -1,61 +1,68 @@
-/** Numbers in few bytes: seven bits a byte, small ones first; whatever else as it is. */
+/**
+ * Variable-length number encoding. Integers use seven bits per byte, least significant first, and
+ * other numbers are stored as doubles.
+ */
 
-/** Whole numbers up to here are told by their difference; beyond it a double is as it is. */
-const most = 2 ** 48
+/** Integers up to this magnitude are delta-encoded. Larger ones are stored as doubles. */
+const maxDeltaMagnitude = 2 ** 48
 
-/** Bytes that grow. */
+/** A growable byte buffer. */
 export class Output {
   #bytes = new Uint8Array(1 << 16)
-  #at = 0
+  #length = 0
 
-  /** What was written. */
+  /** Returns a copy of the bytes written so far. */
   taken(): Uint8Array {
-    return this.#bytes.slice(0, this.#at)
+    return this.#bytes.slice(0, this.#length)
   }
 
-  #room(bytes: number): void {
-    if (this.#at + bytes <= this.#bytes.length) return
-    const larger = new Uint8Array(Math.max(this.#bytes.length * 2, this.#at + bytes))
+  #reserve(bytes: number): void {
+    if (this.#length + bytes <= this.#bytes.length) return
+    const larger = new Uint8Array(Math.max(this.#bytes.length * 2, this.#length + bytes))
     larger.set(this.#bytes)
     this.#bytes = larger
   }
 
   bytes(source: Uint8Array, from: number, to: number): void {
-    this.#room(to - from)
-    this.#bytes.set(source.subarray(from, to), this.#at)
-    this.#at += to - from
+    this.#reserve(to - from)
+    this.#bytes.set(source.subarray(from, to), this.#length)
+    this.#length += to - from
   }
 
-  /** A whole number from 0 to 2⁵³ − 1. */
+  /** Writes an integer from 0 to 2⁵³ − 1. */
   number(value: number): void {
-    this.#room(8)
-    let left = value
-    while (left >= 128) {
-      this.#bytes[this.#at++] = (left % 128) + 128
-      left = Math.floor(left / 128)
+    this.#reserve(8)
+    let remaining = value
+    while (remaining >= 128) {
+      this.#bytes[this.#length++] = (remaining % 128) + 128
+      remaining = Math.floor(remaining / 128)
     }
-    this.#bytes[this.#at++] = left
+    this.#bytes[this.#length++] = remaining
   }
 
-  /** Any number, as a difference from `from` where that is exact; `from` is known to the reader. */
+  /**
+   * Writes any number, as a difference from `from` if that is exact. The reader must pass the same
+   * `from`.
+   */
   difference(value: number, from: number): void {
-    const base = isSmall(from) ? from : 0
-    if (!isSmall(value)) {
+    const base = isDeltaEncodable(from) ? from : 0
+    if (!isDeltaEncodable(value)) {
       this.number(1)
       const double = new Uint8Array(new Float64Array([value]).buffer)
       this.bytes(double, 0, 8)
       return
     }
-    const by = value - base
-    // All even, so that 1 stays free for doubles: 0, 2 (−1), 4 (1), 6 (−2), 8 (2), …
-    this.number(by === 0 ? 0 : by < 0 ? -by * 4 - 2 : by * 4)
+    const delta = value - base
+    // Differences use even codes so that 1 can mark a double: 0, 2 (−1), 4 (1), 6 (−2), 8 (2), and
+    // so on.
+    this.number(delta === 0 ? 0 : delta < 0 ? -delta * 4 - 2 : delta * 4)
   }
 }
 
-const isSmall = (value: number) =>
-  Number.isInteger(value) && Math.abs(value) <= most && !Object.is(value, -0)
+const isDeltaEncodable = (value: number) =>
+  Number.isInteger(value) && Math.abs(value) <= maxDeltaMagnitude && !Object.is(value, -0)
 
-/** Reads back what {@link Output} wrote; throws on anything else. */
+/** Reads what {@link VarintWriter} wrote, and throws on any other input. */
 export class Input {
   readonly data: Uint8Array
   at = 0
@@ -76,11 +83,11 @@ export class Input {
   }
 
   difference(from: number): number {
-    const told = this.number()
-    const base = isSmall(from) ? from : 0
-    if (told % 4 === 0) return base + told / 4
-    if (told % 4 === 2) return base - (told + 2) / 4
-    if (told !== 1 || this.at + 8 > this.data.length) throw new Error('replay: no such number')
+    const code = this.number()
+    const base = isDeltaEncodable(from) ? from : 0
+    if (code % 4 === 0) return base + code / 4
+    if (code % 4 === 2) return base - (code + 2) / 4
+    if (code !== 1 || this.at + 8 > this.data.length) throw new Error('replay: no such number')
     const double = this.data.slice(this.at, this.at + 8)
     this.at += 8
     return new Float64Array(double.buffer)[0]!

@@ -4,56 +4,60 @@ import { TraceReader } from '../trace/reader.ts'
 import { formatCount } from '../trace/text/format-value.ts'
 import { type Seen, verdictOf, verdictText } from './verdict.ts'
 
-function made(crashEvery: number): TraceReader {
+function makeTrace(crashEvery: number): TraceReader {
   const trace = new TraceReader()
   for (const part of outboxRun({ orders: 30, crashEvery }).parts) trace.append(part)
   return trace
 }
-const calm = made(0)
-const seen = (change: Partial<Seen> = {}): Seen => ({
+const calm = makeTrace(0)
+const makeActual = (change: Partial<Seen> = {}): Seen => ({
   fingerprint: 'a',
   events: calm.count,
   batches: [],
   trace: calm,
   ...change,
 })
-const told = (...asked: Parameters<typeof verdictOf>) =>
-  verdictText(verdictOf(...asked), formatCount)
+const describeVerdict = (...args: Parameters<typeof verdictOf>) =>
+  verdictText(verdictOf(...args), formatCount)
 const batches = ['1', '2', '3']
 
-test('verdict: the same fingerprint is the same run', () => {
-  expect(told({ fingerprint: 'a', events: 9, batches: [] }, null, seen())).toBe(
+test('reports runs with the same fingerprint as identical', () => {
+  expect(describeVerdict({ fingerprint: 'a', events: 9, batches: [] }, null, makeActual())).toBe(
     'replayed: identical',
   )
 })
 
-test('verdict: with both traces, the first row that differs', () => {
+test('finds the first differing row if both traces are available', () => {
   const expected = { fingerprint: 'b', events: calm.count, batches: [] }
-  const verdict = verdictOf(expected, made(7), seen())
+  const verdict = verdictOf(expected, makeTrace(7), makeActual())
   expect(verdict).toMatchObject({ kind: 'diverged', fields: expect.arrayContaining(['kind']) })
   const { event, until } = verdict as { event: number; until: number }
   expect(event).toBe(until)
   expect(event).toBeGreaterThan(20)
 })
 
-test('verdict: without rows, the batch in which they part', () => {
+test('finds the batch in which the runs diverge if the replay has no rows', () => {
   const expected = { fingerprint: 'b', events: 3_500, batches }
-  const other = (values: string[]) => seen({ events: 3_400, batches: values })
-  expect(told(expected, null, other(['1', '9', '9']))).toBe(
+  const other = (values: string[]) => makeActual({ events: 3_400, batches: values })
+  expect(describeVerdict(expected, null, other(['1', '9', '9']))).toBe(
     'diverged between events 1,025 and 2,048',
   )
-  expect(told(expected, null, other(batches))).toBe('diverged between events 3,073 and 3,500')
-  expect(told(expected, null, other([]))).toBe('diverged between events 1 and 3,500')
+  expect(describeVerdict(expected, null, other(batches))).toBe(
+    'diverged between events 3,073 and 3,500',
+  )
+  expect(describeVerdict(expected, null, other([]))).toBe('diverged between events 1 and 3,500')
 })
 
-test('verdict: a trace that a limit has cut is no run that has ended', () => {
-  const long = made(0)
+test('does not treat a truncated trace as a run that ended early', () => {
+  const long = makeTrace(0)
   const short = new TraceReader()
   Object.assign(short, { chunks: calm.chunks, arena: calm.arena, names: calm.names })
   Object.assign(short, { lanes: calm.lanes, count: 50 })
   const expected = { fingerprint: 'b', events: long.count, batches: [] }
-  expect(told(expected, long, seen({ trace: short }))).toBe(
+  expect(describeVerdict(expected, long, makeActual({ trace: short }))).toBe(
     `diverged between events 1 and ${formatCount(long.count)}`,
   )
-  expect(told(expected, long, seen({ trace: short, events: 50 }))).toBe('diverged at event 51')
+  expect(describeVerdict(expected, long, makeActual({ trace: short, events: 50 }))).toBe(
+    'diverged at event 51',
+  )
 })

@@ -1,27 +1,31 @@
-/** Whether a run made again was the same run, and if not, from where on it was another. */
+/**
+ * Determines whether a replayed run is identical to the recording and, if not, where it diverges.
+ */
 
 import type { RowField } from '../compare/divergence.ts'
 import { firstDivergence } from '../compare/divergence.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import type { Replay } from './replay.ts'
 
-/** Rows in a batch of `Replay.batches`. */
+/** The number of rows that each entry of `Replay.batches` covers. */
 export const batchRows = 1024
 
-/** What came of a replay. */
 export type Verdict =
   | { readonly kind: 'identical' }
   | {
       readonly kind: 'diverged'
-      /** The first row that differs; or, where no rows were kept, the first that may. */
+      /**
+       * The first row that differs. Without recorded rows, this is the start of the range that
+       * contains it.
+       */
       readonly event: number
-      /** The same as `event`; or, where no rows were kept, the last that may be the first. */
+      /** Equal to `event`. Without recorded rows, this is the end of the range. */
       readonly until: number
-      /** In what the rows differ; empty where one run has ended before, or no rows were kept. */
+      /** The fields that differ. Empty if one run ended earlier or no rows were recorded. */
       readonly fields: readonly RowField[]
     }
 
-/** What was seen of the run when it was made again. */
+/** The outcome of running a replay again. */
 export interface Seen {
   readonly fingerprint: string
   readonly events: number
@@ -29,33 +33,36 @@ export interface Seen {
   readonly trace: TraceReader
 }
 
-/** Compares a run with what a replay expects of it; `expected` is the replay's own rows. */
+/** Compares a run with its replay. `expected` contains the rows recorded in the replay. */
 export function verdictOf(
   replay: Pick<Replay, 'fingerprint' | 'events' | 'batches'>,
   expected: TraceReader | null,
-  seen: Seen,
+  actual: Seen,
 ): Verdict {
-  if (replay.fingerprint === seen.fingerprint) return { kind: 'identical' }
-  const divergence = expected === null ? null : firstDivergence(expected, seen.trace)
-  // Where a limit cut the trace its end says nothing.
-  const isCut = divergence?.ended === 'b' && seen.trace.count < seen.events
-  if (divergence !== null && !isCut) {
+  if (replay.fingerprint === actual.fingerprint) return { kind: 'identical' }
+  const divergence = expected === null ? null : firstDivergence(expected, actual.trace)
+  // The end of a truncated trace does not mean that the run ended.
+  const isTruncated = divergence?.ended === 'b' && actual.trace.count < actual.events
+  if (divergence !== null && !isTruncated) {
     const { row, fields } = divergence
     return { kind: 'diverged', event: row, until: row, fields }
   }
-  const common = Math.min(replay.batches.length, seen.batches.length)
+  const common = Math.min(replay.batches.length, actual.batches.length)
   let same = 0
-  while (same < common && replay.batches[same] === seen.batches[same]) same++
-  const events = Math.max(replay.events, seen.events)
-  // Without batches of one of them nothing is known but that they differ.
+  while (same < common && replay.batches[same] === actual.batches[same]) same++
+  const events = Math.max(replay.events, actual.events)
+  // If no common batch differs, the divergence can be anywhere up to the last event.
   const until = same < common ? (same + 1) * batchRows : events
   return { kind: 'diverged', event: same * batchRows + 1, until: Math.max(1, until), fields: [] }
 }
 
-/** `replayed: identical`, `diverged at event 12`, `diverged between events 1,025 and 2,048`. */
-export function verdictText(verdict: Verdict, grouped: (value: number) => string): string {
+/**
+ * Returns `replayed: identical`, `diverged at event 12`, or `diverged between events 1,025 and
+ * 2,048`.
+ */
+export function verdictText(verdict: Verdict, formatNumber: (value: number) => string): string {
   if (verdict.kind === 'identical') return 'replayed: identical'
   const { event, until } = verdict
-  if (event === until) return `diverged at event ${grouped(event)}`
-  return `diverged between events ${grouped(event)} and ${grouped(until)}`
+  if (event === until) return `diverged at event ${formatNumber(event)}`
+  return `diverged between events ${formatNumber(event)} and ${formatNumber(until)}`
 }

@@ -1,4 +1,7 @@
-/** What is told of work that was taken away: the sentence, and a result with all that is known. */
+/**
+ * Builds the problem and the partial result for a job that the supervisor ended or whose process
+ * exited.
+ */
 
 import type { ExerciseSubmission, Judged } from '../protocol/exercise.ts'
 import type { Described } from '../protocol/lab-description.ts'
@@ -8,26 +11,26 @@ import type { SweepDone, SweepSpec } from '../protocol/sweep.ts'
 import type { Exit } from './ports.ts'
 import type { JobKind, Verdict, Watch } from './watchdog.ts'
 
-const group = (value: number) => String(value).replace(/\B(?=(\d{3})+$)/g, ',')
-const milliseconds = (value: number) => String(Math.round(value * 1_000) / 1_000)
+const groupDigits = (value: number) => String(value).replace(/\B(?=(\d{3})+$)/g, ',')
+const formatMs = (value: number) => String(Math.round(value * 1_000) / 1_000)
 
-/** The service's code that ran last, in words; empty when none did. */
-function place(at: RunPosition | null): string {
+/** Describes the service code that ran last. Returns an empty string if none ran. */
+function describeCode(at: RunPosition | null): string {
   if (at === null || at.instance === '') return ''
   const handler = at.handler === '' ? 'the top level' : `handler "${at.handler}"`
-  const line = at.line > 0 ? ` (${serviceOf(at)}.ts:${at.line})` : ''
+  const line = at.line > 0 ? ` (${getServiceName(at)}.ts:${at.line})` : ''
   return ` in ${handler} of ${at.instance}${line}`
 }
 
-function moment(at: RunPosition | null): string {
+function describeTime(at: RunPosition | null): string {
   if (at === null || at.row === 0) return ' before the first event'
-  return ` after event ${group(at.row)} at ${milliseconds(at.virtualMs)} ms`
+  return ` after event ${groupDigits(at.row)} at ${formatMs(at.virtualMs)} ms`
 }
 
-const serviceOf = (at: RunPosition) => at.instance.split('#')[0]!
+const getServiceName = (at: RunPosition) => at.instance.split('#')[0]!
 
-/** The fields of a problem that say where it happened. */
-function located(
+/** Creates a problem with the fields that identify where it occurred. */
+function createLocatedProblem(
   code: Problem['code'],
   message: string,
   { at, doing }: Pick<Watch, 'at' | 'doing'>,
@@ -37,25 +40,30 @@ function located(
     return { code, message, ...where }
   }
   if (at === null || at.instance === '') return { code, message }
-  const service = serviceOf(at)
+  const service = getServiceName(at)
   const line = at.line > 0 ? { file: `${service}.ts`, line: at.line } : {}
   return { code, message, ...line, service, handler: at.handler, event: at.row }
 }
 
-const nouns = { run: 'run', sweep: 'sweep', judge: 'run', describe: 'reading of the lab' } as const
+const jobNouns = {
+  run: 'run',
+  sweep: 'sweep',
+  judge: 'run',
+  describe: 'reading of the lab',
+} as const
 
-/** A job, as far as a sentence about it needs it. */
-interface Watched {
+/** The parts of a job that its problem message needs. */
+interface WatchedJob {
   readonly kind: JobKind
   readonly limits: Limits
   readonly watch: Watch
 }
 
-const secondsOf = (ms: number) => group(Math.round(ms / 1_000))
+const formatSeconds = (ms: number) => groupDigits(Math.round(ms / 1_000))
 
-/** The problem behind a {@link Verdict}. */
-export function problemOf(verdict: Verdict, { kind, limits, watch }: Watched): Problem {
-  const where = whereabouts(watch)
+/** Returns the problem that describes a watchdog verdict. */
+export function problemOf(verdict: Verdict, { kind, limits, watch }: WatchedJob): Problem {
+  const where = describePosition(watch)
   switch (verdict) {
     case 'start':
       return {
@@ -63,32 +71,32 @@ export function problemOf(verdict: Verdict, { kind, limits, watch }: Watched): P
         message: 'The lab process did not start within 60 s: the computer may be out of memory.',
       }
     case 'silent':
-      return located(
+      return createLocatedProblem(
         'died',
         `The lab process has not answered for a while and was ended${where}: the computer may be ` +
           'out of memory.',
         watch,
       )
     case 'memory':
-      return located(
+      return createLocatedProblem(
         'memory',
-        `The ${nouns[kind]} used more than ${group(limits.memoryMb)} MB of memory${where} and ` +
+        `The ${jobNouns[kind]} used more than ${groupDigits(limits.memoryMb)} MB of memory${where} and ` +
           'was stopped: look for something that grows without end.',
         watch,
       )
     case 'limit':
-      return located(
+      return createLocatedProblem(
         'limit',
-        `The run used more than ${secondsOf(limits.cpuMs)} s of processor time and was ` +
+        `The run used more than ${formatSeconds(limits.cpuMs)} s of processor time and was ` +
           `stopped${where}: a shorter scenario or a lower rate needs less.`,
         watch,
       )
     default:
-      return hang(kind, where, watch)
+      return createHangProblem(kind, where, watch)
   }
 }
 
-function hang(kind: JobKind, where: string, watch: Watch): Problem {
+function createHangProblem(kind: JobKind, where: string, watch: Watch): Problem {
   if (kind === 'describe') {
     return {
       code: 'hang',
@@ -96,48 +104,57 @@ function hang(kind: JobKind, where: string, watch: Watch): Problem {
     }
   }
   const { at, doing, stillMs } = watch
-  const after = `after ${secondsOf(stillMs)} s of processor time it had not come to an end, and was stopped`
-  if (doing !== null) return located('hang', `The ${nouns[kind]} hung${where}: ${after}.`, watch)
+  const after = `after ${formatSeconds(stillMs)} s of processor time it had not come to an end, and was stopped`
+  if (doing !== null)
+    return createLocatedProblem('hang', `The ${jobNouns[kind]} hung${where}: ${after}.`, watch)
   if (at === null || at.instance === '') {
     const when = at === null || at.row === 0 ? "before any service's code ran" : 'in a check'
-    return { code: 'hang', message: `The ${nouns[kind]} hung ${when}: ${after}.` }
+    return { code: 'hang', message: `The ${jobNouns[kind]} hung ${when}: ${after}.` }
   }
   const advice = 'Look for a loop, a query or a regular expression without an end.'
-  return located('hang', `The ${nouns[kind]} hung${where}: ${after}. ${advice}`, watch)
+  return createLocatedProblem(
+    'hang',
+    `The ${jobNouns[kind]} hung${where}: ${after}. ${advice}`,
+    watch,
+  )
 }
 
-/** What a job is at, in words: the code of a service, or what is done for it. */
-const whereabouts = ({ at, doing }: Watch): string =>
-  doing === null ? `${place(at)}${moment(at)}` : ` in ${doing.what}`
+/** Describes the service code or other activity that a job is executing. */
+const describePosition = ({ at, doing }: Watch): string =>
+  doing === null ? `${describeCode(at)}${describeTime(at)}` : ` in ${doing.what}`
 
-/** The problem behind a process that ended by itself while it had work. */
-export function exitProblem(exit: Exit, { kind, watch }: Watched): Problem {
-  const where = whereabouts(watch)
+/** Returns the problem for a process that exited while it had a job. */
+export function exitProblem(exit: Exit, { kind, watch }: WatchedJob): Problem {
+  const where = describePosition(watch)
   const outOfMemory = /heap|memory|invalid size|invalid table size|invalid array length/i
   if (exit.signal === 'SIGABRT' || exit.code === 134 || outOfMemory.test(exit.said)) {
-    return located(
+    return createLocatedProblem(
       'memory',
-      `The ${nouns[kind]} ran out of memory${where}: look for an array, a map or a text that ` +
+      `The ${jobNouns[kind]} ran out of memory${where}: look for an array, a map or a text that ` +
         'grows without end.',
       watch,
     )
   }
   const how = exit.signal === null ? `exit code ${exit.code}` : `signal ${exit.signal}`
-  // Where no code of a service ran, what it said last is all there is to go by.
-  const said = /^.*\b\w*Error\b.*$/m.exec(exit.said)?.[0].trim() ?? ''
-  const last = said === '' || where.startsWith(' in ') ? '' : ` It said: ${said}`
-  return located('died', `The lab process ended (${how})${where}.${last}`, watch)
+  // If no service code ran, the error on stderr is the only available clue.
+  const lastError = /^.*\b\w*Error\b.*$/m.exec(exit.said)?.[0].trim() ?? ''
+  const last = lastError === '' || where.startsWith(' in ') ? '' : ` It said: ${lastError}`
+  return createLocatedProblem('died', `The lab process ended (${how})${where}.${last}`, watch)
 }
 
-/** The problem of a reader who had enough. */
+/** Returns the problem for a job that the user stopped. */
 export function stoppedProblem(kind: JobKind, at: RunPosition | null): Problem {
-  return located('stopped', `The ${nouns[kind]} was stopped${place(at)}${moment(at)}.`, {
-    at,
-    doing: null,
-  })
+  return createLocatedProblem(
+    'stopped',
+    `The ${jobNouns[kind]} was stopped${describeCode(at)}${describeTime(at)}.`,
+    {
+      at,
+      doing: null,
+    },
+  )
 }
 
-/** The result of a run that did not live to give one; its trace so far stays valid. */
+/** Returns the report for a run that ended without one. The trace received so far remains valid. */
 export function brokenRun(
   run: number,
   spec: RunSpec,
@@ -168,7 +185,7 @@ export function brokenRun(
   return { type: 'done', run, result, series: [], shapes: [], changes: [] }
 }
 
-/** The result of a sweep that was cut off after `schedules` of its schedules. */
+/** Returns the report for a sweep that aborted after `schedules` schedules. */
 export function brokenSweep(
   run: number,
   spec: SweepSpec,
@@ -196,7 +213,7 @@ export function brokenSweep(
   return { type: 'sweep-done', run, result }
 }
 
-/** What is said of an answer that broke its process, or was taken away, after `runs` runs. */
+/** Returns the report for a grading job that aborted after `runs` runs. */
 export function brokenVerdict(
   run: number,
   spec: ExerciseSubmission,
@@ -209,7 +226,7 @@ export function brokenVerdict(
   return { type: 'judged', run, verdict }
 }
 
-/** The description of a lab whose own files broke the process. */
+/** Returns the report for a lab whose definition files made the process fail. */
 export function brokenDescription(run: number, error: Problem): Described {
   return { type: 'described', run, lab: null, error }
 }

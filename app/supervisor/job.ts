@@ -1,5 +1,3 @@
-/** One piece of work in a lab process: what was asked, who listens, how it is going. */
-
 import type { ExerciseSubmission, Judged } from '../protocol/exercise.ts'
 import type { Described } from '../protocol/lab-description.ts'
 import { defaultLimits, type Limits } from '../protocol/limits.ts'
@@ -12,21 +10,20 @@ import { type JobKind, Watch } from './watchdog.ts'
 /** The report that ends a job. */
 export type Final = RunDoneReport | SweepDone | Judged | Described
 
-/** Tells it from what is said on the way. */
 export const isFinal = (report: Report): report is Final =>
   /^(done|sweep-done|judged|described)$/.test(report.type)
 
-/** What asks for work of its own. */
+/** A command that starts a job. */
 export type WorkCommand = Exclude<Command, { type: 'stop' | 'query' }>
 
-/** Work to be done, with the one who listens to it. */
+/** A job in a lab process, with its command, listener, and progress. */
 export class Job {
   readonly run: number
   readonly kind: JobKind
   readonly watch: Watch
   readonly limits: Limits
   readonly done: Promise<Final>
-  /** Why it was asked to stop, once it was. */
+  /** The reason why the job was asked to stop, or null. */
   stopping: Problem | null = null
   readonly #command: WorkCommand
   #listener: (report: Report) => void
@@ -35,14 +32,14 @@ export class Job {
   #schedules = 0
   #violations = 0
   #ended = false
-  #hasTold = false
+  #hasEmittedOutput = false
 
   constructor(command: WorkCommand, listener: (report: Report) => void) {
     this.run = command.run
     this.kind = command.type
     this.#command = command
     this.#listener = listener
-    this.limits = { ...defaultLimits, ...limitsOf(command) }
+    this.limits = { ...defaultLimits, ...getLimits(command) }
     this.watch = new Watch(command.type, this.limits)
     this.done = new Promise((resolve) => {
       this.#resolve = resolve
@@ -53,19 +50,19 @@ export class Job {
     return this.#ended
   }
 
-  /** Something of what it does was passed on: it cannot be begun anew. */
+  /** Whether the listener has received output, in which case the job cannot be restarted. */
   get hasTold(): boolean {
-    return this.#hasTold
+    return this.#hasEmittedOutput
   }
 
-  /** Marks the start and answers the command to send. */
+  /** Records the start time and returns the command to send. */
   begin(nowMs: number): Command {
     this.#startedMs = nowMs
     this.watch.started()
     return this.#command
   }
 
-  /** Passes a report on. */
+  /** Forwards a report to the listener. */
   hear(report: Report): void {
     if (this.#ended) return
     if (report.type === 'sweep-progress') {
@@ -73,15 +70,18 @@ export class Job {
       this.#violations = report.violations
     }
     const isAlive = report.type === 'alive'
-    if (!isAlive && report.type !== 'progress') this.#hasTold = true
+    if (!isAlive && report.type !== 'progress') this.#hasEmittedOutput = true
     this.#listener(isAlive ? { ...report, stillMs: this.watch.stillMs } : report)
   }
 
-  /** Ends with the process's own last word; a cut made on request carries the reason. */
+  /**
+   * Ends the job with the final report of its process, adding the reason if it was asked to stop.
+   */
   finish(final: Final): void {
     const { stopping } = this
     if (stopping !== null && final.type === 'done' && needsReason(final)) {
-      // Of a reader's stop the event known here is that of the request: the run went on a little.
+      // The run continues briefly after a stop request, so the process knows the last event better
+      // than the supervisor does.
       const error = stopping.code === 'stopped' ? (final.result.error ?? stopping) : stopping
       this.#end({ ...final, result: { ...final.result, truncated: true, error } })
     } else if (stopping !== null && final.type === 'sweep-done' && final.result.error === null) {
@@ -89,7 +89,7 @@ export class Job {
     } else this.#end(final)
   }
 
-  /** Ends without a last word from the process. */
+  /** Ends the job without a final report from its process. */
   abandon(problem: Problem, nowMs: number): void {
     const { at } = this.watch
     const wallMs = Math.max(0, nowMs - this.#startedMs)
@@ -112,29 +112,29 @@ export class Job {
   }
 }
 
-/** A run that had ended by itself when the request to stop arrived keeps its result. */
+/** A run that had already completed when the stop request arrived keeps its result. */
 function needsReason(final: RunDoneReport): boolean {
   const { error, truncated } = final.result
   return error === null ? truncated : error.code === 'stopped'
 }
 
-function limitsOf(
+function getLimits(
   command: { spec: RunSpec | SweepSpec | ExerciseSubmission } | { lab: LabFiles },
 ): Partial<Limits> {
   if (!('spec' in command)) return {}
   return ('base' in command.spec ? command.spec.base.limits : command.spec.limits) ?? {}
 }
 
-/** Mistakes of the learner's that leave the process as it was. */
-const harmless = /^(syntax|import|lab|boot|uncaught|stopped)$/
+/** Problems that leave the process in a usable state. */
+const recoverableCodes = /^(syntax|import|lab|boot|uncaught|stopped)$/
 
-/** After this a process may take the next job; otherwise a fresh one does. */
+/** Returns whether the process can be reused after this report. */
 export function endedCleanly(final: Final): boolean {
-  const error = problemIn(final)
-  return error === null || harmless.test(error.code)
+  const error = getProblem(final)
+  return error === null || recoverableCodes.test(error.code)
 }
 
-function problemIn(final: Final): Problem | null {
+function getProblem(final: Final): Problem | null {
   if (final.type === 'described') return final.error
   return final.type === 'judged' ? final.verdict.error : final.result.error
 }

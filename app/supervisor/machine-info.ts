@@ -1,10 +1,13 @@
-/** What a lab process is told of the machine, since it is given next to no environment. */
+/**
+ * Passes information about the machine to a lab process, which starts with an almost empty
+ * environment.
+ */
 
-/** Where programs are looked for, and temporary files go. */
+/** The directories in which a lab process finds programs and stores files. */
 export interface Machine {
-  /** Folder of a PostgreSQL that a setting names; empty for none. */
+  /** The PostgreSQL directory from `ORRERY_POSTGRES`, or an empty string. */
   readonly postgres: string
-  /** Folders of programs. */
+  /** The directories in `PATH`. */
   readonly folders: readonly string[]
   readonly temporary: string
   /** The user's cache directory and home directory, if the environment names them. */
@@ -14,7 +17,7 @@ export interface Machine {
 
 const flag = '--machine='
 
-/** The word that tells a lab process. */
+/** Returns the command-line argument that passes the information to a lab process. */
 export const machineWord = (
   env: Readonly<Record<string, string | undefined>>,
   separator: string,
@@ -27,9 +30,9 @@ export const machineWord = (
   return flag + JSON.stringify(machine)
 }
 
-/** What the process was told. */
-export function machineIn(words: readonly string[]): Machine {
-  const word = words.find((one) => one.startsWith(flag))
-  if (word === undefined) return { postgres: '', folders: [], temporary: '/tmp' }
-  return JSON.parse(word.slice(flag.length)) as Machine
+/** Reads the information from the arguments of a lab process. */
+export function machineIn(args: readonly string[]): Machine {
+  const arg = args.find((candidate) => candidate.startsWith(flag))
+  if (arg === undefined) return { postgres: '', folders: [], temporary: '/tmp' }
+  return JSON.parse(arg.slice(flag.length)) as Machine
 }

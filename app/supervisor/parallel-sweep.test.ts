@@ -37,8 +37,8 @@ const result = (rest: Partial<SweepResult>): SweepResult => ({
   ...rest,
 })
 
-/** A supervisor whose parts end when the test says so. */
-class Parts {
+/** A fake supervisor that lets the test decide when each part finishes. */
+class FakeSupervisor {
   readonly specs: SweepSpec[] = []
   readonly tell: ((report: Report) => void)[] = []
   readonly end: ((result: SweepResult) => void)[] = []
@@ -53,20 +53,24 @@ class Parts {
     return { id, stop: () => void this.stopped.push(id), done }
   }
 }
-function spread(parts: number) {
-  const fake = new Parts()
-  const heard: Report[] = []
+function startSweep(parts: number) {
+  const fake = new FakeSupervisor()
+  const reports: Report[] = []
   const supervisor = fake as unknown as Supervisor
-  return { fake, heard, work: spreadSweep(supervisor, spec, parts, (report) => heard.push(report)) }
+  return {
+    fake,
+    heard: reports,
+    work: spreadSweep(supervisor, spec, parts, (report) => reports.push(report)),
+  }
 }
 
-test('spread: one part is the sweep itself', () => {
-  const { fake } = spread(1)
+test('runs a sweep with one part unchanged', () => {
+  const { fake } = startSweep(1)
   expect(fake.specs).toEqual([spec])
 })
 
-test('spread: parts are joined, progress and findings, whichever ends first', async () => {
-  const { fake, heard, work } = spread(2)
+test('merges the progress and findings of the parts in any finishing order', async () => {
+  const { fake, heard: reports, work } = startSweep(2)
   expect(fake.specs.map(({ part }) => part)).toEqual([
     { index: 0, of: 2 },
     { index: 1, of: 2 },
@@ -74,7 +78,7 @@ test('spread: parts are joined, progress and findings, whichever ends first', as
   const progress = { type: 'sweep-progress', total: 5 } as const
   fake.tell[1]!({ ...progress, run: 2, done: 3, violations: 1 })
   fake.tell[0]!({ ...progress, run: 1, done: 2, violations: 0 })
-  expect(heard.at(-1)).toEqual({ ...progress, run: 1, done: 5, total: 10, violations: 1 })
+  expect(reports.at(-1)).toEqual({ ...progress, run: 1, done: 5, total: 10, violations: 1 })
   const late = violation(7, 'b')
   const early = violation(4, 'a')
   fake.end[1]!(
@@ -107,11 +111,11 @@ test('spread: parts are joined, progress and findings, whichever ends first', as
       examples: [early, late],
     }),
   })
-  expect(heard.at(-1)).toBe(done)
+  expect(reports.at(-1)).toBe(done)
 })
 
-test('spread: a part that fails ends the others, and its problem is told', async () => {
-  const { fake, work } = spread(3)
+test('stops the other parts and reports the problem when one part fails', async () => {
+  const { fake, work } = startSweep(3)
   const error = { code: 'syntax', message: 'a.ts, line 3: no.' } as const
   fake.end[1]!(result({ error }))
   await Promise.resolve()
@@ -122,8 +126,8 @@ test('spread: a part that fails ends the others, and its problem is told', async
   expect((await work.done).result.error).toEqual(error)
 })
 
-test('spread: stop reaches every part', () => {
-  const { fake, work } = spread(2)
+test('stops every part when the sweep is stopped', () => {
+  const { fake, work } = startSweep(2)
   work.stop()
   expect(fake.stopped).toEqual([1, 2])
 })

@@ -1,5 +1,6 @@
 /**
- * One sweep over several lab processes: each takes every n-th schedule, the findings are joined.
+ * Divides a sweep among several lab processes. Each runs every n-th schedule, and their findings
+ * are merged.
  */
 import type { Report } from '../protocol/messages.ts'
 import type { Problem } from '../protocol/run.ts'
@@ -16,8 +17,9 @@ import { joinCoverage } from '../sweep/coverage.ts'
 import type { JobHandle, Supervisor } from './supervisor.ts'
 
 /**
- * Sweeps in `parts` processes at once. What it finds does not depend on their number: the first
- * violation is the one of the first schedule that has any. A part that fails ends the others.
+ * Runs a sweep in `parts` processes concurrently. The result does not depend on their number,
+ * because the first violation is always that of the lowest failing schedule. If a part fails, the
+ * others are stopped.
  */
 export function spreadSweep(
   supervisor: Supervisor,
@@ -28,24 +30,24 @@ export function spreadSweep(
   if (parts <= 1) return supervisor.sweep(spec, listener)
   const latest: SweepProgress[] = []
   let failure: Problem | null = null
-  const works: JobHandle<SweepDone>[] = Array.from({ length: parts }, (_, index) => {
-    const work = supervisor.sweep({ ...spec, part: { index, of: parts } }, (report) => {
+  const jobs: JobHandle<SweepDone>[] = Array.from({ length: parts }, (_, index) => {
+    const job = supervisor.sweep({ ...spec, part: { index, of: parts } }, (report) => {
       if (report.type === 'sweep-progress') {
         latest[index] = report
-        listener(joinedProgress(works[0]!.id, latest))
+        listener(mergeProgress(jobs[0]!.id, latest))
       } else if (report.type !== 'sweep-done') listener(report)
     })
-    void work.done.then(({ result }) => {
+    void job.done.then(({ result }) => {
       if (result.error === null || failure !== null) return
       failure = result.error
-      for (const other of works) if (other !== work) other.stop()
+      for (const other of jobs) if (other !== job) other.stop()
     })
-    return work
+    return job
   })
-  const run = works[0]!.id
-  const done = Promise.all(works.map((work) => work.done)).then((dones): SweepDone => {
-    const results = dones.map(({ result }) => result)
-    const result = joinedResult(results, failure)
+  const run = jobs[0]!.id
+  const done = Promise.all(jobs.map((job) => job.done)).then((reports): SweepDone => {
+    const results = reports.map(({ result }) => result)
+    const result = mergeResults(results, failure)
     const isRecorded = results.some(({ coverage }) => coverage !== undefined)
     const coverage = isRecorded ? { coverage: joinCoverage(spec, results, result) } : {}
     const joined: SweepDone = { type: 'sweep-done', run, result: { ...result, ...coverage } }
@@ -53,14 +55,14 @@ export function spreadSweep(
     return joined
   })
   const stop = () => {
-    for (const work of works) work.stop()
+    for (const job of jobs) job.stop()
   }
   return { id: run, stop, done }
 }
 
-function joinedProgress(run: number, parts: readonly SweepProgress[]): SweepProgress {
-  const sum = (of: (part: SweepProgress) => number) =>
-    parts.reduce((total, part) => total + (part === undefined ? 0 : of(part)), 0)
+function mergeProgress(run: number, parts: readonly SweepProgress[]): SweepProgress {
+  const sum = (getCount: (part: SweepProgress) => number) =>
+    parts.reduce((total, part) => total + (part === undefined ? 0 : getCount(part)), 0)
   return {
     type: 'sweep-progress',
     run,
@@ -70,9 +72,9 @@ function joinedProgress(run: number, parts: readonly SweepProgress[]): SweepProg
   }
 }
 
-function joinedResult(parts: readonly SweepResult[], failure: Problem | null): SweepResult {
-  const sum = (of: (part: SweepResult) => number) =>
-    parts.reduce((total, part) => total + of(part), 0)
+function mergeResults(parts: readonly SweepResult[], failure: Problem | null): SweepResult {
+  const sum = (getCount: (part: SweepResult) => number) =>
+    parts.reduce((total, part) => total + getCount(part), 0)
   const byCheck = new Map<string, number>()
   const examples = new Map<string, Violation>()
   for (const part of parts) {
@@ -97,7 +99,7 @@ function joinedResult(parts: readonly SweepResult[], failure: Problem | null): S
     byCheck: Object.fromEntries([...byCheck].sort(([a], [b]) => (a < b ? -1 : 1))),
     first: firsts[0] ?? null,
     examples: [...examples.values()].sort((a, b) => a.schedule - b.schedule),
-    unfinished: joinedUnfinished(parts),
+    unfinished: mergeUnfinished(parts),
     error: failure,
     ...(parts[0]!.comparisons === undefined
       ? {}
@@ -105,7 +107,7 @@ function joinedResult(parts: readonly SweepResult[], failure: Problem | null): S
   }
 }
 
-function joinedUnfinished(parts: readonly SweepResult[]): Unfinished | null {
+function mergeUnfinished(parts: readonly SweepResult[]): Unfinished | null {
   const all = parts.flatMap(({ unfinished }) => unfinished ?? [])
   const [first] = all.sort((a, b) => a.schedule - b.schedule)
   return first === undefined

@@ -1,28 +1,27 @@
-/** What a supervisor needs from its surroundings: processes and time. */
+/** The process and clock interfaces that a supervisor depends on. */
 import type { Command, Report } from '../protocol/messages.ts'
 
-/** How a lab process ended. */
 export interface Exit {
   readonly code: number | null
   readonly signal: string | null
-  /** The last of what it wrote to stderr; may be empty. */
+  /** The end of the process's stderr output, which may be empty. */
   readonly said: string
 }
 
-/** A lab process as its supervisor sees it; Node and Electron each have one. */
+/** The supervisor's handle to a lab process. Node.js and Electron each have an implementation. */
 export interface LabProcess {
   send(command: Command): void
   onReport(listener: (report: Report) => void): void
-  /** Called once, after the last report. */
+  /** The listener is called once, after the last report. */
   onExit(listener: (exit: Exit) => void): void
-  /** Ends it at once, whatever it is doing. */
+  /** Terminates the process immediately. */
   kill(): void
 }
 
-/** Real time, injected so that the rules can be tested to the millisecond. */
+/** A wall clock, which is injected so that tests can control time exactly. */
 export interface Clock {
-  /** Ms since any fixed instant; never goes back. */
+  /** Returns monotonic time in milliseconds. */
   now(): number
-  /** Calls `task` once after `ms`; the answer cancels it. */
+  /** Calls `task` once after `ms`. Returns a function that cancels the call. */
   after(ms: number, task: () => void): () => void
 }

@@ -1,89 +1,90 @@
 /**
- * Questions to finished runs: put to the process that holds the run, beside whatever that is doing.
- * A run whose process is gone, or has let go of it, is made again: it is a function of its spec.
+ * Routes SQL queries to the process that holds a finished run, even while that process has another
+ * job. If the process has exited or discarded the run, the run is repeated, which is safe because
+ * it is deterministic.
  */
 
 import type { RunDoneReport, RunSpec } from '../protocol/run.ts'
 import type { Answered, SqlAnswer, SqlQuestion } from '../protocol/sql-query.ts'
 import type { LabProcess } from './ports.ts'
 
-/** What questions need of the supervisor. */
+/** The supervisor functions that the router needs. */
 export interface QuestionPorts {
-  /** A number no other work has. */
+  /** Returns a unique job ID. */
   readonly next: () => number
-  /** The process a finished run was made in, if it is still there. */
+  /** Returns the process that executed a finished run, or null if it has exited. */
   readonly holder: (run: number) => LabProcess | null
   readonly make: (spec: RunSpec) => Promise<RunDoneReport>
 }
 
-/** A run that is lost over its own question this often is not made again for it. */
-const mostTries = 3
+/** The maximum number of attempts for a query whose process keeps exiting. */
+const maxAttempts = 3
 
-interface Waiting {
+interface PendingQuery {
   readonly process: LabProcess
   readonly told: (answer: SqlAnswer | null) => void
 }
 
-/** An answer that is only a sentence. */
+/** Returns a result that contains only an error message. */
 export function onlyProblem(message: string, at = 0): SqlAnswer {
   return { columns: [], rows: [], tag: '', at, notes: [], problem: { message }, tookMs: 0 }
 }
 
-/** Questions under way, and which runs stand in for lost ones. */
+/** Tracks pending queries and the runs that replace lost ones. */
 export class Questions {
   readonly #ports: QuestionPorts
-  readonly #waiting = new Map<number, Waiting>()
-  /** A run → the one last made in its place. */
-  readonly #standIns = new Map<number, number>()
-  readonly #making = new Map<number, Promise<number>>()
+  readonly #pending = new Map<number, PendingQuery>()
+  /** Maps the ID of a run to the ID of its latest replacement. */
+  readonly #replacements = new Map<number, number>()
+  readonly #reruns = new Map<number, Promise<number>>()
 
   constructor(ports: QuestionPorts) {
     this.#ports = ports
   }
 
-  /** Asks; never rejects. `spec` is what run `of` was made with. */
+  /** Queries run `of`, which was started with `spec`. The promise never rejects. */
   async ask(of: number, spec: RunSpec, question: SqlQuestion): Promise<SqlAnswer> {
-    for (let tries = 1; ; tries++) {
-      const answer = await this.#put(this.#standIns.get(of) ?? of, question)
+    for (let attempt = 1; ; attempt++) {
+      const answer = await this.#send(this.#replacements.get(of) ?? of, question)
       if (answer !== null) return answer
-      if (tries === mostTries) break
-      await this.#makeAgain(of, spec)
+      if (attempt === maxAttempts) break
+      await this.#rerun(of, spec)
     }
     return onlyProblem('The run cannot be asked: its process was lost each time it was tried.')
   }
 
-  /** A process has answered. */
+  /** Resolves the query that a process has responded to. */
   heard({ run, answer }: Answered): void {
-    this.#waiting.get(run)?.told(answer)
-    this.#waiting.delete(run)
+    this.#pending.get(run)?.told(answer)
+    this.#pending.delete(run)
   }
 
-  /** A process is gone, and with it the runs it held. */
+  /** Resolves the pending queries of an exited process with null, so that they are retried. */
   lost(process: LabProcess): void {
-    for (const [run, waiting] of this.#waiting) {
-      if (waiting.process !== process) continue
-      this.#waiting.delete(run)
-      waiting.told(null)
+    for (const [run, pending] of this.#pending) {
+      if (pending.process !== process) continue
+      this.#pending.delete(run)
+      pending.told(null)
     }
   }
 
-  #put(of: number, question: SqlQuestion): Promise<SqlAnswer | null> {
+  #send(of: number, question: SqlQuestion): Promise<SqlAnswer | null> {
     const process = this.#ports.holder(of)
     if (process === null) return Promise.resolve(null)
     const run = this.#ports.next()
     return new Promise((told) => {
-      this.#waiting.set(run, { process, told })
+      this.#pending.set(run, { process, told })
       process.send({ type: 'query', run, of, question })
     })
   }
 
-  async #makeAgain(of: number, spec: RunSpec): Promise<void> {
-    let making = this.#making.get(of)
-    if (making === undefined) {
-      making = this.#ports.make(spec).then(({ run }) => run)
-      this.#making.set(of, making)
+  async #rerun(of: number, spec: RunSpec): Promise<void> {
+    let rerun = this.#reruns.get(of)
+    if (rerun === undefined) {
+      rerun = this.#ports.make(spec).then(({ run }) => run)
+      this.#reruns.set(of, rerun)
     }
-    this.#standIns.set(of, await making)
-    this.#making.delete(of)
+    this.#replacements.set(of, await rerun)
+    this.#reruns.delete(of)
   }
 }

@@ -5,7 +5,7 @@ import type { Clock, Exit, LabProcess } from './ports.ts'
 import { onlyProblem } from './sql-queries.ts'
 import { createSupervisor, type SupervisorOptions } from './supervisor.ts'
 
-/** Virtual time: tasks run in order when the test says that time passes. */
+/** A fake clock that runs tasks in order when the test advances it. */
 class FakeClock implements Clock {
   #nowMs = 0
   #tasks: { atMs: number; task: () => void }[] = []
@@ -32,7 +32,7 @@ class FakeClock implements Clock {
     }
     this.#nowMs = untilMs
   }
-  /** The computer sleeps: time goes on, nothing runs until it wakes. */
+  /** Simulates system sleep, during which time advances but no task runs. */
   sleep(ms: number): void {
     this.#nowMs += ms
   }
@@ -120,10 +120,10 @@ function done(run: number, overrides: Partial<RunDoneReport['result']> = {}): Ru
 }
 
 /**
- * Heartbeats every 50 ms with the same event, for a while; `share` of that time the process has a
- * processor to itself.
+ * Sends a heartbeat with the same event every 50 ms for `forMs`. `share` is the fraction of a CPU
+ * that the process receives.
  */
-function stuck(
+function simulateHang(
   clock: FakeClock,
   process: FakeProcess,
   run: number,
@@ -138,22 +138,22 @@ function stuck(
   }
 }
 
-describe('supervisor: giving work', () => {
-  test('sends the run once the process is ready, and passes its reports on', async () => {
+describe('assigning jobs', () => {
+  test('sends the run once the process is ready and forwards its reports', async () => {
     const { clock, processes, supervisor } = setUp()
-    const heard: string[] = []
-    const work = supervisor.run(spec, (report) => heard.push(report.type))
+    const reports: string[] = []
+    const job = supervisor.run(spec, (report) => reports.push(report.type))
     expect(processes[0]!.sent).toEqual([])
     processes[0]!.report({ type: 'ready' })
-    expect(processes[0]!.sent).toEqual([{ type: 'run', run: work.id, spec }])
+    expect(processes[0]!.sent).toEqual([{ type: 'run', run: job.id, spec }])
     clock.pass(50)
-    processes[0]!.report(alive(work.id, 3))
-    processes[0]!.report(done(work.id))
-    expect((await work.done).result.fingerprint).toBe('f00d')
-    expect(heard).toEqual(['alive', 'done'])
+    processes[0]!.report(alive(job.id, 3))
+    processes[0]!.report(done(job.id))
+    expect((await job.done).result.fingerprint).toBe('f00d')
+    expect(reports).toEqual(['alive', 'done'])
   })
 
-  test('the next run gets the warm process, also after an error; a run beside it the spare', () => {
+  test('reuses the warm process, even after an error, and gives a concurrent run the spare', () => {
     const { clock, processes, supervisor } = setUp()
     processes[0]!.report({ type: 'ready' })
     const first = supervisor.run(spec)
@@ -168,7 +168,7 @@ describe('supervisor: giving work', () => {
     expect(processes[1]!.sent).toHaveLength(1)
   })
 
-  test('no spare starts beside a first run; beside later ones it does', () => {
+  test('starts no spare during a short first run, but does during later runs', () => {
     const { clock, processes, supervisor } = setUp()
     processes[0]!.report({ type: 'ready' })
     const first = supervisor.run(spec)
@@ -181,7 +181,7 @@ describe('supervisor: giving work', () => {
     expect(processes).toHaveLength(2)
   })
 
-  test('a process that grew large or ended badly is not used again, and the last one stays for questions', () => {
+  test('retires a process that grew large or failed, and keeps the latest one for queries', () => {
     const { processes, supervisor } = setUp({ spares: 0 })
     const first = supervisor.run(spec)
     processes[0]!.report({ type: 'ready' })
@@ -197,29 +197,34 @@ describe('supervisor: giving work', () => {
     expect(processes.map(({ killed }) => killed)).toEqual([true, false])
   })
 
-  test('a question goes to the process that made the run, also while that has other work', async () => {
+  test('sends a query to the process that executed the run, even while it has another job', async () => {
     const { processes, supervisor } = setUp({ spares: 0 })
     const first = supervisor.run(spec)
     processes[0]!.report({ type: 'ready' })
     processes[0]!.report(done(first.id))
     const second = supervisor.run(spec)
     const question = { service: 'order', at: 3, sql: 'select 1', rows: 10 }
-    const asked = supervisor.query(first.id, spec, question)
+    const pendingQuery = supervisor.query(first.id, spec, question)
     const { run } = processes[0]!.sent.at(-1)!
     expect(processes[0]!.sent.at(-1)).toEqual({ type: 'query', run, of: first.id, question })
     const answer = { ...onlyProblem('', 3), tag: 'SELECT 1', problem: null }
     processes[0]!.report({ type: 'answered', run, answer })
-    expect(await asked).toEqual(answer)
+    expect(await pendingQuery).toEqual(answer)
     processes[0]!.report(done(second.id))
     await second.done
   })
 
-  test('a run whose process is gone is made again to be asked', async () => {
+  test('repeats a run to query it if its process has exited', async () => {
     const { processes, supervisor } = setUp({ spares: 0 })
     const first = supervisor.run(spec)
     processes[0]!.report({ type: 'ready' })
     processes[0]!.report(done(first.id))
-    const asked = supervisor.query(first.id, spec, { service: null, at: 3, sql: '', rows: 1 })
+    const pendingQuery = supervisor.query(first.id, spec, {
+      service: null,
+      at: 3,
+      sql: '',
+      rows: 1,
+    })
     processes[0]!.exit({ code: null, signal: 'SIGKILL', said: '' })
     await Promise.resolve()
     processes[1]!.report({ type: 'ready' })
@@ -230,12 +235,12 @@ describe('supervisor: giving work', () => {
     const query = processes[1]!.sent[1]!
     expect(query).toMatchObject({ type: 'query', of: again!.run })
     processes[1]!.report({ type: 'answered', run: query.run, answer: onlyProblem('as it is') })
-    expect((await asked).problem?.message).toBe('as it is')
+    expect((await pendingQuery).problem?.message).toBe('as it is')
   })
 
-  test('a run that is lost over its question each time is said to be', async () => {
+  test('reports an error if the process exits on every attempt of a query', async () => {
     const { processes, supervisor } = setUp({ spares: 0 })
-    const asked = supervisor.query(77, spec, { service: null, at: null, sql: '', rows: 1 })
+    const pendingQuery = supervisor.query(77, spec, { service: null, at: null, sql: '', rows: 1 })
     for (let i = 0; i < 2; i++) {
       await vi.waitFor(() => expect(processes).toHaveLength(i + 1))
       processes[i]!.report({ type: 'ready' })
@@ -243,10 +248,10 @@ describe('supervisor: giving work', () => {
       await vi.waitFor(() => expect(processes[i]!.sent).toHaveLength(2))
       processes[i]!.exit({ code: 134, signal: null, said: '' })
     }
-    expect((await asked).problem?.message).toMatch(/its process was lost each time/)
+    expect((await pendingQuery).problem?.message).toMatch(/its process was lost each time/)
   })
 
-  test('with no spares wanted nothing is started before there is work', () => {
+  test('starts no process before the first job if no spares are configured', () => {
     const { clock, processes, supervisor } = setUp({ spares: 0 })
     clock.pass(10_000)
     expect(processes).toHaveLength(0)
@@ -255,28 +260,29 @@ describe('supervisor: giving work', () => {
     expect(processes).toHaveLength(1)
   })
 
-  test('reports of other work are nobody’s', () => {
+  test('ignores reports about other jobs', () => {
     const { processes, supervisor } = setUp()
-    const heard: Report[] = []
+    const reports: Report[] = []
     processes[0]!.report({ type: 'ready' })
-    const work = supervisor.run(spec, (report) => heard.push(report))
-    processes[0]!.report(done(work.id + 1))
-    processes[0]!.report(alive(work.id + 1, 5))
-    expect(heard).toEqual([])
+    const job = supervisor.run(spec, (report) => reports.push(report))
+    processes[0]!.report(done(job.id + 1))
+    processes[0]!.report(alive(job.id + 1, 5))
+    expect(reports).toEqual([])
   })
 })
 
-describe('supervisor: taking work away', () => {
-  test('a hang: 30 s of work without an event end the process and name the code', async () => {
+describe('ending failed jobs', () => {
+  test('kills a process after 30 s of CPU time without an event and names the code', async () => {
     const { clock, processes, supervisor } = setUp()
     processes[0]!.report({ type: 'ready' })
-    const work = supervisor.run(spec)
+    const job = supervisor.run(spec)
     clock.pass(1_000)
-    processes[0]!.report(alive(work.id, 1_203))
-    stuck(clock, processes[0]!, work.id, 40_000)
-    // 1,000 + 50 until the last event, 30,000 without one, at most one tick until it is seen.
+    processes[0]!.report(alive(job.id, 1_203))
+    simulateHang(clock, processes[0]!, job.id, 40_000)
+    // The last event is at 1,050 ms. The hang is detected at most one tick after a further 30,000
+    // ms.
     expect(clock.now()).toBeLessThanOrEqual(1_000 + 50 + 30_000 + 100)
-    const { result } = await work.done
+    const { result } = await job.done
     expect(result).toMatchObject({
       events: 2_408,
       virtualMs: 602,
@@ -298,56 +304,56 @@ describe('supervisor: taking work away', () => {
     })
   })
 
-  test('a busy computer: code that gets a twentieth of a processor is slow, not endless', () => {
+  test('does not report a hang for code that receives only 5% of a CPU', () => {
     const { clock, processes, supervisor } = setUp()
     processes[0]!.report({ type: 'ready' })
-    const heard: number[] = []
-    const work = supervisor.run(spec, (report) => {
-      if (report.type === 'alive') heard.push(report.stillMs!)
+    const reports: number[] = []
+    const job = supervisor.run(spec, (report) => {
+      if (report.type === 'alive') reports.push(report.stillMs!)
     })
-    processes[0]!.report(alive(work.id, 1_204))
-    // Ten seconds of work in two hundred; a wait without any work would count as much as 25.
-    stuck(clock, processes[0]!, work.id, 200_000, 1 / 20)
+    processes[0]!.report(alive(job.id, 1_204))
+    // The process uses 10 s of CPU time in 200 s, but the minimum charge for that wait is 25 s.
+    simulateHang(clock, processes[0]!, job.id, 200_000, 1 / 20)
     expect(processes[0]!.killed).toBe(false)
-    expect(heard.at(-1)).toBe(200_000 / 8)
+    expect(reports.at(-1)).toBe(200_000 / 8)
   })
 
-  test('a run may last hours on a busy computer; it ends with what it has after its work', async () => {
+  test('limits a run by CPU time instead of wall-clock time and keeps its partial result', async () => {
     const { clock, processes, supervisor } = setUp()
     processes[0]!.report({ type: 'ready' })
-    const work = supervisor.run({ ...spec, limits: { cpuMs: 3_000 } })
+    const job = supervisor.run({ ...spec, limits: { cpuMs: 3_000 } })
     let events = 0
     const go = (forMs: number, share: number) => {
       for (const untilMs = clock.now() + forMs; clock.now() < untilMs; ) {
         const cpuMs = clock.now() * share
         clock.pass(50)
-        processes[0]!.report({ ...alive(work.id, ++events), cpuMs } as Report)
+        processes[0]!.report({ ...alive(job.id, ++events), cpuMs } as Report)
       }
     }
     go(20_000, 1 / 8)
     expect(processes[0]!.sent).toHaveLength(1)
     go(5_000, 1 / 8)
-    expect(processes[0]!.sent.at(-1)).toEqual({ type: 'stop', run: work.id })
-    processes[0]!.report(done(work.id, { truncated: true }))
-    const { error, fingerprint } = (await work.done).result
+    expect(processes[0]!.sent.at(-1)).toEqual({ type: 'stop', run: job.id })
+    processes[0]!.report(done(job.id, { truncated: true }))
+    const { error, fingerprint } = (await job.done).result
     expect(fingerprint).toBe('f00d')
     expect(error?.code).toBe('limit')
     expect(error?.message).toMatch(/^The run used more than 3 s of processor time and was stopped/)
   })
 
-  test('what hangs outside a service is told by its name', async () => {
+  test('names the activity that hangs outside a service', async () => {
     const { clock, processes, supervisor } = setUp()
     processes[0]!.report({ type: 'ready' })
     const { id, done: ended } = supervisor.run(spec)
     processes[0]!.report(alive(id, 1_204))
     const doing = { what: 'the check “no order is lost”', file: 'checks.ts' }
     processes[0]!.report({ ...progress(id, 'checking'), doing } as Report)
-    stuck(clock, processes[0]!, id, 29_000)
-    // The next one has its own time.
+    simulateHang(clock, processes[0]!, id, 29_000)
+    // Each activity has its own time limit.
     processes[0]!.report({ ...progress(id, 'checking'), doing } as Report)
-    stuck(clock, processes[0]!, id, 29_000)
+    simulateHang(clock, processes[0]!, id, 29_000)
     expect(processes[0]!.killed).toBe(false)
-    stuck(clock, processes[0]!, id, 2_000)
+    simulateHang(clock, processes[0]!, id, 2_000)
     expect((await ended).result.error).toEqual({
       code: 'hang',
       message:
@@ -357,66 +363,67 @@ describe('supervisor: taking work away', () => {
     })
   })
 
-  test('silence: a process whose main thread says nothing for 30 s is ended', async () => {
+  test('kills a process that sends no heartbeat for 30 s', async () => {
     const { clock, processes, supervisor } = setUp()
     processes[0]!.report({ type: 'ready' })
-    const work = supervisor.run(spec)
-    processes[0]!.report(alive(work.id, 8))
+    const job = supervisor.run(spec)
+    processes[0]!.report(alive(job.id, 8))
     clock.pass(29_900)
     expect(processes[0]!.killed).toBe(false)
     clock.pass(200)
     expect(processes[0]!.killed).toBe(true)
-    expect((await work.done).result.error?.code).toBe('died')
+    expect((await job.done).result.error?.code).toBe('died')
   })
 
-  test('a computer that slept for an hour accuses nobody', () => {
+  test('does not kill a process after the computer has slept for an hour', () => {
     const { clock, processes, supervisor } = setUp()
     processes[0]!.report({ type: 'ready' })
-    const work = supervisor.run(spec)
-    processes[0]!.report(alive(work.id, 8))
+    const job = supervisor.run(spec)
+    processes[0]!.report(alive(job.id, 8))
     clock.sleep(3_600_000)
     clock.pass(1)
     expect(processes[0]!.killed).toBe(false)
   })
 
-  test('memory over the limit ends the process at the heartbeat that says so', async () => {
+  test('kills a process at the first heartbeat that exceeds the memory limit', async () => {
     const { processes, supervisor } = setUp()
     processes[0]!.report({ type: 'ready' })
-    const work = supervisor.run({ ...spec, limits: { memoryMb: 400 } })
-    // What Postgres needs is not the run's: 300 MB are there when its code begins.
-    processes[0]!.report(alive(work.id, 0, 100))
-    processes[0]!.report(alive(work.id, 0, 280))
-    processes[0]!.report(progress(work.id, 'running'))
-    processes[0]!.report(alive(work.id, 1, 300))
-    processes[0]!.report(alive(work.id, 8, 700))
+    const job = supervisor.run({ ...spec, limits: { memoryMb: 400 } })
+    // The 300 MB in use when the service code starts, mostly for Postgres, do not count against the
+    // run.
+    processes[0]!.report(alive(job.id, 0, 100))
+    processes[0]!.report(alive(job.id, 0, 280))
+    processes[0]!.report(progress(job.id, 'running'))
+    processes[0]!.report(alive(job.id, 1, 300))
+    processes[0]!.report(alive(job.id, 8, 700))
     expect(processes[0]!.killed).toBe(false)
-    processes[0]!.report(alive(work.id, 9, 701))
+    processes[0]!.report(alive(job.id, 9, 701))
     expect(processes[0]!.killed).toBe(true)
-    const { error } = (await work.done).result
+    const { error } = (await job.done).result
     expect(error?.code).toBe('memory')
     expect(error?.message).toContain('more than 400 MB of memory in handler "placeOrder"')
   })
 
-  test('a process that aborts for want of memory, or dies otherwise, says which', async () => {
+  test('distinguishes running out of memory from other exits', async () => {
     const exits: [Exit, string, string][] = [
       [{ code: null, signal: 'SIGABRT', said: '' }, 'memory', 'ran out of memory'],
       [{ code: 5, signal: null, said: 'Fatal: heap out of memory' }, 'memory', 'ran out of memory'],
       [{ code: 3, signal: null, said: '' }, 'died', 'ended (exit code 3)'],
       [{ code: null, signal: 'SIGSEGV', said: '' }, 'died', 'ended (signal SIGSEGV)'],
     ]
-    for (const [exit, code, words] of exits) {
+    for (const [exit, code, fragment] of exits) {
       const { processes, supervisor } = setUp()
       processes[0]!.report({ type: 'ready' })
-      const work = supervisor.run(spec)
-      processes[0]!.report(alive(work.id, 8))
+      const job = supervisor.run(spec)
+      processes[0]!.report(alive(job.id, 8))
       processes[0]!.exit(exit)
-      const { error } = (await work.done).result
+      const { error } = (await job.done).result
       expect(error).toMatchObject({ code, file: 'order.ts', line: 31, event: 16 })
-      expect(error?.message).toContain(words)
+      expect(error?.message).toContain(fragment)
     }
   })
 
-  test('work that found its process dying is begun anew in another, once', async () => {
+  test('restarts a job once in another process if its reused process exits', async () => {
     const { clock, processes, supervisor } = setUp()
     processes[0]!.report({ type: 'ready' })
     const first = supervisor.run(spec)
@@ -433,17 +440,17 @@ describe('supervisor: taking work away', () => {
     expect((await second.done).result.error?.message).toContain('exit code 70')
   })
 
-  test('a process that could not start tells what it said', async () => {
+  test('reports the stderr error of a process that could not start', async () => {
     const { processes, supervisor } = setUp()
-    const work = supervisor.run(spec)
-    const said = "node:internal\n\nError: Cannot find module 'x'\n    at y\n"
-    processes[0]!.exit({ code: 1, signal: null, said })
-    expect((await work.done).result.error?.message).toBe(
+    const job = supervisor.run(spec)
+    const stderr = "node:internal\n\nError: Cannot find module 'x'\n    at y\n"
+    processes[0]!.exit({ code: 1, signal: null, said: stderr })
+    expect((await job.done).result.error?.message).toBe(
       "The lab process ended (exit code 1) before the first event. It said: Error: Cannot find module 'x'",
     )
   })
 
-  test('the run after a broken one starts on the spare at once', () => {
+  test('starts the run after a failed one on the spare immediately', () => {
     const { clock, processes, supervisor } = setUp()
     processes[0]!.report({ type: 'ready' })
     supervisor.run(spec)
@@ -454,14 +461,14 @@ describe('supervisor: taking work away', () => {
     expect(processes[1]!.sent).toEqual([{ type: 'run', run: next.id, spec }])
   })
 
-  test('a process that never becomes ready is given up after 60 s', async () => {
+  test('gives up on a process that is not ready after 60 s', async () => {
     const { clock, supervisor } = setUp()
-    const work = supervisor.run(spec)
+    const job = supervisor.run(spec)
     clock.pass(60_100)
-    expect((await work.done).result.error?.code).toBe('died')
+    expect((await job.done).result.error?.code).toBe('died')
   })
 
-  test('a lab whose own files never end is described by a sentence', async () => {
+  test('reports a lab whose definition files never finish', async () => {
     const { clock, processes, supervisor } = setUp()
     processes[0]!.report({ type: 'ready' })
     const described = supervisor.describe(spec.lab)
@@ -473,24 +480,24 @@ describe('supervisor: taking work away', () => {
   })
 })
 
-describe('supervisor: stopping', () => {
-  test('a run that stops by itself in time keeps its result, with the reason', async () => {
+describe('stopping jobs', () => {
+  test('keeps the result of a run that stops in time and adds the reason', async () => {
     const { clock, processes, supervisor } = setUp()
     processes[0]!.report({ type: 'ready' })
-    const work = supervisor.run(spec)
-    processes[0]!.report(alive(work.id, 8))
-    work.stop()
-    work.stop()
+    const job = supervisor.run(spec)
+    processes[0]!.report(alive(job.id, 8))
+    job.stop()
+    job.stop()
     expect(processes[0]!.sent.filter((command) => command.type === 'stop')).toHaveLength(1)
     clock.pass(200)
-    processes[0]!.report(done(work.id, { truncated: true, events: 8 }))
-    const { result } = await work.done
+    processes[0]!.report(done(job.id, { truncated: true, events: 8 }))
+    const { result } = await job.done
     expect(result.fingerprint).toBe('f00d')
     expect(result.error?.code).toBe('stopped')
     expect(processes[0]!.killed).toBe(false)
   })
 
-  test('Stop fifty times, and Run meanwhile: one word to the old run, a process for the new', async () => {
+  test('sends one command for repeated stops and gives a new run another process', async () => {
     const { clock, processes, supervisor } = setUp()
     processes[0]!.report({ type: 'ready' })
     const old = supervisor.run(spec)
@@ -506,29 +513,29 @@ describe('supervisor: stopping', () => {
     expect((await fresh.done).result.error).toBeNull()
   })
 
-  test('a run that had just ended when it was to stop is a whole run', async () => {
+  test('keeps the complete result of a run that finished just as it was stopped', async () => {
     const { processes, supervisor } = setUp()
     processes[0]!.report({ type: 'ready' })
-    const work = supervisor.run(spec)
-    work.stop()
-    processes[0]!.report(done(work.id))
-    expect((await work.done).result.error).toBeNull()
+    const job = supervisor.run(spec)
+    job.stop()
+    processes[0]!.report(done(job.id))
+    expect((await job.done).result.error).toBeNull()
   })
 
-  test('a run that does not hear is ended after 300 ms of work', async () => {
+  test('kills a run that ignores a stop request for 300 ms of CPU time', async () => {
     const { clock, processes, supervisor } = setUp()
     processes[0]!.report({ type: 'ready' })
-    const work = supervisor.run(spec)
-    processes[0]!.report(alive(work.id, 1_204))
-    work.stop()
-    stuck(clock, processes[0]!, work.id, 250)
+    const job = supervisor.run(spec)
+    processes[0]!.report(alive(job.id, 1_204))
+    job.stop()
+    simulateHang(clock, processes[0]!, job.id, 250)
     expect(processes[0]!.killed).toBe(false)
-    stuck(clock, processes[0]!, work.id, 150)
+    simulateHang(clock, processes[0]!, job.id, 150)
     expect(processes[0]!.killed).toBe(true)
-    expect((await work.done).result.error?.code).toBe('stopped')
+    expect((await job.done).result.error?.code).toBe('stopped')
   })
 
-  test('stopped before the process was ready: it takes the next work instead', async () => {
+  test('reuses a process whose job was stopped before the process was ready', async () => {
     const { processes, supervisor } = setUp()
     const first = supervisor.run(spec)
     first.stop()
@@ -538,39 +545,40 @@ describe('supervisor: stopping', () => {
     expect(processes[0]!.sent).toEqual([{ type: 'run', run: second.id, spec }])
   })
 
-  test('a stopped sweep keeps its count', async () => {
+  test('keeps the counts of a stopped sweep', async () => {
     const { clock, processes, supervisor } = setUp()
     processes[0]!.report({ type: 'ready' })
-    const work = supervisor.sweep({ base: spec, mode: 'seeds', seeds: 100 })
+    const job = supervisor.sweep({ base: spec, mode: 'seeds', seeds: 100 })
     processes[0]!.report({
       type: 'sweep-progress',
-      run: work.id,
+      run: job.id,
       done: 40,
       total: 100,
       violations: 2,
     })
     clock.pass(1_000)
-    work.stop()
+    job.stop()
     clock.pass(2_000)
-    const { result } = await work.done
+    const { result } = await job.done
     expect(result).toMatchObject({ schedules: 40, violations: 2, error: { code: 'stopped' } })
-    // 40 in 1,000 ms, and 1,000 more until it had said nothing for two seconds.
+    // The sweep ran 40 schedules in 1,000 ms, and the two-second heartbeat timeout expired 1,000 ms
+    // later.
     expect(result.perSecond).toBeCloseTo(40 / 2)
   })
 
-  test('close ends all, and what was unfinished resolves', async () => {
+  test('kills all processes and resolves unfinished jobs on close', async () => {
     const { clock, processes, supervisor } = setUp()
     processes[0]!.report({ type: 'ready' })
-    const work = supervisor.run(spec)
+    const job = supervisor.run(spec)
     clock.pass(3_000)
     supervisor.close()
     expect(processes.every((process) => process.killed)).toBe(true)
-    expect((await work.done).result.error?.code).toBe('stopped')
+    expect((await job.done).result.error?.code).toBe('stopped')
     clock.pass(60_000)
     expect(processes).toHaveLength(2)
   })
 
-  test('what is asked after close is stopped at once, and starts no process', async () => {
+  test('stops a job submitted after close without starting a process', async () => {
     const { processes, supervisor } = setUp()
     supervisor.close()
     expect((await supervisor.run(spec).done).result.error?.code).toBe('stopped')

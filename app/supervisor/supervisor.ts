@@ -1,7 +1,7 @@
 /**
- * Gives work to lab processes and takes it away when it goes wrong: it hangs, grows too large,
- * dies, takes too long or is no longer wanted. It evaluates nothing itself and knows neither Node
- * nor Electron; processes and time are ports.
+ * Assigns jobs to lab processes and ends a job if it hangs, exceeds its memory or time limit, loses
+ * its process, or is stopped. The supervisor runs no lab code and depends on neither Node.js nor
+ * Electron, because processes and time are injected.
  */
 
 import type { ExerciseSubmission, Judged } from '../protocol/exercise.ts'
@@ -16,74 +16,76 @@ import type { Clock, Exit, LabProcess } from './ports.ts'
 import { onlyProblem, Questions } from './sql-queries.ts'
 import { tickMs, type Verdict } from './watchdog.ts'
 
-/** A spare is started this long after its predecessor was taken: the run goes first. */
+/** The delay before a spare process is replaced, which lets the run use the CPU first. */
 const spareDelayMs = 200
-/** The same for a process' first work, which needs the processor most. */
+/** The same delay for the first job of a process, which needs the most CPU time. */
 const firstDelayMs = 3_000
 
-/** How many processes a supervisor keeps, and what it makes them with. */
 export interface SupervisorOptions {
   readonly fork: () => LabProcess
   readonly clock: Clock
-  /** Every report of every process, as it comes. */
+  /** Called with every report from every process. */
   readonly onReport?: (report: Report) => void
-  /** Idle processes kept ready. Default 1; 0 starts one only when there is work. */
+  /**
+   * The number of idle processes to keep ready. Defaults to 1. With 0, a process starts only for a
+   * job.
+   */
   readonly spares?: number
-  /** Idle processes kept at most after their work. Default 2. */
+  /** The maximum number of idle processes to keep after their jobs. Defaults to 2. */
   readonly keep?: number
-  /** A process that grew beyond this is not used again, MB. Default 900. */
+  /** A process that uses more memory than this is not reused. Defaults to 900. */
   readonly reuseBelowMb?: number
 }
 
-/** Work in progress; `done` resolves in every case and never rejects. */
+/** A running job. `done` always resolves and never rejects. */
 export interface JobHandle<T> {
   readonly id: number
-  /** Asks it to end, and ends it if it does not listen. */
+  /** Asks the job to stop, and kills its process if it does not. */
   stop(): void
   readonly done: Promise<T>
 }
 
-/** Runs labs in processes of their own. */
+/** Runs labs in separate processes. */
 export interface Supervisor {
   run(spec: RunSpec, listener?: (report: Report) => void): JobHandle<RunDoneReport>
   sweep(spec: SweepSpec, listener?: (report: Report) => void): JobHandle<SweepDone>
-  /** Tries an answer to an exercise; its progress is told as a sweep's. */
+  /** Grades an exercise submission. Progress is reported as `sweep-progress`. */
   judge(spec: ExerciseSubmission, listener?: (report: Report) => void): JobHandle<Judged>
   describe(lab: LabFiles): Promise<Described>
-  /** Asks a finished run, which was made with `spec`; answers in every case. */
+  /** Queries finished run `of`, which was started with `spec`. The promise always resolves. */
   query(of: number, spec: RunSpec, question: SqlQuestion): Promise<SqlAnswer>
-  /** Ends every process; unfinished work resolves as stopped. */
+  /** Kills every process. Unfinished jobs resolve as stopped. */
   close(): void
 }
 
-interface Seat {
+interface ProcessSlot {
   readonly process: LabProcess
   ready: boolean
-  /** It has done work before. */
+  /** Whether the process has finished a job before. */
   isUsed: boolean
   memoryMb: number
   job: Job | null
-  /** Runs that were made in it. */
+  /** The IDs of the runs that this process executed. */
   readonly held: Set<number>
-  /** It takes no more work and only stays for questions to what it holds. */
+  /** A retired process accepts no jobs and remains only to serve queries about its runs. */
   isRetired: boolean
-  /** Cancels the next tick of the job's watch. */
+  /** Cancels the next tick of the job's watchdog. */
   cancelTick: () => void
 }
 
-const isIdle = ({ job, isRetired }: Seat): boolean => job === null && !isRetired
+const isIdle = ({ job, isRetired }: ProcessSlot): boolean => job === null && !isRetired
 
-/** Makes a supervisor, with its spares on their way. */
+/** Creates a supervisor and starts its spare processes. */
 export function createSupervisor(options: SupervisorOptions): Supervisor {
   return new ProcessSupervisor(options)
 }
 
 class ProcessSupervisor implements Supervisor {
   readonly #options: Required<SupervisorOptions>
-  readonly #seats = new Set<Seat>()
-  readonly #questions = new Questions({
+  readonly #slots = new Set<ProcessSlot>()
+  readonly #queries = new Questions({
     next: () => this.#nextRun++,
-    holder: (run) => [...this.#seats].find((seat) => seat.held.has(run))?.process ?? null,
+    holder: (run) => [...this.#slots].find((slot) => slot.held.has(run))?.process ?? null,
     make: (spec) => this.run(spec).done,
   })
   #nextRun = 1
@@ -96,14 +98,14 @@ class ProcessSupervisor implements Supervisor {
   }
 
   run(spec: RunSpec, listener: (report: Report) => void = () => {}): JobHandle<RunDoneReport> {
-    return this.#work(
+    return this.#submit(
       { type: 'run', run: this.#nextRun++, spec },
       listener,
     ) as JobHandle<RunDoneReport>
   }
 
   sweep(spec: SweepSpec, listener: (report: Report) => void = () => {}): JobHandle<SweepDone> {
-    return this.#work(
+    return this.#submit(
       { type: 'sweep', run: this.#nextRun++, spec },
       listener,
     ) as JobHandle<SweepDone>
@@ -113,191 +115,201 @@ class ProcessSupervisor implements Supervisor {
     spec: ExerciseSubmission,
     listener: (report: Report) => void = () => {},
   ): JobHandle<Judged> {
-    return this.#work({ type: 'judge', run: this.#nextRun++, spec }, listener) as JobHandle<Judged>
+    return this.#submit(
+      { type: 'judge', run: this.#nextRun++, spec },
+      listener,
+    ) as JobHandle<Judged>
   }
 
   describe(lab: LabFiles): Promise<Described> {
     const command = { type: 'describe', run: this.#nextRun++, lab } as const
-    return this.#work(command, () => {}).done as Promise<Described>
+    return this.#submit(command, () => {}).done as Promise<Described>
   }
 
   query(of: number, spec: RunSpec, question: SqlQuestion): Promise<SqlAnswer> {
     if (this.#closed) return Promise.resolve(onlyProblem('Orrery is closing.'))
-    return this.#questions.ask(of, spec, question)
+    return this.#queries.ask(of, spec, question)
   }
 
   close(): void {
     this.#closed = true
     this.#cancelSpare()
-    for (const seat of [...this.#seats]) {
-      this.#remove(seat)
-      const { job } = seat
+    for (const slot of [...this.#slots]) {
+      this.#remove(slot)
+      const { job } = slot
       job?.abandon(stoppedProblem(job.kind, job.watch.at), this.#options.clock.now())
     }
   }
 
-  #work(command: WorkCommand, listener: (report: Report) => void): JobHandle<Final> {
+  #submit(command: WorkCommand, listener: (report: Report) => void): JobHandle<Final> {
     const job = new Job(command, listener)
     if (this.#closed) {
-      // Windows still ask while the app is closing.
+      // Windows can still send requests while the app is closing.
       job.abandon(stoppedProblem(job.kind, null), this.#options.clock.now())
       return { id: job.run, stop: () => {}, done: job.done }
     }
-    this.#give(job)
+    this.#assign(job)
     const stop = () => {
-      const seat = [...this.#seats].find((one) => one.job === job)
-      if (seat !== undefined) this.#stop(seat, job, stoppedProblem(job.kind, job.watch.at))
+      const slot = [...this.#slots].find((candidate) => candidate.job === job)
+      if (slot !== undefined) this.#stop(slot, job, stoppedProblem(job.kind, job.watch.at))
     }
     return { id: job.run, stop, done: job.done }
   }
 
-  #give(job: Job): void {
-    const seat = this.#idleSeat() ?? this.#addSeat()
-    seat.job = job
-    if (seat.ready) this.#begin(seat, job)
-    this.#tickLater(seat, job, this.#options.clock.now())
-    this.#sparesLater(seat.isUsed ? spareDelayMs : firstDelayMs)
+  #assign(job: Job): void {
+    const slot = this.#findIdleSlot() ?? this.#addSlot()
+    slot.job = job
+    if (slot.ready) this.#begin(slot, job)
+    this.#scheduleTick(slot, job, this.#options.clock.now())
+    this.#scheduleSpares(slot.isUsed ? spareDelayMs : firstDelayMs)
   }
 
-  /** The one used last: its code is warm. */
-  #idleSeat(): Seat | undefined {
-    const idle = [...this.#seats].filter(isIdle)
-    return idle.filter((seat) => seat.ready).at(-1) ?? idle.at(-1)
+  /** Prefers the most recently used process, because its code is already optimized. */
+  #findIdleSlot(): ProcessSlot | undefined {
+    const idle = [...this.#slots].filter(isIdle)
+    return idle.filter((slot) => slot.ready).at(-1) ?? idle.at(-1)
   }
 
-  #addSeat(): Seat {
+  #addSlot(): ProcessSlot {
     const process = this.#options.fork()
     const idle = { job: null, isUsed: false, isRetired: false, cancelTick: () => {} }
-    const seat: Seat = { process, held: new Set(), ready: false, memoryMb: 0, ...idle }
-    this.#seats.add(seat)
-    process.onReport((report) => this.#heard(seat, report))
-    process.onExit((exit) => this.#exited(seat, exit))
-    return seat
+    const slot: ProcessSlot = { process, held: new Set(), ready: false, memoryMb: 0, ...idle }
+    this.#slots.add(slot)
+    process.onReport((report) => this.#onReport(slot, report))
+    process.onExit((exit) => this.#onExit(slot, exit))
+    return slot
   }
 
   #addSpares(): void {
     let missing = this.#options.spares
-    for (const seat of this.#seats) if (isIdle(seat)) missing--
-    for (; missing > 0; missing--) this.#addSeat()
+    for (const slot of this.#slots) if (isIdle(slot)) missing--
+    for (; missing > 0; missing--) this.#addSlot()
   }
 
-  #sparesLater(delayMs = spareDelayMs): void {
+  #scheduleSpares(delayMs = spareDelayMs): void {
     this.#cancelSpare()
     this.#cancelSpare = this.#options.clock.after(delayMs, () => {
       if (!this.#closed) this.#addSpares()
     })
   }
 
-  #begin(seat: Seat, job: Job): void {
-    seat.process.send(job.begin(this.#options.clock.now()))
+  #begin(slot: ProcessSlot, job: Job): void {
+    slot.process.send(job.begin(this.#options.clock.now()))
   }
 
-  #heard(seat: Seat, report: Report): void {
-    if (!this.#seats.has(seat)) return
+  #onReport(slot: ProcessSlot, report: Report): void {
+    if (!this.#slots.has(slot)) return
     this.#options.onReport(report)
-    if (report.type === 'alive') seat.memoryMb = report.memoryMb
-    if (report.type === 'answered') this.#questions.heard(report)
-    const { job } = seat
+    if (report.type === 'alive') slot.memoryMb = report.memoryMb
+    if (report.type === 'answered') this.#queries.heard(report)
+    const { job } = slot
     if (report.type === 'ready') {
-      seat.ready = true
-      if (job !== null) this.#begin(seat, job)
+      slot.ready = true
+      if (job !== null) this.#begin(slot, job)
       return
     }
-    // A word about work that is over, or was never this process's, is not for anyone.
+    // Ignore reports about a job that has ended or that belongs to another process.
     if (job === null || ('run' in report && report.run !== job.run)) return
     if (isFinal(report)) {
-      if (report.type === 'done') seat.held.add(report.run)
-      this.#free(seat, endedCleanly(report))
+      if (report.type === 'done') slot.held.add(report.run)
+      this.#release(slot, endedCleanly(report))
       job.finish(report)
       return
     }
     if (report.type === 'alive' && report.at !== null && report.at.run !== job.run) return
     const verdict = job.watch.heard(report)
     job.hear(report)
-    if (verdict !== null) this.#judged(seat, job, verdict)
+    if (verdict !== null) this.#onVerdict(slot, job, verdict)
   }
 
-  /** Work is over: the process waits for more, or makes room for a fresh one. */
-  #free(seat: Seat, clean: boolean): void {
-    seat.cancelTick()
-    seat.job = null
-    seat.isUsed = true
-    const idle = [...this.#seats].filter(isIdle).length
+  /** Releases a process after its job. The process is either reused or replaced. */
+  #release(slot: ProcessSlot, clean: boolean): void {
+    slot.cancelTick()
+    slot.job = null
+    slot.isUsed = true
+    const idle = [...this.#slots].filter(isIdle).length
     const wanted = Math.max(this.#options.keep, this.#options.spares)
-    if (!clean || seat.memoryMb > this.#options.reuseBelowMb) this.#retire(seat)
-    else if (idle > wanted) this.#remove(seat)
+    if (!clean || slot.memoryMb > this.#options.reuseBelowMb) this.#retire(slot)
+    else if (idle > wanted) this.#remove(slot)
     else {
-      // Last in the set is used next.
-      this.#seats.delete(seat)
-      this.#seats.add(seat)
+      // The last entry of the set is used next.
+      this.#slots.delete(slot)
+      this.#slots.add(slot)
     }
-    this.#sparesLater()
+    this.#scheduleSpares()
   }
 
-  /** One at a time: what it holds is what the reader sees, or was seen just before. */
-  #retire(seat: Seat): void {
-    for (const other of [...this.#seats]) if (other.isRetired) this.#remove(other)
-    if (seat.held.size === 0) this.#remove(seat)
-    else seat.isRetired = true
+  /**
+   * Only one process is retired at a time, because it holds the run that the user saw most
+   * recently.
+   */
+  #retire(slot: ProcessSlot): void {
+    for (const other of [...this.#slots]) if (other.isRetired) this.#remove(other)
+    if (slot.held.size === 0) this.#remove(slot)
+    else slot.isRetired = true
   }
 
-  #exited(seat: Seat, exit: Exit): void {
-    if (!this.#seats.delete(seat)) return
-    seat.cancelTick()
-    this.#questions.lost(seat.process)
-    const { job } = seat
-    // What it did before may have been its end: work of which nothing was told yet is begun anew.
-    if (job !== null && seat.isUsed && !job.hasTold && job.stopping === null) this.#give(job)
+  #onExit(slot: ProcessSlot, exit: Exit): void {
+    if (!this.#slots.delete(slot)) return
+    slot.cancelTick()
+    this.#queries.lost(slot.process)
+    const { job } = slot
+    // An earlier job may have caused the exit, so a job that has produced no output is restarted.
+    if (job !== null && slot.isUsed && !job.hasTold && job.stopping === null) this.#assign(job)
     else if (job !== null) {
       const problem = job.stopping ?? exitProblem(exit, job)
       job.abandon(problem, this.#options.clock.now())
     }
-    // A spare that dies before it was ever used would die again: the next work finds out why.
-    if (seat.ready) this.#sparesLater()
+    // A spare that exits during startup would exit again, so it is not replaced. The next job
+    // reports the cause.
+    if (slot.ready) this.#scheduleSpares()
   }
 
-  #tickLater(seat: Seat, job: Job, lastMs: number): void {
-    seat.cancelTick = this.#options.clock.after(tickMs, () => {
+  #scheduleTick(slot: ProcessSlot, job: Job, lastMs: number): void {
+    slot.cancelTick = this.#options.clock.after(tickMs, () => {
       const nowMs = this.#options.clock.now()
       const verdict = job.watch.tick(nowMs - lastMs)
-      if (verdict === null) this.#tickLater(seat, job, nowMs)
-      else this.#judged(seat, job, verdict)
+      if (verdict === null) this.#scheduleTick(slot, job, nowMs)
+      else this.#onVerdict(slot, job, verdict)
     })
   }
 
-  /** Work that has used up its time ends with what it has; from what is stuck it is taken away. */
-  #judged(seat: Seat, job: Job, verdict: Verdict): void {
+  /**
+   * A job that reached its CPU limit is stopped and keeps its partial result. For any other
+   * verdict, the process is killed.
+   */
+  #onVerdict(slot: ProcessSlot, job: Job, verdict: Verdict): void {
     const problem = problemOf(verdict, job)
-    if (verdict === 'limit') this.#stop(seat, job, problem)
-    else this.#end(seat, job, problem)
+    if (verdict === 'limit') this.#stop(slot, job, problem)
+    else this.#kill(slot, job, problem)
   }
 
-  /** Asks the process to end the work with what it has, and does not wait long for it. */
-  #stop(seat: Seat, job: Job, problem: Problem): void {
+  /** Asks the process to end the job with its partial result, within a short grace period. */
+  #stop(slot: ProcessSlot, job: Job, problem: Problem): void {
     if (job.ended || job.stopping !== null) return
     job.stopping = problem
-    if (!seat.ready) {
-      // Nothing was sent yet: the process goes on starting and takes the next work.
-      seat.cancelTick()
-      seat.job = null
+    if (!slot.ready) {
+      // The command has not been sent, so the process can finish starting and take the next job.
+      slot.cancelTick()
+      slot.job = null
       job.abandon(problem, this.#options.clock.now())
       return
     }
     job.watch.stopped()
-    seat.process.send({ type: 'stop', run: job.run })
+    slot.process.send({ type: 'stop', run: job.run })
   }
 
-  /** Takes the process away from under the work. */
-  #end(seat: Seat, job: Job, problem: Problem): void {
-    this.#remove(seat)
+  /** Kills the process and abandons its job. */
+  #kill(slot: ProcessSlot, job: Job, problem: Problem): void {
+    this.#remove(slot)
     job.abandon(job.stopping ?? problem, this.#options.clock.now())
     if (!this.#closed) this.#addSpares()
   }
 
-  #remove(seat: Seat): void {
-    seat.cancelTick()
-    this.#seats.delete(seat)
-    seat.process.kill()
-    this.#questions.lost(seat.process)
+  #remove(slot: ProcessSlot): void {
+    slot.cancelTick()
+    this.#slots.delete(slot)
+    slot.process.kill()
+    this.#queries.lost(slot.process)
   }
 }

@@ -1,4 +1,3 @@
-/** A search for what breaks: a sweep over several processes, then its findings reduced. */
 import type { Report } from '../protocol/messages.ts'
 import type { SweepDone, SweepSpec } from '../protocol/sweep.ts'
 import { joinCoverage } from '../sweep/coverage.ts'
@@ -6,8 +5,8 @@ import { spreadSweep } from './parallel-sweep.ts'
 import type { JobHandle, Supervisor } from './supervisor.ts'
 
 /**
- * Sweeps in `parts` processes, then reduces the example of each broken check in one of them. Like
- * the sweep's, the answer does not depend on `parts`. Stopped, it keeps what it has found so far.
+ * Runs a sweep in `parts` processes, and then shrinks the example of each failed check in one
+ * process. The result does not depend on `parts`. A stopped job keeps what it has found so far.
  */
 export function search(
   supervisor: Supervisor,
@@ -16,32 +15,32 @@ export function search(
   listener: (report: Report) => void = () => {},
 ): JobHandle<SweepDone> {
   let stopped = false
-  const swept = spreadSweep(supervisor, spec, parts, (report) => {
+  const sweepJob = spreadSweep(supervisor, spec, parts, (report) => {
     if (report.type !== 'sweep-done') listener(report)
   })
-  let current = swept
-  const { id } = swept
-  const reduced = async (): Promise<SweepDone> => {
-    const { result: found } = await swept.done
+  let current = sweepJob
+  const { id } = sweepJob
+  const runToCompletion = async (): Promise<SweepDone> => {
+    const { result: found } = await sweepJob.done
     const result = { ...found, coverage: found.coverage ?? joinCoverage(spec, [found], found) }
-    const over = (done: SweepDone) => {
+    const finish = (done: SweepDone) => {
       listener(done)
       return done
     }
-    const hasNothing = result.examples.length === 0 || spec.mode === 'comparisons'
-    if (stopped || result.error !== null || hasNothing) {
-      return over({ type: 'sweep-done', run: id, result })
+    const hasNothingToShrink = result.examples.length === 0 || spec.mode === 'comparisons'
+    if (stopped || result.error !== null || hasNothingToShrink) {
+      return finish({ type: 'sweep-done', run: id, result })
     }
     current = supervisor.sweep({ ...spec, reduce: result.examples }, (report) => {
       if (report.type === 'sweep-progress') listener({ ...report, run: id, reducing: true })
       else if (report.type !== 'sweep-done') listener(report)
     })
     const { shrunk, error } = (await current.done).result
-    return over({ type: 'sweep-done', run: id, result: { ...result, shrunk, error } })
+    return finish({ type: 'sweep-done', run: id, result: { ...result, shrunk, error } })
   }
   const stop = () => {
     stopped = true
     current.stop()
   }
-  return { id, stop, done: reduced() }
+  return { id, stop, done: runToCompletion() }
 }

@@ -1,44 +1,48 @@
-/** Decides from a lab process's reports, and their absence, whether its work has gone wrong. */
+/** Detects a failing job from the reports of its lab process, or from their absence. */
 
 import type { Limits } from '../protocol/limits.ts'
 import type { Report } from '../protocol/messages.ts'
 import type { Doing, RunPosition } from '../protocol/run.ts'
 
-/** What a process was asked to do. */
 export type JobKind = 'run' | 'sweep' | 'judge' | 'describe'
 
-/** Why work is taken away from a process. `silent`: its main thread answers no more. */
+/**
+ * The reason why a job is ended. `silent` means that the main thread has stopped sending
+ * heartbeats.
+ */
 export type Verdict = 'hang' | 'silent' | 'memory' | 'limit' | 'start'
 
-/** How often {@link Watch.tick} is meant to be called, in ms. */
+/** The interval at which {@link JobWatchdog.tick} should be called. */
 export const tickMs = 100
 /**
- * A process that says nothing for so long is stuck: its main thread evaluates no code of anybody's.
- * Only here real time counts, since nobody is left to tell the other.
+ * A process that sends nothing for this long is stuck, because its main thread runs no lab code.
+ * This timeout uses wall-clock time, because a stuck process cannot report its CPU time.
  */
 export const silenceMs = 30_000
-/** The same once it was asked to stop. */
-const deafMs = 2_000
-/** Work that a job asked to stop may do without a sign that it goes on, and in all, ms. */
+/** The heartbeat timeout after a stop request. */
+const stoppingHeartbeatTimeoutMs = 2_000
+/** The CPU time that a stopping job may use without progress. `maxStopMs` limits its total. */
 export const stopGraceMs = 300
-const longestStopMs = 5_000
-/** What a lab's databases and its compiled code may take before a run's own code begins, MB. */
+const maxStopMs = 5_000
+/** The memory that a lab's databases and compiled code may use before the service code starts. */
 export const loadingMb = 600
-/** A process that has not said `ready` by then will not: ms of work. */
+/** The time within which a process must report `ready`. */
 export const startMs = 60_000
-/** Reading a lab's own files is a matter of milliseconds; allowed, in ms of work. */
+/** The CPU time allowed for loading a lab's definition files, which normally takes milliseconds. */
 export const describeMs = 5_000
-/** A wait without any work counts this share of its time. */
+/** An idle process is charged this fraction of the elapsed time. */
 const idleShare = 1 / 8
-/** A tick that comes later counts as if it had been in time: the computer slept, or we did. */
-const longestTickMs = 250
+/**
+ * A late tick counts as at most this long, because the computer or this process may have been
+ * suspended.
+ */
+const maxTickMs = 250
 
 /**
- * Follows one job. What counts against it is work: the processor time of its process, all threads
- * together and at most what really passed. The simulation and its databases share one thread, and
- * while they stand still the others have next to nothing to do. So a busy or slow computer accuses
- * nobody; and a process that waits for what never comes, and uses no processor at all, is found out
- * too, only later.
+ * Monitors one job. Its limits apply to the CPU time of all threads of the process, capped at the
+ * elapsed time. The simulation and its databases share one thread, and the other threads are almost
+ * idle while that thread is stalled. A busy or slow computer therefore causes no false alarms. A
+ * process that waits forever without using the CPU is also detected, but later.
  */
 export class Watch {
   readonly #kind: JobKind
@@ -46,84 +50,98 @@ export class Watch {
   #ready = false
   #totalMs = 0
   #silentMs = 0
-  /** Real time that is not counted yet: the next heartbeat tells how much of it was work. */
-  #openMs = 0
-  /** Processor time as last told, and what came since time was last counted; null: not told. */
+  /**
+   * Elapsed time that has not been charged yet. The next heartbeat shows how much of it was CPU
+   * time.
+   */
+  #unchargedMs = 0
+  /**
+   * The last reported CPU time. `#usedMs` is the part not charged yet, or null if the process
+   * reports none.
+   */
   #cpuMs = 0
   #usedMs: number | null = 0
-  #isHeard = false
-  #mark = ''
-  /** Work there had been when it was asked to end; null until then. */
+  #hasNewHeartbeat = false
+  #positionKey = ''
+  /** The time charged when the job was asked to stop, or null until then. */
   #stoppedAtMs: number | null = null
-  /** Work since the last sign that the job goes on, ms. */
+  /** The time charged since the last sign of progress. */
   stillMs = 0
-  /** What the present phase is at, where that is no service's code. */
+  /** The current activity, if it is not service code. */
   doing: Doing | null = null
-  /** Where the work is, as last heard; stays when the process dies. */
+  /** The last reported position, which remains available after the process exits. */
   at: RunPosition | null = null
-  /** Resident memory as last heard, MB. */
+  /** The last reported resident memory. */
   memoryMb = 0
-  /** Held before the work; once its own code runs, what the process was first heard to hold. */
+  /**
+   * The memory baseline. It is the usage before the job, and later the first usage reported after
+   * service code starts.
+   */
   #baseMb: number | null = null
-  #memoryOf: 'loading' | 'first' | 'running' = 'loading'
+  #memoryPhase: 'loading' | 'first' | 'running' = 'loading'
 
   constructor(kind: JobKind, limits: Limits) {
     this.#kind = kind
     this.#limits = limits
   }
 
-  /** The command went out; before that only the start is watched. */
+  /** Records that the command was sent. Until then, only process startup is monitored. */
   started(): void {
     this.#ready = true
     this.#totalMs = 0
     this.#silentMs = 0
-    this.#openMs = 0
+    this.#unchargedMs = 0
     this.stillMs = 0
   }
 
-  /** Takes note of a report; answers a verdict if the report itself calls for one. */
+  /** Records a report. Returns a verdict if the report itself shows a failure. */
   heard(report: Report): Verdict | null {
     this.#silentMs = 0
     switch (report.type) {
       case 'alive':
-        this.#isHeard = true
+        this.#hasNewHeartbeat = true
         this.#usedMs =
           report.cpuMs === undefined ? null : (this.#usedMs ?? 0) + report.cpuMs - this.#cpuMs
         this.#cpuMs = report.cpuMs ?? 0
         this.memoryMb = report.memoryMb
-        if (report.at !== null) this.#moved(report.at)
-        return this.#isTooMuch(report.memoryMb) ? 'memory' : null
+        if (report.at !== null) this.#updatePosition(report.at)
+        return this.#exceedsMemoryLimit(report.memoryMb) ? 'memory' : null
       case 'progress':
         this.stillMs = 0
         this.doing = report.doing ?? null
-        if (report.phase === 'running') this.#loaded()
+        if (report.phase === 'running') this.#endLoading()
         return null
       case 'sweep-progress':
         this.stillMs = 0
-        this.#loaded()
+        this.#endLoading()
         return null
       default:
         return null
     }
   }
 
-  /** Lets `elapsedMs` of real time pass. */
+  /** Advances the watchdog by `elapsedMs` of wall-clock time. */
   tick(elapsedMs: number): Verdict | null {
-    const countedMs = Math.min(elapsedMs, longestTickMs)
-    this.#openMs += countedMs
+    const countedMs = Math.min(elapsedMs, maxTickMs)
+    this.#unchargedMs += countedMs
     this.#silentMs += countedMs
-    if (this.#isHeard) return this.#count()
+    if (this.#hasNewHeartbeat) return this.#charge()
     if (!this.#ready) return this.#silentMs >= startMs ? 'start' : null
-    return this.#silentMs >= (this.#stoppedAtMs === null ? silenceMs : deafMs) ? 'silent' : null
+    return this.#silentMs >= (this.#stoppedAtMs === null ? silenceMs : stoppingHeartbeatTimeoutMs)
+      ? 'silent'
+      : null
   }
 
-  /** Counts the time since the last heartbeat but one by what the process has worked in it. */
-  #count(): Verdict | null {
-    const openMs = this.#openMs
-    const workedMs = Math.max(Math.min(openMs, this.#usedMs ?? openMs), openMs * idleShare)
-    this.#openMs = 0
+  /** Charges the uncounted elapsed time according to the CPU time that the process used in it. */
+  #charge(): Verdict | null {
+    const unchargedMs = this.#unchargedMs
+    const workedMs = Math.max(
+      Math.min(unchargedMs, this.#usedMs ?? unchargedMs),
+      unchargedMs * idleShare,
+    )
+    this.#unchargedMs = 0
     this.#usedMs = 0
-    this.#isHeard = false
+    this.#hasNewHeartbeat = false
     this.#totalMs += workedMs
     this.stillMs += workedMs
     return this.#verdict()
@@ -132,39 +150,40 @@ export class Watch {
   #verdict(): Verdict | null {
     if (!this.#ready) return this.#totalMs >= startMs ? 'start' : null
     if (this.#stoppedAtMs !== null) {
-      const isDeaf = this.stillMs >= stopGraceMs
-      return isDeaf || this.#totalMs - this.#stoppedAtMs >= longestStopMs ? 'hang' : null
+      const isUnresponsive = this.stillMs >= stopGraceMs
+      return isUnresponsive || this.#totalMs - this.#stoppedAtMs >= maxStopMs ? 'hang' : null
     }
     if (this.#kind === 'describe') return this.#totalMs >= describeMs ? 'hang' : null
     if (this.stillMs >= this.#limits.stillMs) return 'hang'
     return this.#kind === 'run' && this.#totalMs >= this.#limits.cpuMs ? 'limit' : null
   }
 
-  /** The work was asked to end: it may take a moment, or go on with what it has for a little. */
+  /** Starts the grace period after a stop request. */
   stopped(): void {
     this.#stoppedAtMs = this.#totalMs
   }
 
-  /** From here on memory is the run's own: over what the next heartbeat says. */
-  #loaded(): void {
-    if (this.#memoryOf === 'loading') this.#memoryOf = 'first'
+  /** Makes the next heartbeat the baseline for the run's own memory. */
+  #endLoading(): void {
+    if (this.#memoryPhase === 'loading') this.#memoryPhase = 'first'
   }
 
-  #isTooMuch(memoryMb: number): boolean {
+  #exceedsMemoryLimit(memoryMb: number): boolean {
     this.#baseMb ??= memoryMb
-    if (this.#memoryOf === 'first') {
-      // Whatever was allocated until it was heard is not let through without end.
+    if (this.#memoryPhase === 'first') {
+      // The baseline is capped so that allocations before the first heartbeat cannot escape the
+      // limit.
       this.#baseMb = Math.min(memoryMb, this.#baseMb + loadingMb)
-      this.#memoryOf = 'running'
+      this.#memoryPhase = 'running'
     }
-    const allowedMb = this.#limits.memoryMb + (this.#memoryOf === 'loading' ? loadingMb : 0)
+    const allowedMb = this.#limits.memoryMb + (this.#memoryPhase === 'loading' ? loadingMb : 0)
     return memoryMb - this.#baseMb > allowedMb
   }
 
-  #moved(at: RunPosition): void {
-    const mark = `${at.run} ${at.events} ${at.virtualMs}`
-    if (mark !== this.#mark) this.stillMs = 0
-    this.#mark = mark
+  #updatePosition(at: RunPosition): void {
+    const positionKey = `${at.run} ${at.events} ${at.virtualMs}`
+    if (positionKey !== this.#positionKey) this.stillMs = 0
+    this.#positionKey = positionKey
     this.at = at
   }
 }

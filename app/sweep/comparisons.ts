@@ -1,24 +1,30 @@
-/** What several seeds, or parts of a sweep, say of the same claims over several runs. */
 import type { ComparisonResult } from '../protocol/sweep.ts'
 
-const isFine = ({ judged, held }: ComparisonResult) => judged && held
+const hasPassed = ({ judged, held }: ComparisonResult) => judged && held
 
-/** Together: the first seed that speaks against a claim is the one that is told of. */
+/**
+ * Merges the comparison results of several seeds or sweep parts. Each result shows its first
+ * failing seed, or its first seed if none failed.
+ */
 export function joinedComparisons(
   parts: readonly (readonly ComparisonResult[])[],
 ): readonly ComparisonResult[] {
   const joined = new Map<string, ComparisonResult>()
-  for (const one of parts.flat()) {
-    const known = joined.get(one.name)
-    if (known === undefined) {
-      joined.set(one.name, one)
+  for (const result of parts.flat()) {
+    const existing = joined.get(result.name)
+    if (existing === undefined) {
+      joined.set(result.name, result)
       continue
     }
-    const seedOf = ({ runs }: ComparisonResult) => runs[0]?.seed ?? 0
-    const isFirst = seedOf(one) < seedOf(known)
-    const isTold = isFine(one) === isFine(known) ? isFirst : isFine(known)
-    const seeds = one.seeds + known.seeds
-    joined.set(one.name, { ...(isTold ? one : known), seeds, failed: one.failed + known.failed })
+    const getSeed = ({ runs }: ComparisonResult) => runs[0]?.seed ?? 0
+    const isFirst = getSeed(result) < getSeed(existing)
+    const shouldReplace = hasPassed(result) === hasPassed(existing) ? isFirst : hasPassed(existing)
+    const seeds = result.seeds + existing.seeds
+    joined.set(result.name, {
+      ...(shouldReplace ? result : existing),
+      seeds,
+      failed: result.failed + existing.failed,
+    })
   }
   return [...joined.values()]
 }

@@ -135,7 +135,7 @@ function summarize(
   const injectsCrashes = mode === 'crash-points' || mode === 'mix'
   const available = isSeeds ? spec.seeds : counts.available
   const planned = isSeeds ? Math.min(spec.seeds, mostOf(spec)) : counts.planned
-  const mostFaults = mode === 'crash-points' ? 1 : (bound ?? (mode === 'mix' ? 3 : 1))
+  const maxFaults = mode === 'crash-points' ? 1 : (bound ?? (mode === 'mix' ? 3 : 1))
   return {
     seeds: { first: base.seed, requested: spec.seeds, tried: isSeeds ? runs : counts.seeds },
     schedules: {
@@ -148,18 +148,18 @@ function summarize(
       tried: sweptKinds.filter((kind) => counts.kinds.has(kind)),
       notTried: sweptKinds.filter((kind) => !counts.kinds.has(kind)),
     },
-    faultsPerRun: injectsFaults ? mostFaults : 0,
+    faultsPerRun: injectsFaults ? maxFaults : 0,
     scenarioFaults: !injectsFaults && base.withoutScenarioFaults !== true,
     crashes: injectsCrashes ? { points: crashes, restartAfterMs: sweepRestartMs } : null,
     targets: counts.targets
-      .map((entry) => ({ ...entry, skipped: skipReasonOf(entry, endedEarly) }))
+      .map((entry) => ({ ...entry, skipped: getSkipReason(entry, endedEarly) }))
       .sort((a, b) => compareNames(a.target, b.target)),
     isTraceTruncated: counts.isTraceTruncated,
     isRecordIncomplete: counts.isRecordIncomplete,
   }
 }
 
-function skipReasonOf(entry: TargetCoverage, endedEarly: boolean): SkipReason | null {
+function getSkipReason(entry: TargetCoverage, endedEarly: boolean): SkipReason | null {
   if (entry.runs > 0) return null
   const { skipped, points } = entry
   // One seed can offer points on a target that another seed excludes.

@@ -3,12 +3,12 @@ import type { CallSite } from '../engine/faults/crash.ts'
 import type { Replica } from '../engine/instances/instance.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 
-/** A crashed instance is back after this long, virtual ms. */
+/** The virtual time after which a crashed target restarts. */
 export const sweepRestartMs = 300
 
 /** Returns one plan for each side of each SDK call that the replica made. */
 export function callCrashes(target: string, { calls }: Replica): (readonly Fault[])[] {
-  return Array.from({ length: calls }, (_, index) => bothSides(target, index + 1)).flat()
+  return Array.from({ length: calls }, (_, index) => planCrashesAround(target, index + 1)).flat()
 }
 
 /**
@@ -19,26 +19,28 @@ export function callCrashes(target: string, { calls }: Replica): (readonly Fault
 export const legacyTargetName = ({ name, service }: Replica): string =>
   name === service.name && service.replicas.length > 1 ? `${name}#1` : name
 
-const bothSides = (target: string, call: number) =>
+const planCrashesAround = (target: string, call: number) =>
   (['before', 'after'] as const).map((side): readonly Fault[] => {
     return [{ kind: 'crash', target, when: { side, call }, restartAfterMs: sweepRestartMs }]
   })
 
 /**
- * The same for each place in the code instead of each call: the first time a service comes by, when
- * there is nothing yet to lose, and once in the middle. Requests are much alike, and so is a crash
- * in one of them and in the next.
+ * Returns crash plans for each call site instead of each call. Requests are similar to one another,
+ * so two calls per site are enough: the first one, when there is no state to lose yet, and one in
+ * the middle of the run.
  */
 export function crashSites(sites: readonly CallSite[]): (readonly Fault[])[] {
-  const places = new Map<string, CallSite[]>()
+  const callsBySite = new Map<string, CallSite[]>()
   for (const site of sites) {
     const key = `${site.replica.service.name} ${site.line} ${site.word}`
-    const known = places.get(key)
-    if (known === undefined) places.set(key, [site])
+    const known = callsBySite.get(key)
+    if (known === undefined) callsBySite.set(key, [site])
     else known.push(site)
   }
-  return [...places.values()].flatMap((calls) => {
+  return [...callsBySite.values()].flatMap((calls) => {
     const chosen = new Set([calls[0]!, calls[calls.length >> 1]!])
-    return [...chosen].flatMap(({ replica, call }) => bothSides(legacyTargetName(replica), call))
+    return [...chosen].flatMap(({ replica, call }) =>
+      planCrashesAround(legacyTargetName(replica), call),
+    )
   })
 }

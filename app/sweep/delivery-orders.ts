@@ -1,25 +1,24 @@
 /**
- * Delivery orders, systematically: the order an undisturbed run has, and every order that
- * differs from it in at most `bound` overtaken messages.
+ * Enumerates delivery orders: the order of the baseline run, and every order that differs from it
+ * by at most `bound` overtaken messages.
  *
- * **What depends on what.** A delivery touches the state of the place it reaches: an instance, a
- * topic or queue of the broker, or a database. Two deliveries are *dependent* when they reach
- * the same place, or when one was set off by the handling of the other, directly or through
- * others; all others commute, and orders that differ only in those are one order (a Mazurkiewicz
- * trace). Two messages of one connection to the broker or to a database never pass each other.
+ * **Dependence.** A delivery affects the state of its destination, which is an instance, a topic or
+ * queue of the broker, or a database. Two deliveries are dependent if they have the same
+ * destination, or if handling one directly or indirectly caused the other. All other deliveries
+ * commute, and orders that differ only in those are equivalent (a Mazurkiewicz trace). Messages on
+ * one connection to the broker or a database are never reordered.
  *
- * **Why no order comes twice.** A schedule says of each delivery how many of those that come due
- * later *at the same place* are handled before it. That is the inversion table of the order at
- * that place, and a permutation has exactly one. Take two different schedules and the first
- * delivery they differ in: until it comes due their runs are one run, so the same deliveries
- * came due before it; different numbers of later ones are handled before it; so the order there
- * differs. Orders of all deliveries of the run, instead, say the same thing once for every
- * delivery elsewhere that may come before or after: those are counted as `pruned` and never run.
+ * **Uniqueness.** For each delivery, a schedule specifies how many later deliveries to the same
+ * destination are handled before it. This is the inversion table of the order at that destination,
+ * and each permutation has exactly one. Two different schedules produce the same run up to the
+ * first delivery in which they differ. A different number of later deliveries then overtake it, so
+ * the orders differ. Reordering a delivery relative to deliveries to other destinations would only
+ * produce equivalent orders, so those are counted as `pruned` and never run.
  *
- * **What is not varied.** Timers keep their times, and nobody waits longer than a patience for
- * those that are to come first. A message that waits makes what it sets off later; where
- * latencies are drawn, the draws after it are others. So programs that look at the clock, and
- * networks that draw, may know more outcomes than there are orders.
+ * **Limitations.** Timers keep their times, and a message waits only a limited time to be
+ * overtaken. A waiting message delays its effects and changes later random latencies. Programs that
+ * read the clock and networks with random latency can therefore have more outcomes than there are
+ * orders.
  */
 import { type DeliveryReorderer, patienceMs } from '../engine/faults/reordering.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
@@ -29,11 +28,14 @@ import { type Planned, type Scope, type Share, type Source, targetOf } from './s
 
 interface Node {
   readonly faults: readonly Fault[]
-  /** Position of the last overtaken delivery among all of the run; −1: none. */
+  /** The index of the last overtaken delivery in the run, or −1 if there is none. */
   readonly last: number
 }
 
-/** All schedules that begin with one certain overtaking, nearest to the undisturbed order first. */
+/**
+ * All schedules that begin with the same overtake, starting with those closest to the baseline
+ * order.
+ */
 interface Branch {
   readonly number: number
   readonly limit: number
@@ -41,19 +43,24 @@ interface Branch {
   taken: number
 }
 
-/** Does a choice at this place concern the sweep? */
+/** Returns whether the sweep varies the order at this destination. */
 export type Concerns = (to: string) => boolean
 
-/** How far orders are varied. */
 export interface OrderBounds {
-  /** Most overtaken messages at once. */
+  /** The maximum number of overtaken messages in one schedule. */
   readonly bound: number
-  /** How long one may wait for others, virtual ms; as long as the engine has it if not given. */
+  /**
+   * The virtual time for which a message may wait to be overtaken. Defaults to the engine's
+   * timeout.
+   */
   readonly withinMs?: number
   readonly concerns: Concerns
 }
 
-/** Walks the orders within a bound, each branch by itself, so that parts need nothing of others. */
+/**
+ * Enumerates the orders within a bound. Branches are independent, so the parts of a sweep need no
+ * coordination.
+ */
 export class OrderSource implements Source {
   pruned = 0
   limited = false
@@ -61,25 +68,25 @@ export class OrderSource implements Source {
   readonly #bounds: OrderBounds
   readonly #branches: Branch[] = []
   readonly #count: number
-  /** Whose turn it is among the branches, which go in turn. */
-  #turn = 0
+  /** The index of the next branch in round-robin order. */
+  #nextBranch = 0
   #current: { branch: Branch; node: Node } | null = null
-  #undisturbed: boolean
+  #isBaselinePending: boolean
 
-  constructor(undisturbed: DeliveryReorderer, bounds: OrderBounds, share: Share, seed = 1) {
+  constructor(baseline: DeliveryReorderer, bounds: OrderBounds, share: Share, seed = 1) {
     this.#bounds = bounds
     const { index, of, limit } = share
-    this.#undisturbed = index === 0
-    const { nodes: all, pruned } = this.#further({ faults: [], last: -1 }, undisturbed)
+    this.#isBaselinePending = index === 0
+    const { nodes: all, pruned } = this.#expand({ faults: [], last: -1 }, baseline)
     if (index === 0) this.pruned = pruned
-    all.sort((a, b) => byOf(a) - byOf(b) || a.last - b.last)
+    all.sort((a, b) => getOvertakeCount(a) - getOvertakeCount(b) || a.last - b.last)
     const byTarget = groupBy(all, ({ faults }) => targetOf(faults[0]!))
-    // The undisturbed order takes one place of the limit.
+    // The baseline order counts toward the limit.
     this.limited = all.length > limit - 1
     const nodes = this.limited
       ? interleave(sampleGroups([...byTarget.values()], limit - 1, seed))
       : all
-    const destinations = new Set(undisturbed.log!.dues.map(({ way }) => way.to))
+    const destinations = new Set(baseline.log!.dues.map(({ way }) => way.to))
     this.scope = {
       targets: [...destinations].map((target) => {
         const points = byTarget.get(target)?.length ?? 0
@@ -103,20 +110,20 @@ export class OrderSource implements Source {
   get total(): number {
     return this.#branches.reduce(
       (sum, { taken, waiting }) => sum + taken + waiting.length,
-      this.#begun,
+      this.#baselineCount,
     )
   }
-  #begun = 0
+  #baselineCount = 0
 
   next(): Planned | null {
-    if (this.#undisturbed) {
-      this.#undisturbed = false
-      this.#begun = 1
+    if (this.#isBaselinePending) {
+      this.#isBaselinePending = false
+      this.#baselineCount = 1
       return { number: 0, faults: [], watched: false }
     }
     for (let tried = 0; tried < this.#branches.length; tried++) {
-      const branch = this.#branches[this.#turn % this.#branches.length]!
-      this.#turn = (this.#turn + 1) % this.#branches.length
+      const branch = this.#branches[this.#nextBranch % this.#branches.length]!
+      this.#nextBranch = (this.#nextBranch + 1) % this.#branches.length
       const node = branch.waiting.shift()
       if (node === undefined) continue
       const number = 1 + branch.taken * this.#count + branch.number
@@ -129,21 +136,22 @@ export class OrderSource implements Source {
 
   ran(orders: DeliveryReorderer): void {
     const { branch, node } = this.#current!
-    // Who waited in vain was late and overtaken by fewer: a delay, from which no order goes on.
+    // A message that timed out was only delayed and overtaken by fewer messages, so this order is
+    // not expanded.
     if (orders.missed > 0) return
-    const { nodes, pruned } = this.#further(node, orders)
+    const { nodes, pruned } = this.#expand(node, orders)
     this.pruned += pruned
-    nodes.sort((a, b) => byOf(a) - byOf(b) || a.last - b.last)
-    const room = branch.limit - branch.taken - branch.waiting.length
-    if (nodes.length > room) this.limited = true
-    branch.waiting.push(...nodes.slice(0, Math.max(0, room)))
+    nodes.sort((a, b) => getOvertakeCount(a) - getOvertakeCount(b) || a.last - b.last)
+    const capacity = branch.limit - branch.taken - branch.waiting.length
+    if (nodes.length > capacity) this.limited = true
+    branch.waiting.push(...nodes.slice(0, Math.max(0, capacity)))
   }
 
-  /** Schedules with one overtaking more, of deliveries that come due after the last one. */
-  #further(node: Node, orders: DeliveryReorderer): { nodes: Node[]; pruned: number } {
+  /** Returns the schedules that additionally overtake one delivery after the last overtaken one. */
+  #expand(node: Node, orders: DeliveryReorderer): { nodes: Node[]; pruned: number } {
     const { withinMs, concerns } = this.#bounds
     const choices = choicesOf(orders.log!, (withinMs ?? patienceMs) * 1000)
-    const patience = withinMs === undefined ? {} : { withinMs }
+    const timeout = withinMs === undefined ? {} : { withinMs }
     const nodes: Node[] = []
     let pruned = 0
     for (let last = node.last + 1; last < choices.length; last++) {
@@ -151,7 +159,7 @@ export class OrderSource implements Source {
       if (!concerns(to)) continue
       pruned += elsewhere
       for (let by = least + 1; by <= waiting; by++) {
-        const fault = { kind: 'overtake', to, nth, by, ...patience } as const
+        const fault = { kind: 'overtake', to, nth, by, ...timeout } as const
         nodes.push({ faults: [...node.faults, fault], last })
       }
     }
@@ -159,7 +167,7 @@ export class OrderSource implements Source {
   }
 }
 
-function byOf({ faults }: Node): number {
+function getOvertakeCount({ faults }: Node): number {
   const last = faults.at(-1)
   return last?.kind === 'overtake' ? last.by : 0
 }

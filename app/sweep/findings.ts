@@ -1,30 +1,32 @@
-/** What a sweep has found so far: counts, and the first schedule that broke each check. */
 import { type CheckResult, isViolated, type Problem } from '../protocol/run.ts'
 import type { Unfinished, Violation } from '../protocol/sweep.ts'
 import type { Schedule } from './schedule.ts'
 
-/** Gathers the verdicts of schedules, in whatever order they were tried. */
+/**
+ * Collects the counts of a sweep and the first violation of each check. Schedules can be added in
+ * any order.
+ */
 export class Findings {
   schedules = 0
   violations = 0
-  /** The violation of the schedule with the lowest place. */
+  /** The violation with the lowest schedule index. */
   first: Violation | null = null
   readonly byCheck = new Map<string, number>()
   unfinished: Unfinished | null = null
   readonly #examples = new Map<string, Violation>()
 
-  /** One violation a check, of the lowest place, in that order. */
+  /** The first violation of each check, ordered by schedule index. */
   get examples(): Violation[] {
     return [...this.#examples.values()].sort((a, b) => a.schedule - b.schedule)
   }
 
-  /** Counts a schedule under which the run did not come to its end. */
+  /** Counts a schedule whose run aborted. */
   unfinishedBy(schedule: Schedule, { message }: Problem): void {
     this.schedules++
-    this.#withoutVerdict(schedule, message)
+    this.#recordUnfinished(schedule, message)
   }
 
-  #withoutVerdict({ place }: Schedule, message: string): void {
+  #recordUnfinished({ place }: Schedule, message: string): void {
     const known = this.unfinished
     const count = (known?.count ?? 0) + 1
     const isFirst = known === null || place < known.schedule
@@ -34,14 +36,15 @@ export class Findings {
   add(schedule: Schedule, checks: readonly CheckResult[]): void {
     const { place, seed, faults } = schedule
     this.schedules++
-    const open = checks.find(({ judged }) => !judged)
-    if (open !== undefined) this.#withoutVerdict(schedule, `${open.name}: ${open.witness?.because}`)
-    let broke = false
+    const unevaluated = checks.find(({ judged }) => !judged)
+    if (unevaluated !== undefined)
+      this.#recordUnfinished(schedule, `${unevaluated.name}: ${unevaluated.witness?.because}`)
+    let hasViolation = false
     for (const check of checks) {
-      // That something interesting happens is asked of the shipped scenario, not of each schedule.
+      // A `sometimes` check must be observed in the shipped scenario, but not in every schedule.
       if (!isViolated(check)) continue
       const { name, witness } = check
-      broke = true
+      hasViolation = true
       this.byCheck.set(name, (this.byCheck.get(name) ?? 0) + 1)
       const because = witness?.because ?? ''
       const event = witness?.event ?? 0
@@ -50,6 +53,6 @@ export class Findings {
       const known = this.#examples.get(name)
       if (known === undefined || place < known.schedule) this.#examples.set(name, violation)
     }
-    if (broke) this.violations++
+    if (hasViolation) this.violations++
   }
 }

@@ -1,14 +1,14 @@
-/** Faults of single messages: lost, doubled, late; and several of them at once. */
+/** Enumerates drop, duplicate, and delay faults and their combinations. */
 import type { Fault } from '../sdk/orrery.d.ts'
 
-/** A direction in which messages went, by the names of its two ends. */
+/** One direction of a link that carried messages. */
 export interface UsedLink {
   readonly from: string
   readonly to: string
   readonly sent: number
 }
 
-/** The three faults of each message of each link, message by message. */
+/** Returns the three faults for each message on each link, grouped by message. */
 export function messageFaults(links: readonly UsedLink[], delayMs: number): (readonly Fault[])[] {
   return links.flatMap(({ from, to, sent }) =>
     Array.from({ length: sent }, (_, i) => {
@@ -23,17 +23,18 @@ export function messageFaults(links: readonly UsedLink[], delayMs: number): (rea
 }
 
 /**
- * Plans of one choice out of `groups`, then of two from different groups, up to `bound`: a message
- * has one fate at a time.
+ * Yields all plans with one item, then all with two, and so on up to `bound`. A plan takes at most
+ * one item from each group, because a message can have only one fault.
  */
 export function* combinations<T>(
   groups: readonly (readonly T[])[],
   bound: number,
 ): Generator<readonly T[]> {
-  for (let size = 1; size <= Math.min(bound, groups.length); size++) yield* chosen(groups, 0, size)
+  for (let size = 1; size <= Math.min(bound, groups.length); size++)
+    yield* combineOfSize(groups, 0, size)
 }
 
-function* chosen<T>(
+function* combineOfSize<T>(
   groups: readonly (readonly T[])[],
   from: number,
   size: number,
@@ -43,13 +44,16 @@ function* chosen<T>(
     return
   }
   for (let at = from; at + size <= groups.length; at++) {
-    for (const one of groups[at]!) {
-      for (const rest of chosen(groups, at + 1, size - 1)) yield [one, ...rest]
+    for (const item of groups[at]!) {
+      for (const rest of combineOfSize(groups, at + 1, size - 1)) yield [item, ...rest]
     }
   }
 }
 
-/** How many {@link combinations} there are of groups of `each`; at most 2⁵³. */
+/**
+ * Returns the number of {@link combineAcrossGroups} results for groups of size `each`, capped at
+ * 2⁵³ − 1.
+ */
 export function combinationCount(groups: number, each: number, bound: number): number {
   let total = 0
   let ways = 1

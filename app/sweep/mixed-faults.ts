@@ -1,39 +1,44 @@
-/** A few faults of all kinds at once, drawn at random from what an undisturbed run did. */
+/** Generates random combinations of faults based on a baseline run. */
 import { Random } from '../engine/random.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 import { sweepRestartMs } from './crash-points.ts'
 import type { Choice } from './order-choices.ts'
 
-/** What there is to disturb. */
+/** The candidates from which faults are drawn. */
 export interface Vocabulary {
-  /** One plan a crash point. */
+  /** One plan for each crash point. */
   readonly crashes: readonly (readonly Fault[])[]
   /** The three faults of each message. */
   readonly messages: readonly (readonly Fault[])[]
-  /** Deliveries that others could overtake. */
+  /** The deliveries that can be overtaken. */
   readonly choices: readonly Choice[]
   readonly instances: readonly string[]
   readonly services: readonly string[]
   readonly endMs: number
 }
 
-/** Streams of draws: one a plan, so that a plan is the same whoever makes it. */
-const stream = 2_000_000
+/**
+ * The first random stream. Each plan has its own stream, so every process generates the same plan.
+ */
+const firstStream = 2_000_000
 
-/** Endless plans of one to `most` faults each, the same for the same seed. */
+/**
+ * Yields an endless sequence of plans with 1 to `maxFaults` faults. The sequence depends only on
+ * the arguments.
+ */
 export function* mixedPlans(
-  words: Vocabulary,
+  candidates: Vocabulary,
   seed: number,
-  most: number,
+  maxFaults: number,
 ): Generator<readonly Fault[]> {
   const draws: ((random: Random) => Fault)[] = []
-  const { crashes, messages, choices, instances, services, endMs } = words
+  const { crashes, messages, choices, instances, services, endMs } = candidates
   const pick = <T>(random: Random, from: readonly T[]): T => from[random.below(from.length)]!
   if (crashes.length > 0) draws.push((random) => pick(random, pick(random, crashes)))
   if (messages.length > 0) {
-    // Messages are most of what there is to disturb.
-    const one = (random: Random) => pick(random, pick(random, messages))
-    draws.push(one, one)
+    // Message faults have double weight because they make up most of the candidates.
+    const drawMessageFault = (random: Random) => pick(random, pick(random, messages))
+    draws.push(drawMessageFault, drawMessageFault)
   }
   if (choices.length > 0) {
     draws.push((random) => {
@@ -60,8 +65,8 @@ export function* mixedPlans(
     })
   }
   for (let number = 0; draws.length > 0; number++) {
-    const random = new Random(seed, stream + number)
-    const size = 1 + random.below(most)
+    const random = new Random(seed, firstStream + number)
+    const size = 1 + random.below(maxFaults)
     yield Array.from({ length: size }, () => pick(random, draws)(random))
   }
 }

@@ -1,22 +1,25 @@
-/** From the log of a run's deliveries to the choices of order it had. */
+/** Finds the possible reorderings in the delivery log of a run. */
 import type { OrderLog } from '../engine/faults/delivery-log.ts'
 
-/** One delivery, and what could have come before it. */
+/** A delivery and the number of deliveries that could have overtaken it. */
 export interface Choice {
   readonly to: string
-  /** Its number at that place, from 1. */
+  /** Its 1-based position among the deliveries to this destination. */
   readonly nth: number
-  /** It was held behind so many already. */
+  /** The number of deliveries that already overtook it. */
   readonly least: number
-  /** Later deliveries to the same place that did not depend on it. */
+  /** The number of later deliveries to the same destination that do not depend on it. */
   readonly waiting: number
-  /** Later deliveries to other places that did not: coming before them changes nobody's order. */
+  /**
+   * The number of later independent deliveries to other destinations. Overtaking by these changes
+   * no order.
+   */
   readonly elsewhere: number
 }
 
 /**
- * The choices of a run, in the order its deliveries came due. Looks `windowUs` ahead of each: a
- * message is not thought to be late by more.
+ * Returns the choices of a run in the order in which its deliveries were due. A message can be
+ * delayed by at most `windowUs`.
  */
 export function choicesOf(log: OrderLog, windowUs: number): Choice[] {
   const { dues, times, causes } = log
@@ -25,16 +28,16 @@ export function choicesOf(log: OrderLog, windowUs: number): Choice[] {
     const none = { to: way.to, nth, least, waiting: 0, elsewhere: 0 }
     if (step < 0) return none
     const until = time + windowUs
-    // All that its handling set off, directly or not, cannot come before it.
-    const after = new Set([step])
+    // Anything that this delivery directly or indirectly caused cannot overtake it.
+    const dependents = new Set([step])
     for (let later = step + 1; later < times.length && times[later]! <= until; later++) {
-      if (after.has(causes[later]!)) after.add(later)
+      if (dependents.has(causes[later]!)) dependents.add(later)
     }
     let waiting = 0
     let elsewhere = 0
     for (let later = at + 1; later < dues.length && dues[later]!.time <= until; later++) {
       const other = dues[later]!
-      if (after.has(other.cause)) continue
+      if (dependents.has(other.cause)) continue
       if (other.way.to !== way.to) elsewhere++
       else if (way.over === null || other.way.over !== way.over) waiting++
     }

@@ -39,7 +39,10 @@ function sampleEvenly<T>(items: readonly T[], count: number, random: Random): T[
   })
 }
 
-/** Takes one item from each group in turn, so a sweep that stops early has visited every group. */
+/**
+ * Takes items from the groups in round-robin order, so a sweep that stops early has visited every
+ * group.
+ */
 export function interleave<T>(groups: readonly (readonly T[])[]): T[] {
   const items: T[] = []
   let remaining = groups

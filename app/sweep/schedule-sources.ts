@@ -1,4 +1,4 @@
-/** From a sweep's mode to the fault plans of one seed. */
+/** Creates the fault plans of one seed for each sweep mode. */
 import { databaseOf } from '../engine/database-port.ts'
 import { patienceMs } from '../engine/faults/reordering.ts'
 import type { Simulation } from '../engine/simulation.ts'
@@ -18,34 +18,39 @@ import {
   targetOf,
 } from './schedule.ts'
 
-/** How late a delayed message is when nothing is said, virtual ms. */
+/** The default delay of a message in virtual time. */
 export const defaultDelayMs = 250
-/** How many schedules are tried at most when nothing is said, in modes that are bounded only so. */
+/** The default limit on schedules in modes that have no other limit. */
 export const defaultMax = 1_000
 
-/** An undisturbed run, watched for choices of order where the mode needs them. */
+/** A run without injected faults. Its deliveries are logged if the mode needs them. */
 export interface Undisturbed {
   readonly sim: Simulation
 }
 
-/** Does the mode need an undisturbed run of each seed, and is it watched for its orders? */
+/**
+ * Returns whether the mode needs a baseline run for each seed. `watched` means that the run must
+ * log its deliveries.
+ */
 export function needsRun(mode: SweepMode): 'no' | 'yes' | 'watched' {
   if (mode === 'seeds') return 'no'
   return mode === 'orders' || mode === 'mix' ? 'watched' : 'yes'
 }
 
-/** Schedules a sweep tries at most. */
 export function mostOf({ mode, max }: SweepSpec): number {
   const unbounded = mode === 'seeds' || mode === 'crash-points'
   return max ?? (unbounded ? Number.MAX_SAFE_INTEGER : defaultMax)
 }
 
-/** Whether all `parts` processes work on every seed, instead of each taking seeds of its own. */
+/**
+ * Returns whether all `parts` processes work on every seed instead of dividing the seeds among
+ * them.
+ */
 export function sharesSeeds({ mode, seeds }: SweepSpec, parts: number): boolean {
   return needsRun(mode) !== 'no' && seeds < parts * 2
 }
 
-/** The plans of a seed whose undisturbed run is given; null for a mode that needs none. */
+/** Returns the plans of one seed. `run` is its baseline run, or null if the mode needs none. */
 export function sourceOf(
   spec: SweepSpec,
   seed: number,
@@ -54,15 +59,15 @@ export function sourceOf(
 ): Source {
   if (run === null) return new ListSource([[]], { targets: [], available: 1 }, share)
   const { sim } = run
-  if (spec.mode === 'crash-points') return crashSource(spec, seed, sim, share)
-  if (spec.mode === 'messages') return messageSource(spec, seed, sim, share)
-  if (spec.mode === 'mix') return mixSource(spec, seed, sim, share)
+  if (spec.mode === 'crash-points') return createCrashSource(spec, seed, sim, share)
+  if (spec.mode === 'messages') return createMessageSource(spec, seed, sim, share)
+  if (spec.mode === 'mix') return createMixSource(spec, seed, sim, share)
   const within = spec.delayMs === undefined ? {} : { withinMs: spec.delayMs }
-  const bounds = { bound: spec.bound ?? 1, concerns: concerns(spec, sim), ...within }
+  const bounds = { bound: spec.bound ?? 1, concerns: createDestinationFilter(spec, sim), ...within }
   return new OrderSource(sim.orders!, bounds, share, seed)
 }
 
-function crashSource(spec: SweepSpec, seed: number, sim: Simulation, share: Share): Source {
+function createCrashSource(spec: SweepSpec, seed: number, sim: Simulation, share: Share): Source {
   const found = findCrashTargets(sim, spec)
   const groups = found.map(({ plans }) => plans)
   const sample = sampleGroups(groups, share.limit, seed)
@@ -80,8 +85,8 @@ function crashSource(spec: SweepSpec, seed: number, sim: Simulation, share: Shar
   return new ListSource(callsOnly ? sample.flat() : interleave(sample), scope, share)
 }
 
-function messageSource(spec: SweepSpec, seed: number, sim: Simulation, share: Share): Source {
-  const links = linksOf(spec, sim)
+function createMessageSource(spec: SweepSpec, seed: number, sim: Simulation, share: Share): Source {
+  const links = listLinks(spec, sim)
   const bound = spec.bound ?? 1
   const selected = links.filter(({ isSelected }) => isSelected)
   const messages = messageFaults(selected, spec.delayMs ?? defaultDelayMs)
@@ -98,18 +103,18 @@ function messageSource(spec: SweepSpec, seed: number, sim: Simulation, share: Sh
   return new ListSource(plans, scope, share)
 }
 
-function mixSource(spec: SweepSpec, seed: number, sim: Simulation, share: Share): Source {
+function createMixSource(spec: SweepSpec, seed: number, sim: Simulation, share: Share): Source {
   const named = [...sim.deployment.services.values()].filter(
     ({ name }) => spec.services?.includes(name) ?? true,
   )
   const crashTargets = findCrashTargets(sim, spec)
-  const links = linksOf(spec, sim)
+  const links = listLinks(spec, sim)
   const selected = links.filter(({ isSelected }) => isSelected)
-  const words = {
+  const candidates = {
     crashes: crashTargets.flatMap(({ plans }) => plans),
     messages: messageFaults(selected, spec.delayMs ?? defaultDelayMs),
     choices: choicesOf(sim.orders!.log!, patienceMs * 1000).filter(
-      ({ to, waiting }) => waiting > 0 && concerns(spec, sim)(to),
+      ({ to, waiting }) => waiting > 0 && createDestinationFilter(spec, sim)(to),
     ),
     instances: named.flatMap(({ replicas }) => replicas.map(({ name }) => name)),
     services: named.map(({ name }) => name),
@@ -118,12 +123,17 @@ function mixSource(spec: SweepSpec, seed: number, sim: Simulation, share: Share)
   const targets = [...crashTargets, ...linkTargets(links)].map(({ target, excluded }) => {
     return { target, points: excluded === null ? null : 0, excluded }
   })
-  const plans = mixedPlans(words, seed, spec.bound ?? 3)
+  const plans = mixedPlans(candidates, seed, spec.bound ?? 3)
   return new ListSource(plans, { targets, available: null }, share)
 }
 
-/** A place of the broker concerns everybody: who uses a topic is not asked. */
-function concerns({ services }: SweepSpec, sim: Simulation): (to: string) => boolean {
+/**
+ * Broker destinations always match, because the sweep does not track which services use a topic.
+ */
+function createDestinationFilter(
+  { services }: SweepSpec,
+  sim: Simulation,
+): (to: string) => boolean {
   if (services === undefined) return () => true
   const { deployment } = sim
   const instances = [...deployment.replicas.values()].map(({ instance }) => instance)
@@ -139,12 +149,12 @@ function concerns({ services }: SweepSpec, sim: Simulation): (to: string) => boo
 }
 
 interface Link extends UsedLink {
-  /** One of its ends belongs to a service that the sweep was asked about. */
+  /** Whether either end belongs to a selected service. */
   readonly isSelected: boolean
 }
 
-/** Links with how many messages they carried. */
-function linksOf({ services }: SweepSpec, sim: Simulation): Link[] {
+/** Returns the links with the number of messages that each carried. */
+function listLinks({ services }: SweepSpec, sim: Simulation): Link[] {
   const lane = (index: number) => sim.recorder.lanes[index]!
   return sim.network.used().map(({ from, to, sent }) => {
     const [a, b] = [lane(from), lane(to)]

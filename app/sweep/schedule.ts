@@ -1,22 +1,24 @@
-/** A schedule is all that differs between the runs of a sweep: a seed and a list of faults. */
+/**
+ * A schedule is a seed and a list of faults, which is all that differs between the runs of a sweep.
+ */
 import type { DeliveryReorderer } from '../engine/faults/reordering.ts'
 import type { SkipReason } from '../protocol/sweep.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 
 /** One run of a sweep. */
 export interface Schedule {
-  /** Place among all of the sweep, also those of its other parts. */
+  /** The index of the schedule across all parts of the sweep. */
   readonly place: number
   readonly seed: number
-  /** Besides those the sweep was given. */
+  /** Faults in addition to those of the sweep's base run. */
   readonly faults: readonly Fault[]
 }
 
-/** A fault plan to try next, by its number among those of its seed. */
+/** The next fault plan to run, with its index among the plans of its seed. */
 export interface Planned {
   readonly number: number
   readonly faults: readonly Fault[]
-  /** Its run is to be watched for further choices of order, and told to {@link Source.ran}. */
+  /** Whether the run must log its deliveries and pass them to {@link FaultPlanSource.recordRun}. */
   readonly watched: boolean
 }
 
@@ -49,28 +51,28 @@ export function linkName({ from, to }: { readonly from: string; readonly to: str
   return `${from} → ${to}`
 }
 
-/** The fault plans of one seed that fall to one part of a sweep. */
+/** Yields the fault plans of one seed that belong to one part of a sweep. */
 export interface Source {
-  /** Plans this part has or will have, as far as is known. */
+  /** The number of plans in this part that are known so far. */
   readonly total: number
-  /** Order choices left out as equal to others. */
+  /** The number of order choices skipped because they are equivalent to others. */
   readonly pruned: number
-  /** There were more than the limit. */
+  /** Whether there were more plans than the limit allows. */
   readonly limited: boolean
   readonly scope: Scope
   next(): Planned | null
-  /** How the watched plan that {@link next} answered last went. */
+  /** Receives the deliveries of the watched plan that {@link next} returned last. */
   ran(orders: DeliveryReorderer): void
 }
 
-/** Which plans of a seed are meant: all, or every `of`-th from `index` on, and at most `limit`. */
+/** Selects every `of`-th plan of a seed, starting at `index`, from the first `limit` plans. */
 export interface Share {
   readonly index: number
   readonly of: number
   readonly limit: number
 }
 
-/** Plans that are known without running any. */
+/** A source whose plans are known before any of them runs. */
 export class ListSource implements Source {
   readonly total: number
   readonly pruned = 0

@@ -1,57 +1,61 @@
 /**
- * A failing schedule made as small as it gets while the same check still fails: first fewer faults
- * (delta debugging: Zeller and Hildebrandt's ddmin), then each fault simpler, then a smaller seed.
+ * Minimizes a failing schedule while the same check still fails. It first removes faults with delta
+ * debugging (Zeller and Hildebrandt's ddmin), then simplifies each fault, and then tries a smaller
+ * seed.
  *
- * Why not fast-check's shrinker: it shrinks values that its own arbitraries drew, along the tree
- * they were drawn from. These schedules are enumerated, or come from a file or a reader, and have
- * no such tree; ddmin needs nothing but a list, promises that no single fault of what is left can
- * be spared, and each try is a run whose verdict is exact, since a run is a function of its spec.
+ * The fast-check shrinker is unsuitable because it can shrink only values that its own arbitraries
+ * generated. These schedules are enumerated or come from a file or a user. ddmin needs only a list
+ * and guarantees that no single remaining fault can be removed. Runs are deterministic, so each
+ * attempt has an exact result.
  */
 import type { Fault } from '../sdk/orrery.d.ts'
 import { simplerFaults } from './simplify-fault.ts'
 
-/** What is reduced. */
 export interface Candidate {
   readonly seed: number
   readonly faults: readonly Fault[]
 }
 
-/** Seeds tried in place of a larger one. */
+/** The number of small seeds to try in place of a larger one. */
 const smallSeeds = 10
 
-/** Reduces a candidate for which `fails` holds; gives up after `maxTries` runs with what it has. */
+/**
+ * Shrinks a candidate for which `fails` is true. After `maxTries` runs, it returns the smallest one
+ * found so far.
+ */
 export async function shrink(
   start: Candidate,
   fails: (candidate: Candidate) => Promise<boolean>,
   maxTries: number,
 ): Promise<{ smallest: Candidate; tries: number }> {
   let tries = 0
-  const known = new Map<string, boolean>()
-  const ask = async (candidate: Candidate) => {
+  const cache = new Map<string, boolean>()
+  const testCandidate = async (candidate: Candidate) => {
     const key = JSON.stringify(candidate)
-    const answer = known.get(key)
-    if (answer !== undefined) return answer
+    const cached = cache.get(key)
+    if (cached !== undefined) return cached
     if (tries >= maxTries) return false
     tries++
     const failed = await fails(candidate)
-    known.set(key, failed)
+    cache.set(key, failed)
     return failed
   }
   const { seed } = start
-  const alone = (faults: readonly Fault[]) => ask({ seed, faults })
-  let faults = await ddmin(start.faults, alone)
-  // A simpler fault may do what took two before it was.
+  const testFaults = (faults: readonly Fault[]) => testCandidate({ seed, faults })
+  let faults = await ddmin(start.faults, testFaults)
+  // A simplified fault may make another fault unnecessary, so the two steps are repeated.
   for (let size = 0; faults.length !== size; ) {
     size = faults.length
-    faults = await ddmin(await simplified(faults, alone), alone)
+    faults = await ddmin(await simplifyFaults(faults, testFaults), testFaults)
   }
   for (let small = 1; small <= smallSeeds && small < seed; small++) {
-    if (await ask({ seed: small, faults })) return { smallest: { seed: small, faults }, tries }
+    if (await testCandidate({ seed: small, faults }))
+      return { smallest: { seed: small, faults }, tries }
   }
   return { smallest: { seed, faults }, tries }
 }
 
-/** The classic: without each part in turn, with ever finer parts; 1-minimal at the end. */
+/** Tries subsets and their complements at increasing granularity. The result is 1-minimal. */
 async function ddmin<T>(
   all: readonly T[],
   fails: (list: readonly T[]) => Promise<boolean>,
@@ -65,7 +69,7 @@ async function ddmin<T>(
     for (let at = 0; at < list.length && smaller === null; at += size) {
       const part = list.slice(at, at + size)
       const rest = [...list.slice(0, at), ...list.slice(at + size)]
-      // With two parts the rest of one is the other.
+      // With two parts, each part is the complement of the other.
       if (parts > 2 && (await fails(part))) smaller = part
       else if (rest.length > 0 && (await fails(rest))) smaller = rest
     }
@@ -78,8 +82,8 @@ async function ddmin<T>(
   return list
 }
 
-/** Replaces faults by simpler ones for as long as one does. */
-async function simplified(
+/** Replaces each fault with a simpler one for as long as the check still fails. */
+async function simplifyFaults(
   faults: readonly Fault[],
   fails: (list: readonly Fault[]) => Promise<boolean>,
 ): Promise<readonly Fault[]> {

@@ -1,6 +1,5 @@
 /**
- * A fault pointed at an event of a run changes nothing before it: every lab's run and its branches,
- * event by event.
+ * Verifies, event by event, that a fault injected at an event changes nothing before that event.
  */
 import path from 'node:path'
 import { beforeAll, expect, test, vi } from 'vitest'
@@ -20,8 +19,8 @@ import { root } from '../support/source-files.ts'
 
 vi.setConfig({ testTimeout: 240_000 })
 
-/** With a database, a broker, loss on the way, and random latencies between them. */
-const stories = [
+/** These runs cover a database, a broker, message loss, and random latencies. */
+const cases = [
   ['transactional-outbox', 'pattern', 'crash-between'],
   ['delivery-semantics', 'pattern', 'lost-answers'],
   ['saga-orchestrated', 'pattern', 'answer-lost'],
@@ -48,8 +47,8 @@ function recording(): Recording {
   }
 }
 
-/** A finished run, in this process. */
-async function made(spec: RunSpec): Promise<{ trace: TraceReader; messages: Messages }> {
+/** Executes a run in this process. */
+async function execute(spec: RunSpec): Promise<{ trace: TraceReader; messages: Messages }> {
   const prepared = await host.prepare(spec)
   if (isProblem(prepared)) throw new Error(prepared.message)
   const ready = await host.begin(prepared, recording())
@@ -59,8 +58,8 @@ async function made(spec: RunSpec): Promise<{ trace: TraceReader; messages: Mess
   return { trace, messages: new Messages(trace, ready.session.sim.messageLog!.bytes()) }
 }
 
-/** So many rows spread over a trace, the same each time, that something can be done at. */
-function rowsOf(trace: TraceReader, fits: (row: number) => boolean, wanted: number): number[] {
+/** Returns a deterministic sample of `wanted` rows that satisfy `fits`. */
+function sampleRows(trace: TraceReader, fits: (row: number) => boolean, wanted: number): number[] {
   const all = Array.from({ length: trace.count }, (_, at) => at + 1).filter(fits)
   let state = 20260101
   const draw = () => {
@@ -70,60 +69,65 @@ function rowsOf(trace: TraceReader, fits: (row: number) => boolean, wanted: numb
   return Array.from({ length: wanted }, () => all[draw() % all.length]!)
 }
 
-test.for(stories)('branches: %s %s %s', async ([id, variant, scenario]) => {
-  const lab = readLabFiles(path.join(root, 'patterns'), id)
-  const spec: RunSpec = { lab, variant, scenario, seed: 7, knobs: {} }
-  const { trace, messages } = await made(spec)
-  const branch = async (fault: Fault) => (await made({ ...spec, faults: [fault] })).trace
+test.for(cases)(
+  'keeps the events before an injected fault in %s %s %s',
+  async ([id, variant, scenario]) => {
+    const lab = readLabFiles(path.join(root, 'patterns'), id)
+    const spec: RunSpec = { lab, variant, scenario, seed: 7, knobs: {} }
+    const { trace, messages } = await execute(spec)
+    const branch = async (fault: Fault) => (await execute({ ...spec, faults: [fault] })).trace
 
-  const isService = (row: number) => trace.lane(trace.instance(row)).kind === 'service'
-  for (const event of rowsOf(trace, isService, 10)) {
-    const target = trace.lane(trace.instance(event)).name
-    const other = await branch({ kind: 'crash', target, when: { event } })
-    const parted = firstDivergence(trace, other)
-    // One that is down already stays so.
-    if (parted !== null) expect([event, parted.row > event]).toEqual([event, true])
-  }
-
-  const kinds = ['drop', 'duplicate', 'deliver'] as const
-  let parted = 0
-  for (const [at, row] of rowsOf(trace, (row) => messages.at(row) !== null, 10).entries()) {
-    const { after, ...message } = messages.at(row)!
-    const late: Fault = { kind: 'delay', ...message, byMs: 5 }
-    const fault: Fault = at % 4 === 3 ? late : { kind: kinds[at % 4]!, ...message }
-    const other = await branch(fault)
-    const first = firstDivergence(trace, other)?.row ?? Number.POSITIVE_INFINITY
-    expect([row, fault, first > after]).toEqual([row, fault, true])
-    if (fault.kind !== 'deliver') {
-      parted++
-      // What befalls the message is told in the very next row: it was that message.
-      const told = { drop: EventKind.drop, duplicate: EventKind.duplicate, delay: EventKind.delay }[
-        fault.kind
-      ]
-      // A request that arrived at the door must be sent first.
-      const fate = trace.kind(row) === EventKind.arrive ? after + 2 : after + 1
-      expect([row, fault, other.kind(fate)]).toEqual([row, fault, told])
-      const [from, to] = [other.instance(fate), other.peer(fate)].map(
-        (lane) => other.lane(lane).name,
-      )
-      expect([from, to]).toEqual([message.from, message.to])
+    const isService = (row: number) => trace.lane(trace.instance(row)).kind === 'service'
+    for (const event of sampleRows(trace, isService, 10)) {
+      const target = trace.lane(trace.instance(event)).name
+      const other = await branch({ kind: 'crash', target, when: { event } })
+      const diverged = firstDivergence(trace, other)
+      // Crashing an instance that is already down changes nothing.
+      if (diverged !== null) expect([event, diverged.row > event]).toEqual([event, true])
     }
-  }
-  expect(parted).toBeGreaterThan(3)
-})
 
-test('branches: every message that a run shows as late comes in time when asked', async () => {
+    const kinds = ['drop', 'duplicate', 'deliver'] as const
+    let diverged = 0
+    for (const [at, row] of sampleRows(trace, (row) => messages.at(row) !== null, 10).entries()) {
+      const { after, ...message } = messages.at(row)!
+      const late: Fault = { kind: 'delay', ...message, byMs: 5 }
+      const fault: Fault = at % 4 === 3 ? late : { kind: kinds[at % 4]!, ...message }
+      const other = await branch(fault)
+      const first = firstDivergence(trace, other)?.row ?? Number.POSITIVE_INFINITY
+      expect([row, fault, first > after]).toEqual([row, fault, true])
+      if (fault.kind !== 'deliver') {
+        diverged++
+        // The fault appears in the very next row, which shows that it hit the intended message.
+        const expectedKind = {
+          drop: EventKind.drop,
+          duplicate: EventKind.duplicate,
+          delay: EventKind.delay,
+        }[fault.kind]
+        // A request that arrived directly from a load is recorded as sent first.
+        const faultRow = trace.kind(row) === EventKind.arrive ? after + 2 : after + 1
+        expect([row, fault, other.kind(faultRow)]).toEqual([row, fault, expectedKind])
+        const [from, to] = [other.instance(faultRow), other.peer(faultRow)].map(
+          (lane) => other.lane(lane).name,
+        )
+        expect([from, to]).toEqual([message.from, message.to])
+      }
+    }
+    expect(diverged).toBeGreaterThan(3)
+  },
+)
+
+test('delivers a delayed message on time when a deliver fault targets it', async () => {
   const lab = readLabFiles(path.join(root, 'patterns'), 'delivery-semantics')
   const spec: RunSpec = { lab, variant: 'pattern', scenario: 'lost-answers', seed: 7, knobs: {} }
-  const { trace, messages } = await made(spec)
-  const late = rowsOf(trace, (row) => trace.kind(row) === EventKind.delay, 3)
+  const { trace, messages } = await execute(spec)
+  const late = sampleRows(trace, (row) => trace.kind(row) === EventKind.delay, 3)
   expect(late).toHaveLength(3)
   for (const row of late) {
     const { after, ...message } = messages.at(row)!
     expect(after).toBe(row - 1)
-    const { trace: other } = await made({ ...spec, faults: [{ kind: 'deliver', ...message }] })
+    const { trace: other } = await execute({ ...spec, faults: [{ kind: 'deliver', ...message }] })
     expect(firstDivergence(trace, other)!.row).toBe(row)
-    // What is told there now is of another message.
+    // That row now belongs to another message.
     expect(other.parent(row)).not.toBe(trace.parent(row))
   }
 })

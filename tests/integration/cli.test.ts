@@ -1,4 +1,4 @@
-/** The command line as a script and a person meet it: words, outputs, exit codes. */
+/** Tests the arguments, output, and exit codes of the command line. */
 import { once } from 'node:events'
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -10,7 +10,7 @@ import { otlpProblems, spansIn } from '../formats/otlp.ts'
 import { build, orrery, startOrrery } from '../support/build.ts'
 import { root } from '../support/source-files.ts'
 
-// Each of these is a process that starts a process; a busy machine may take its time.
+// Each test starts a process that starts another one, which can be slow on a busy machine.
 vi.setConfig({ testTimeout: 180_000 })
 
 let folder = ''
@@ -20,20 +20,20 @@ beforeAll(() => {
 })
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-/** A folder with files in it, for `--code`. */
+/** Creates a folder of files for `--code`. */
 function folderWith(name: string, files: Readonly<Record<string, string>>): string {
-  const made = path.join(folder, name)
-  mkdirSync(made, { recursive: true })
+  const directory = path.join(folder, name)
+  mkdirSync(directory, { recursive: true })
   for (const [file, text] of Object.entries(files)) {
-    mkdirSync(path.dirname(path.join(made, file)), { recursive: true })
-    writeFileSync(path.join(made, file), text)
+    mkdirSync(path.dirname(path.join(directory, file)), { recursive: true })
+    writeFileSync(path.join(directory, file), text)
   }
-  return made
+  return directory
 }
 const shipped = (file: string) => readFileSync(path.join(root, 'patterns', file), 'utf8')
 
 describe('list', () => {
-  test('--json: what may be asked of each lab', async () => {
+  test('describes each lab with --json', async () => {
     const { code, out, error } = await orrery('list', '--json')
     expect({ code, error }).toEqual({ code: 0, error: '' })
     const labs = JSON.parse(out) as Record<string, unknown>[]
@@ -64,7 +64,7 @@ describe('list', () => {
     })
   })
 
-  test('for a person: chapters, labs, and no colours in a pipe', async () => {
+  test('prints chapters and labs without color to a pipe', async () => {
     const { code, out } = await orrery('list')
     expect(code).toBe(0)
     expect(out).toMatch(/^Traffic\n {2}load-balancer {2}/m)
@@ -73,9 +73,9 @@ describe('list', () => {
 })
 
 describe('run', () => {
-  test('--json: one object, and the same one again but for the time it took', async () => {
-    const words = ['run', 'transactional-outbox', '--seed', '7', '--json']
-    const [first, second] = await Promise.all([orrery(...words), orrery(...words)])
+  test('prints the same JSON object for the same run, except for its duration', async () => {
+    const args = ['run', 'transactional-outbox', '--seed', '7', '--json']
+    const [first, second] = await Promise.all([orrery(...args), orrery(...args)])
     expect([first.code, second.code, first.error]).toEqual([0, 0, ''])
     const { wallMs, ...result } = JSON.parse(first.out)
     expect(Object.keys({ wallMs, ...result })).toEqual(
@@ -98,11 +98,11 @@ describe('run', () => {
     )
     const { wallMs: _, ...again } = JSON.parse(second.out)
     expect(again).toEqual(result)
-    const other = JSON.parse((await orrery(...words.with(3, '8'))).out)
+    const other = JSON.parse((await orrery(...args.with(3, '8'))).out)
     expect(other.fingerprint).not.toBe(result.fingerprint)
   })
 
-  test('for a person: trace, checks, latencies, fingerprint, and the command that repeats it', async () => {
+  test('prints the trace, checks, latencies, fingerprint, and the command that repeats the run', async () => {
     const { code, out, error } = await orrery('run', 'transactional-outbox', '--variant', 'naive')
     expect(code).toBe(0)
     expect(out).not.toContain('\x1b')
@@ -117,37 +117,37 @@ describe('run', () => {
     expect(out).toMatch(/^Checks\n/m)
     expect(out).toMatch(/^ {2}✗ failed +(always|eventually) /m)
     expect(out).toMatch(/^Latency, ms +count +per s +P50 +P95 +P99 +P99\.9 +max$/m)
-    const print = /^fingerprint {2}([0-9a-f]{64})$/m.exec(out)![1]
+    const fingerprint = /^fingerprint {2}([0-9a-f]{64})$/m.exec(out)![1]
     const again = /^again {8}npm run orrery -- (.*)$/m.exec(out)![1]!
     const repeated = await orrery(...again.split(' '), '--json')
-    expect(JSON.parse(repeated.out).fingerprint).toBe(print)
-    // Without a terminal at most one line says that it takes long.
+    expect(JSON.parse(repeated.out).fingerprint).toBe(fingerprint)
+    // Without a terminal, at most one progress line is printed.
     expect(error.split('\n').length).toBeLessThanOrEqual(2)
   })
 
-  test('--watch: every event as a line', async () => {
-    const words = ['run', 'circuit-breaker', '--seed', '3']
-    const [watched, told] = await Promise.all([
-      orrery(...words, '--watch'),
-      orrery(...words, '--json'),
+  test('prints one line for each event with --watch', async () => {
+    const args = ['run', 'circuit-breaker', '--seed', '3']
+    const [watched, result] = await Promise.all([
+      orrery(...args, '--watch'),
+      orrery(...args, '--json'),
     ])
     const rows = watched.out.split('\n').filter((line) => /^ +\d+\.\d{3} \d{3} s {2}/.test(line))
-    const { events, fingerprint } = JSON.parse(told.out)
+    const { events, fingerprint } = JSON.parse(result.out)
     expect(rows).toHaveLength(events)
     expect(watched.out).toContain(fingerprint)
   })
 
-  test('--set and --fault change the run', async () => {
+  test('changes the run with --set and --fault', async () => {
     const fault = JSON.stringify({ kind: 'crash', target: 'server#1', when: { atMs: 3_000 } })
-    const words = ['run', 'load-balancer', '--json']
-    const prints = await Promise.all(
+    const args = ['run', 'load-balancer', '--json']
+    const fingerprints = await Promise.all(
       [[], ['--set', 'rate=50'], ['--fault', fault]].map(async (more) => {
-        const { code, out } = await orrery(...words, ...more)
+        const { code, out } = await orrery(...args, ...more)
         expect(code).toBe(0)
         return JSON.parse(out).fingerprint
       }),
     )
-    expect(new Set(prints).size).toBe(3)
+    expect(new Set(fingerprints).size).toBe(3)
   })
 })
 
@@ -155,21 +155,21 @@ describe('run --code', () => {
   const lab = 'circuit-breaker'
   const service = shipped(`${lab}/services/payments.ts`)
 
-  test('takes edited files from a folder, or from its services/', async () => {
+  test('reads edited files from a folder or from its services/ subfolder', async () => {
     const edited = `${service}\n// edited\nawait Promise.resolve()\n`
     const flat = folderWith('flat', { 'payments.ts': edited, 'README.md': 'mine' })
     const deep = folderWith('deep', { 'services/payments.ts': edited, 'lab.ts': 'not looked at' })
-    const prints = await Promise.all(
+    const fingerprints = await Promise.all(
       [flat, deep].map(async (code) => {
         const { code: exit, out } = await orrery('run', lab, '--code', code, '--json')
         expect(exit).toBe(0)
         return JSON.parse(out).fingerprint
       }),
     )
-    expect(prints[0]).toBe(prints[1])
+    expect(fingerprints[0]).toBe(fingerprints[1])
   })
 
-  test('the shipped files, copied, make the shipped run', async () => {
+  test('reproduces the shipped run from a copy of the shipped files', async () => {
     const copy = path.join(folder, 'copy')
     cpSync(path.join(root, 'patterns', lab), copy, { recursive: true })
     const [own, own2] = await Promise.all([
@@ -179,12 +179,12 @@ describe('run --code', () => {
     expect(JSON.parse(own2.out).fingerprint).toBe(JSON.parse(own.out).fingerprint)
   })
 
-  test('code that does not compile: exit 1 and file:line, in words and in JSON', async () => {
+  test('exits with 1 and reports the file and line of a compile error in text and JSON', async () => {
     const broken = folderWith('broken', { 'payments.ts': `${service}\nconst a: = 1\n` })
     const line = service.split('\n').length + 1
-    const told = await orrery('run', lab, '--code', broken)
-    expect(told.code).toBe(1)
-    expect(told.error).toMatch(new RegExp(`payments\\.ts:${line}`))
+    const result = await orrery('run', lab, '--code', broken)
+    expect(result.code).toBe(1)
+    expect(result.error).toMatch(new RegExp(`payments\\.ts:${line}`))
     const { code, out } = await orrery('run', lab, '--code', broken, '--json')
     expect(code).toBe(1)
     expect(JSON.parse(out).error).toMatchObject({
@@ -196,7 +196,7 @@ describe('run --code', () => {
 })
 
 describe('note', () => {
-  test('tells each instant’s event and each number’s run, on other seeds too', async () => {
+  test('prints the event of each link and the run of each number, and tries other seeds', async () => {
     const { code, out } = await orrery('note', 'circuit-breaker', '--seeds', '1')
     expect(code).toBe(0)
     expect(out).toMatch(/\[it blows\]\(@breaker=open\) {2}outage, pattern, seed 1\n +event [\d,]+ /)
@@ -206,7 +206,7 @@ describe('note', () => {
   })
 })
 
-describe('wrong usage: exit 2, one sentence, nothing on stdout', () => {
+describe('a usage error exits with 2 and prints one line to stderr', () => {
   const empty = () => folderWith('empty', { 'notes.txt': '' })
   const foreign = () => folderWith('foreign', { 'chekout.ts': '' })
   test.each<[string, () => string[], RegExp]>([
@@ -272,20 +272,20 @@ describe('wrong usage: exit 2, one sentence, nothing on stdout', () => {
       () => ['trace', 'circuit-breaker', '--format', 'json', '-o', path.join(folder, 'no', 'f')],
       /^There is no folder .* to write to\.$/,
     ],
-  ])('%s', async (_name, words, sentence) => {
-    const { code, out, error } = await orrery(...words())
+  ])('%s', async (_name, args, message) => {
+    const { code, out, error } = await orrery(...args())
     expect({ code, out }).toEqual({ code: 2, out: '' })
     const lines = error.trimEnd().split('\n')
-    expect(lines.at(-1)).toMatch(sentence)
+    expect(lines.at(-1)).toMatch(message)
     expect(lines.length).toBe(1)
   })
 })
 
 describe('sweep', () => {
-  test('--crash-points finds both dual-write failures, and none in the pattern', async () => {
+  test('finds both dual-write failures with --crash-points, and none in the pattern', async () => {
     const sweep = async (variant: string) => {
-      const words = ['sweep', 'transactional-outbox', '--variant', variant, '--crash-points']
-      const { code, out } = await orrery(...words, '--services', 'order', '--json')
+      const args = ['sweep', 'transactional-outbox', '--variant', variant, '--crash-points']
+      const { code, out } = await orrery(...args, '--services', 'order', '--json')
       expect(code).toBe(0)
       return JSON.parse(out)
     }
@@ -305,27 +305,27 @@ describe('sweep', () => {
         fingerprint: expect.stringMatching(/^[0-9a-f]{64}$/),
       })
     }
-    // A row nobody was told of, and an announcement of a row that is not there.
+    // One variant stores a row without an event, and the other publishes an event without a row.
     expect(Object.keys(naive.byCheck)).not.toEqual(Object.keys(first.byCheck))
   }, 600_000)
 
-  test('for a person: seed, fault, event, and a command that shows the same failure', async () => {
-    const words = ['sweep', 'transactional-outbox', '--variant', 'naive', '--crash-points']
-    const { code, out } = await orrery(...words, '--services', 'order')
+  test('prints the seed, fault, event, and a command that reproduces the failure', async () => {
+    const args = ['sweep', 'transactional-outbox', '--variant', 'naive', '--crash-points']
+    const { code, out } = await orrery(...args, '--services', 'order')
     expect(code).toBe(0)
     expect(out).toMatch(/ broke a check$/m)
     expect(out).toMatch(/^ {2}seed {3}1$/m)
     expect(out).toMatch(/^ {2}fault {2}\w+ crashes (before|after|at|right after) /m)
     expect(out).toMatch(/^ {2}event {2}[\d,]+$/m)
-    const print = /^ {2}print {2}([0-9a-f]{64})$/m.exec(out)![1]
+    const fingerprint = /^ {2}print {2}([0-9a-f]{64})$/m.exec(out)![1]
     const again = /^ {2}print.*\n {2}again {2}npm run orrery -- (.*)$/m.exec(out)![1]!
     const parts = again.match(/'[^']*'|\S+/g)!.map((part) => part.replace(/^'|'$/g, ''))
     const repeated = JSON.parse((await orrery(...parts, '--json')).out)
-    expect(repeated.fingerprint).toBe(print)
+    expect(repeated.fingerprint).toBe(fingerprint)
     expect(repeated.checks.some((check: { held: boolean }) => !check.held)).toBe(true)
   }, 300_000)
 
-  test('--seeds: how many, how fast', async () => {
+  test('reports the number and rate of runs with --seeds', async () => {
     const { code, out } = await orrery('sweep', 'circuit-breaker', '--seeds', '20', '--json')
     expect(code).toBe(0)
     const result = JSON.parse(out)
@@ -340,7 +340,7 @@ describe('sweep', () => {
 })
 
 describe('files', () => {
-  test('trace: files that their readers can read; one there was is said to be replaced', async () => {
+  test('writes valid trace files and reports when one is replaced', async () => {
     const traced = async (format: string) => {
       const file = path.join(folder, `trace.${format}`)
       if (format === 'chrome') writeFileSync(file, 'the file there was')
@@ -362,20 +362,20 @@ describe('files', () => {
     expect([...new Set(kinds)].sort()).toEqual([2, 3, 4, 5])
   })
 
-  test('run --csv: metrics, totals and every table, as the run left them', async () => {
-    const made = folderWith('csv', { 'metrics.csv': 'the file there was' })
+  test('writes the metrics, totals, and final tables with run --csv', async () => {
+    const directory = folderWith('csv', { 'metrics.csv': 'the file there was' })
     const { code, out, error } = await orrery(
       'run',
       'transactional-outbox',
       '--json',
       '--csv',
-      made,
+      directory,
     )
     expect(code).toBe(0)
     const { tables, metrics } = JSON.parse(out)
-    expect(error).toContain(`files in ${made}: metrics.csv, totals.csv, `)
+    expect(error).toContain(`files in ${directory}: metrics.csv, totals.csv, `)
     expect(error).toMatch(/replaced metrics\.csv$/m)
-    const read = (name: string) => readCsv(readFileSync(path.join(made, name), 'utf8'))
+    const read = (name: string) => readCsv(readFileSync(path.join(directory, name), 'utf8'))
     const totals = read('totals.csv').slice(1)
     expect(totals.map(([name]) => name)).toEqual(Object.keys(metrics))
     const [header, ...orders] = read('order.orders.csv')
@@ -384,8 +384,8 @@ describe('files', () => {
   })
 })
 
-describe('leaving', () => {
-  test('a reader who stops reading ends the command without a word', async () => {
+describe('early exit', () => {
+  test('exits silently when its output pipe is closed', async () => {
     const child = startOrrery('run', 'load-balancer', '--watch')
     let error = ''
     child.stderr.on('data', (bytes) => {
@@ -398,7 +398,7 @@ describe('leaving', () => {
     expect(error).not.toMatch(/EPIPE|at .*\.js/)
   })
 
-  test('Ctrl-C ends a long run with what there is', async () => {
+  test('stops a long run on Ctrl-C and reports the partial result', async () => {
     const endless = folderWith('endless', {
       'payments.ts': `${shipped('circuit-breaker/services/payments.ts')}
 import { every } from 'orrery'
@@ -420,7 +420,7 @@ every(0.01, () => {})
 })
 
 describe('sql', () => {
-  test("--json: the run's own tables beside the services'", async () => {
+  test('queries the tables of all services with --json', async () => {
     const query =
       'select count(*) as n, null as none from orders join shipments on order_id = orders.id'
     const { code, out } = await orrery('sql', 'transactional-outbox', query, '--json')
@@ -434,21 +434,21 @@ describe('sql', () => {
     expect(at).toBeGreaterThan(500)
   })
 
-  test("--service and --at: a service's tables at a time, as CSV", async () => {
-    const words = ['sql', 'transactional-outbox', 'select id, quantity from orders order by id']
-    const at = await orrery(...words, '--service', 'order', '--at', '700ms', '--csv')
+  test('queries one service at a given time as CSV with --service and --at', async () => {
+    const args = ['sql', 'transactional-outbox', 'select id, quantity from orders order by id']
+    const at = await orrery(...args, '--service', 'order', '--at', '700ms', '--csv')
     expect(at).toMatchObject({ code: 0, out: 'id,quantity\no-1,3\no-2,1\n' })
-    const start = await orrery(...words, '--service', 'order', '--at', '0', '--csv')
+    const start = await orrery(...args, '--service', 'order', '--at', '0', '--csv')
     expect(start).toMatchObject({ code: 0, out: 'id,quantity\n' })
   })
 
-  test('a query Postgres refuses: its sentence, its place, exit code 1', async () => {
+  test('exits with 1 and reports the message and position of a SQL error', async () => {
     const { code, out, error } = await orrery('sql', 'transactional-outbox', 'select nope', '--csv')
     expect({ code, out }).toEqual({ code: 1, out: '' })
     expect(error).toBe('Postgres: column "nope" does not exist. (line 1, column 8 of the query)\n')
   })
 
-  test('wrong words are refused before anything runs', async () => {
+  test('rejects invalid arguments before the run starts', async () => {
     const service = await orrery('sql', 'transactional-outbox', 'select 1', '--service', 'ordr')
     expect(service).toMatchObject({ code: 2 })
     expect(service.error).toContain('No service is called "ordr": there are order and shipping')

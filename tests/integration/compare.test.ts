@@ -1,4 +1,4 @@
-/** Two runs of a lab side by side, as the command line tells of them. */
+/** Tests the `compare` command. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
@@ -16,26 +16,26 @@ beforeAll(() => {
 })
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-/** What `--json` says. */
-async function compared(...words: string[]) {
-  const { code, out, error } = await orrery('compare', ...words, '--json')
+/** Runs `compare --json` and returns the parsed output. */
+async function runCompare(...args: string[]) {
+  const { code, out, error } = await orrery('compare', ...args, '--json')
   expect({ code, error }).toEqual({ code: 0, error: '' })
   return JSON.parse(out)
 }
 function cost(costs: readonly CostLine[], label: string, of = ''): CostLine {
-  const line = costs.find((it) => it.label === label && it.of === of)
+  const line = costs.find((candidate) => candidate.label === label && candidate.of === of)
   if (line === undefined) throw new Error(`no cost "${label}" of "${of}"`)
   return line
 }
 
-test('compare: the outbox costs statements and transactions, and saves the orders', async () => {
-  const { a, b, costs, rows, divergence } = await compared(
+test('shows that the outbox adds statements and transactions but loses no orders', async () => {
+  const { a, b, costs, rows, divergence } = await runCompare(
     'transactional-outbox',
     '--variant=naive',
   )
   expect([a.variant, b.variant]).toEqual(['naive', 'pattern'])
   expect([b.scenario, b.seed]).toEqual([a.scenario, a.seed])
-  // They part where the pattern creates its second table.
+  // The runs diverge where the pattern creates its second table.
   expect(divergence).toMatchObject({ event: 1, fields: ['name'] })
   expect(divergence.b).toContain('create table outbox')
   expect(rows.same + rows.moved + rows.changed + rows.apart + rows.onlyA).toBe(a.events)
@@ -49,19 +49,19 @@ test('compare: the outbox costs statements and transactions, and saves the order
   expect(failed(b)).toEqual([])
 })
 
-test('compare: retries cost as many calls as the trace shows', async () => {
-  const words = ['retry', '--variant', 'naive', '--scenario', 'brown-out', '--seed', '3']
-  const { costs, a, b } = await compared(...words)
+test('counts as many retries as the trace shows', async () => {
+  const args = ['retry', '--variant', 'naive', '--scenario', 'brown-out', '--seed', '3']
+  const { costs, a, b } = await runCompare(...args)
   const [naive, pattern] = await Promise.all(
     ['naive', 'pattern'].map(async (variant) => {
-      const { out } = await orrery('run', ...words.with(2, variant), '--watch')
+      const { out } = await orrery('run', ...args.with(2, variant), '--watch')
       return out.split('\n').filter((line) => / shop +send +→ inventory reserve /.test(line)).length
     }),
   )
   const calls = cost(costs, 'Calls')
   expect([calls.a, calls.b]).toEqual([naive, pattern])
   const again = cost(costs, 'Calls made again')
-  // One call an order, and what was made again.
+  // Each order makes one call, and all other calls are retries.
   const orders = cost(costs, 'Requests of loads')
   expect([again.a, again.b]).toEqual([naive! - orders.a!, pattern! - orders.b!])
   expect(calls.a! - calls.b!).toBe(again.a! - again.b!)
@@ -72,16 +72,16 @@ test('compare: retries cost as many calls as the trace shows', async () => {
   })
 })
 
-test('compare: other tables are no parting, what the requests do is', async () => {
+test('distinguishes a difference during startup from one in request handling', async () => {
   const { out } = await orrery('compare', 'transactional-outbox', '--variant', 'naive')
   expect(out).toMatch(
     /^They start differently, from event 1 on\. In the work for requests they part at event \d{2}, /m,
   )
 })
 
-test('compare: the load balancer picks other servers for the same requests', async () => {
-  const words = ['compare', 'load-balancer', '--scenario', 'old-server']
-  const { out, code } = await orrery(...words, '--with-set', 'algorithm=round-robin')
+test('shows that the load balancer picks different servers for the same requests', async () => {
+  const args = ['compare', 'load-balancer', '--scenario', 'old-server']
+  const { out, code } = await orrery(...args, '--with-set', 'algorithm=round-robin')
   expect(code).toBe(0)
   expect(out).not.toContain('\x1b')
   const lines = out.split('\n')
@@ -91,7 +91,7 @@ test('compare: the load balancer picks other servers for the same requests', asy
     expect.stringMatching(/^ {2}B {2}pattern, algorithm=round-robin +[\d,]+ events +[0-9a-f]{16}$/),
   ])
   expect(out).toMatch(/^They part at event \d+, at [\d. ]+ s, in with whom\.$/m)
-  // The same request, sent to two servers: one event with another peer.
+  // The same request goes to different servers, so one event has a different peer.
   const other = /^ {2}≠ A +(\S+ \d+ s {2}balancer +send +→ server#)(\d)( get .*)$/m.exec(out)!
   const line = lines[lines.indexOf(other[0]) + 1]!
   expect(line).toContain(`${other[1]}`)
@@ -101,48 +101,50 @@ test('compare: the load balancer picks other servers for the same requests', asy
   expect(out).toMatch(/^Checks +A +B$/m)
 })
 
-test("compare: one's own code with the pattern it was made from", async () => {
+test('compares edited code with the pattern that it is based on', async () => {
   const source = readFileSync(
     path.join(root, 'patterns/transactional-outbox/services/order.ts'),
     'utf8',
   )
   const edited = source.replace("metric.count('stored')", "metric.count('stored')\n  log('stored')")
   writeFileSync(path.join(folder, 'order.ts'), edited)
-  const { rows, divergence, a, b } = await compared('transactional-outbox', '--with-code', folder)
+  const { rows, divergence, a, b } = await runCompare('transactional-outbox', '--with-code', folder)
   expect([a.variant, b.variant, a.code, b.code]).toEqual(['pattern', 'pattern', null, folder])
   expect(divergence.b).toMatch(/ order +log +stored$/)
-  // A line in the log is all there is to it: nothing is lost, and no time.
+  // The log line is the only difference, and it takes no time.
   expect(rows).toMatchObject({ moved: 0, changed: 0, onlyA: 0, onlyB: b.events - a.events })
 })
 
-test('compare: the same code twice parts nowhere, other knobs do', async () => {
-  const same = await compared('retry', '--set', 'attempts=2', '--with-set', 'attempts=2')
+test('finds no divergence for identical settings, and different costs for different knobs', async () => {
+  const same = await runCompare('retry', '--set', 'attempts=2', '--with-set', 'attempts=2')
   expect(same.divergence).toBeNull()
   expect(same.rows).toMatchObject({ same: same.a.events, moved: 0, changed: 0, onlyB: 0 })
-  const other = await compared('retry', '--scenario', 'brown-out', '--with-set', 'attempts=1')
+  const other = await runCompare('retry', '--scenario', 'brown-out', '--with-set', 'attempts=1')
   expect(cost(other.costs, 'Calls made again').b).toBe(0)
   expect(cost(other.costs, 'Calls made again').a).toBeGreaterThan(0)
 })
 
-test('compare: two runs that were kept as files', async () => {
+test('compares two replay files', async () => {
   const files = ['naive', 'pattern'].map((variant) => path.join(folder, `${variant}.orrery`))
   for (const [i, variant] of ['naive', 'pattern'].entries()) {
-    const words = ['--variant', variant, '--scenario', 'brown-out', '--save', files[i]!]
-    expect((await orrery('run', 'retry', ...words)).code).toBe(0)
+    const args = ['--variant', variant, '--scenario', 'brown-out', '--save', files[i]!]
+    expect((await orrery('run', 'retry', ...args)).code).toBe(0)
   }
-  const kept = await compared(...files)
-  const direct = await compared('retry', '--variant', 'naive', '--scenario', 'brown-out')
-  expect([kept.rows, kept.costs, kept.divergence]).toEqual([
+  const saved = await runCompare(...files)
+  const direct = await runCompare('retry', '--variant', 'naive', '--scenario', 'brown-out')
+  expect([saved.rows, saved.costs, saved.divergence]).toEqual([
     direct.rows,
     direct.costs,
     direct.divergence,
   ])
-  const told = await orrery('compare', ...files)
-  expect(told.out).toMatch(/^ {2}A {2}naive\.orrery \(naive, brown-out, seed 1\) +[\d,]+ events/m)
-  expect(told.out).toMatch(/^again {2}A {2}npm run orrery -- replay \S+naive\.orrery$/m)
+  const printed = await orrery('compare', ...files)
+  expect(printed.out).toMatch(
+    /^ {2}A {2}naive\.orrery \(naive, brown-out, seed 1\) +[\d,]+ events/m,
+  )
+  expect(printed.out).toMatch(/^again {2}A {2}npm run orrery -- replay \S+naive\.orrery$/m)
 })
 
-test('compare: what cannot be compared, and code that does not compile', async () => {
+test('reports invalid comparisons and compile errors', async () => {
   const alike = await orrery('compare', 'retry')
   expect(alike).toMatchObject({ code: 2, out: '' })
   expect(alike.error).toMatch(/Both runs would be the same\. Say --with-code DIR, .*naive/)

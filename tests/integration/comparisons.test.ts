@@ -1,4 +1,4 @@
-/** Claims over several runs, from a lab's files to the numbers of each run. */
+/** Tests a lab's comparisons, from its files to the measured value of each run. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { LabFiles, RunSpec } from '../../app/protocol/run.ts'
 import { spreadSweep } from '../../app/supervisor/parallel-sweep.ts'
@@ -47,13 +47,13 @@ beforeAll(() => {
 })
 afterAll(() => supervisor.close())
 
-const judged = async (more: Partial<RunSpec> = {}, seeds = 1, parts = 1) => {
+const runComparisons = async (more: Partial<RunSpec> = {}, seeds = 1, parts = 1) => {
   const spec = { base: { ...base, ...more }, mode: 'comparisons', seeds } as const
   return (await spreadSweep(supervisor, spec, parts).done).result
 }
 
-test('comparisons: each run has its number, and is a run that anybody can make', async () => {
-  const { comparisons, schedules, error } = await judged()
+test('reports a value and reproducible settings for each run', async () => {
+  const { comparisons, schedules, error } = await runComparisons()
   expect([schedules, error]).toEqual([4, null])
   const [calls] = comparisons!
   expect(calls).toMatchObject({ judged: true, held: true, unit: 'calls', seeds: 1, failed: 0 })
@@ -64,33 +64,35 @@ test('comparisons: each run has its number, and is a run that anybody can make',
   expect(again.result.fingerprint).toBe(fingerprint)
 })
 
-test('comparisons: on many seeds the first that speaks against a claim is told', async () => {
-  const [alone, shared] = [await judged({}, 6), await judged({}, 6, 2)]
-  const [calls, visitors, open] = alone.comparisons!
+test('reports the first failing seed of a comparison', async () => {
+  const [alone, shared] = [await runComparisons({}, 6), await runComparisons({}, 6, 2)]
+  const [calls, visitors, unevaluated] = alone.comparisons!
   expect(calls).toMatchObject({ held: true, seeds: 6 })
   expect(visitors!.failed).toBeGreaterThan(0)
   expect(visitors!.failed).toBeLessThan(6)
   expect(visitors!.runs[1]!.value).toBeLessThanOrEqual(20)
-  expect(open).toMatchObject({ judged: false, held: false, failed: 0 })
-  expect(open!.because).toMatch(/^pattern: the check expects at checks\.ts:\d+ what this run/)
+  expect(unevaluated).toMatchObject({ judged: false, held: false, failed: 0 })
+  expect(unevaluated!.because).toMatch(
+    /^pattern: the check expects at checks\.ts:\d+ what this run/,
+  )
   expect(alone.byCheck).toEqual({ 'many visitors': visitors!.failed })
   expect(shared.comparisons).toEqual(alone.comparisons)
 })
 
-test('comparisons: the reader’s code lies over the variant it was made of', async () => {
-  const { comparisons } = await judged({ code: { 'shop.ts': shop(3) } })
+test('applies edited code only to the variant that it is based on', async () => {
+  const { comparisons } = await runComparisons({ code: { 'shop.ts': shop(3) } })
   const { held, because } = comparisons![0]!
   expect(held).toBe(false)
   const [mine, naive] = because.match(/\d+/g)!.map(Number)
   expect(mine! * 4).toBe(naive! * 3)
 })
 
-test('comparisons: one that names what the lab lacks is refused', async () => {
+test('rejects a comparison that names an unknown scenario', async () => {
   const files = {
     ...lab.files,
     'checks.ts': lab.files['checks.ts']!.replace('{}', "{ scenario: 'x' }"),
   }
-  const { error } = await judged({ lab: { ...lab, files } })
+  const { error } = await runComparisons({ lab: { ...lab, files } })
   expect(error!.message).toBe(
     "pages/checks.ts: The comparison 'half as many calls' has a run of 'x', which is no scenario",
   )

@@ -1,7 +1,7 @@
 /**
- * Delivery orders: what overtakes what, the race it finds, and that pruning loses nothing. The
- * oracle is a search without any pruning that knows nothing of overtaking: it delays every message
- * by just so much that it comes right behind each later one of the whole run.
+ * Tests overtake faults and verifies that pruning loses no outcome. The oracle is an unpruned
+ * search that uses only delays: it delays each message until just after each later message of the
+ * run.
  */
 import { describe, expect, test } from 'vitest'
 import { watchOrders } from '../../app/engine/faults/reordering.ts'
@@ -14,7 +14,7 @@ import { advance, type Code, once, readerOf, type Setup, simulationOf } from '..
 
 const links: LinkSpec[] = [{ from: '*', to: '*', latencyMs: 1 }]
 
-/** Loads named a, b, … that each send one message to `shop`, a tenth of a ms apart. */
+/** Returns loads named a, b, and so on, which each send one message to `shop`, 0.1 ms apart. */
 function shoppers(count: number, method = 'buy'): Load[] {
   return Array.from({ length: count }, (_, i) => {
     const from = String.fromCharCode(97 + i)
@@ -22,8 +22,8 @@ function shoppers(count: number, method = 'buy'): Load[] {
   })
 }
 
-/** One run of a program; `watched`: with a log of its deliveries. */
-async function ran(
+/** Runs a program once. If `watched` is true, its deliveries are logged. */
+async function runProgram(
   program: Pick<Program, 'setup' | 'clock'>,
   faults: readonly Fault[],
   watched: boolean,
@@ -37,7 +37,7 @@ async function ran(
 
 type Runner = (faults: readonly Fault[], watched: boolean) => Promise<Simulation>
 
-describe('orders: an overtaken message', () => {
+describe('an overtaken message', () => {
   const log = async (...faults: Fault[]) => {
     const seen: string[] = []
     const shop: Code = ({ handle }) => handle('buy', (who: string) => void seen.push(who))
@@ -47,14 +47,14 @@ describe('orders: an overtaken message', () => {
   }
   const overtake = (nth: number, by: number): Fault => ({ kind: 'overtake', to: 'shop', nth, by })
 
-  test('comes behind the next one, the next three, or as many as there are', async () => {
+  test('arrives after the requested number of messages, or after all if there are fewer', async () => {
     expect(await log()).toBe('abcd')
     expect(await log(overtake(1, 1))).toBe('bacd')
     expect(await log(overtake(1, 3))).toBe('bcda')
     expect(await log(overtake(2, 9))).toBe('acdb')
   })
 
-  test('may be a request that comes from a load over no network', async () => {
+  test('can be a request from a load that has no network link', async () => {
     const seen: string[] = []
     const shop: Code = ({ handle }) => handle('buy', (who: string) => void seen.push(who))
     const setup = { services: { shop }, loads: shoppers(3), faults: [overtake(1, 2)] }
@@ -62,12 +62,12 @@ describe('orders: an overtaken message', () => {
     expect(seen.join('')).toBe('bca')
   })
 
-  test('may itself be one that others wait for: any order can be said', async () => {
+  test('can itself overtake others, so any order can be expressed', async () => {
     expect(await log(overtake(1, 3), overtake(2, 2), overtake(3, 1))).toBe('dcba')
     expect(await log(overtake(1, 1), overtake(3, 1))).toBe('badc')
   })
 
-  test('waits a quarter of a second for others, or as long as is said', async () => {
+  test('waits 250 ms for other messages unless the fault sets a timeout', async () => {
     const at = async (fault: Fault) => {
       let done = -1
       const shop: Code = ({ handle }) =>
@@ -84,8 +84,8 @@ describe('orders: an overtaken message', () => {
   })
 })
 
-/** All schedules within a bound, by the search; with how many were left out. */
-async function searched(run: Runner, bound: number, visit: (sim: Simulation) => void) {
+/** Explores all schedules within a bound, and returns the explored and pruned counts. */
+async function explore(run: Runner, bound: number, visit: (sim: Simulation) => void) {
   const root = await run([], true)
   const share = { index: 0, of: 1, limit: 1_000_000 }
   const source = new OrderSource(root.orders!, { bound, concerns: () => true }, share)
@@ -106,7 +106,10 @@ interface Arrival {
   readonly us: number
 }
 
-/** Requests of a run in the order they arrived, numbered by link in the order they were sent. */
+/**
+ * Returns the requests of a run in arrival order, numbered per link in the order in which they were
+ * sent.
+ */
 function arrivals(sim: Simulation): Arrival[] {
   const trace = readerOf(sim)
   const sent = new Map<string, number>()
@@ -128,42 +131,49 @@ function arrivals(sim: Simulation): Arrival[] {
 
 type Late = Extract<Fault, { kind: 'delay' }>
 
-/** The same without pruning: every message right behind every later one, by plain delays. */
+/** Explores without pruning, by delaying every message until just after every later one. */
 async function bruteForce(run: Runner, bound: number, visit: (sim: Simulation) => void) {
   let runs = 0
-  const go = async (faults: readonly Late[], left: number): Promise<void> => {
+  const exploreFrom = async (faults: readonly Late[], left: number): Promise<void> => {
     const sim = await run(faults, false)
     runs++
     visit(sim)
     if (left === 0) return
     const all = arrivals(sim)
     for (const [at, { from, to, nth, us }] of all.entries()) {
-      const isLate = (one: Late) => one.from === from && one.to === to && one.nth === nth
+      const isLate = (fault: Late) => fault.from === from && fault.to === to && fault.nth === nth
       if (faults.some(isLate)) continue
       for (const later of all.slice(at + 1)) {
         const lateUs = later.us - us + 1
         if (lateUs > 250_000) break
-        await go([...faults, { kind: 'delay', from, to, nth, byMs: lateUs / 1000 }], left - 1)
+        await exploreFrom(
+          [...faults, { kind: 'delay', from, to, nth, byMs: lateUs / 1000 }],
+          left - 1,
+        )
       }
     }
   }
-  await go([], bound)
+  await exploreFrom([], bound)
   return runs
 }
 
-/** A small program, made anew for each run. */
+/** A small program that is set up again for each run. */
 interface Program {
   readonly setup: () => Setup
-  /** What each service saw in the last run, in order: runs in which all saw the same are one. */
+  /**
+   * Returns the messages that each service received in the last run, in order. Runs with equal
+   * outcomes are equivalent.
+   */
   readonly outcome: () => string
-  /** Runs of it tell it their clock. */
+  /** Each run sets this to its own clock. */
   clock: () => number
 }
 
 /**
- * Messages at about one instant to three services, some of which send further ones a second later,
- * at a time of their own, if what they saw before is so and so. What is sent when does not depend
- * on when something else was handled, only whether: for such programs pruning is exact.
+ * Creates a program that sends nearly simultaneous messages to three services. Depending on what
+ * they have received, some services send another message at a fixed time about one second later.
+ * Send times do not depend on when other messages were handled, and for such programs pruning is
+ * exact.
  */
 function program(seed: number): Program {
   const random = new Random(seed, 1)
@@ -184,9 +194,9 @@ function program(seed: number): Program {
       handle('note', async (id: number) => {
         own.push(id)
         const rule = rules[id]
-        // Some always, some if an even number of messages came before, some if an odd one.
+        // A rule applies always, or only after an even or an odd number of messages.
         if (rule === undefined || (rule.parity < 2 && own.length % 2 !== rule.parity)) return
-        await sleep((rule.atUs - made.clock()) / 1000)
+        await sleep((rule.atUs - instance.clock()) / 1000)
         call(rule.to, 'note', 100 + id).catch(() => {})
       })
     }
@@ -196,31 +206,32 @@ function program(seed: number): Program {
     const services = Object.fromEntries(names.map((name) => [name, service(name)]))
     return { services, links, loads, endMs: 2_000, fingerprint: false }
   }
-  const made: Program = {
+  const instance: Program = {
     setup,
     outcome: () => JSON.stringify([...seen].sort(([a], [b]) => (a < b ? -1 : 1))),
     clock: () => 0,
   }
-  return made
+  return instance
 }
 
-describe('orders: pruning loses no outcome that plain delays within the bound find', () => {
+describe('pruning loses no outcome that plain delays find within the bound', () => {
   test.each([
     [1, 30, [204, 337, 125]],
     [2, 8, [338, 1_344, 94]],
   ])(
-    'bound %i, %i programs: schedules, without pruning, outcomes %j',
+    'with bound %i and %i programs, the schedule, unpruned, and outcome counts are %j',
     async (bound, programs, counts) => {
       let explored = 0
       let unpruned = 0
       let outcomes = 0
       for (let seed = 1; seed <= programs; seed++) {
-        const made = program(seed)
+        const instance = program(seed)
         const found = new Set<string>()
         const known = new Set<string>()
-        const run = (faults: readonly Fault[], watched: boolean) => ran(made, faults, watched)
-        explored += (await searched(run, bound, () => found.add(made.outcome()))).explored
-        unpruned += await bruteForce(run, bound, () => known.add(made.outcome()))
+        const run = (faults: readonly Fault[], watched: boolean) =>
+          runProgram(instance, faults, watched)
+        explored += (await explore(run, bound, () => found.add(instance.outcome()))).explored
+        unpruned += await bruteForce(run, bound, () => known.add(instance.outcome()))
         expect([...found].sort(), `program ${seed}`).toEqual([...known].sort())
         outcomes += found.size
       }

@@ -1,4 +1,4 @@
-/** The text a window prints for `lab.ts` says what the fault is, for every fault there can be. */
+/** Verifies that the `lab.ts` code that the app generates for any fault evaluates to that fault. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { fault as faultSchema } from '../../app/protocol/schemas.ts'
@@ -21,7 +21,7 @@ const when = fc.oneof(
   fc.record({ side, point: name, nth }),
   fc.record({ side, call: nth }),
 )
-const kind = <K extends Fault['kind']>(one: K) => fc.constant(one)
+const kind = <K extends Fault['kind']>(value: K) => fc.constant(value)
 const byKind: Record<Fault['kind'], fc.Arbitrary<Fault>> = {
   crash: fc.record(
     { kind: kind('crash'), target: name, when, restartAfterMs: ms, losesDisk: fc.boolean() },
@@ -54,28 +54,28 @@ const byKind: Record<Fault['kind'], fc.Arbitrary<Fault>> = {
   delay: fc.record({ kind: kind('delay'), ...way, byMs: ms }),
 }
 
-/** What a lab's author would get from the text. */
-function evaluated(code: string): Fault[] {
+/** Evaluates the code as `lab.ts` would. */
+function evaluateFaults(code: string): Fault[] {
   const names = Object.keys(labBuilders)
   const make = new Function(...names, `"use strict"; return { ${code} }.faults`)
-  return make(...names.map((word) => labBuilders[word]))
+  return make(...names.map((builder) => labBuilders[builder]))
 }
-/** Without the differences no reader of a fault can see. */
+/** Removes differences that do not survive JSON serialization. */
 const plain = (fault: Fault) => JSON.parse(JSON.stringify(fault))
 
 for (const [kind, arbitrary] of Object.entries(byKind)) {
-  test(`fault code: every ${kind} comes back as it was`, () => {
+  test(`generates code that reproduces every ${kind} fault`, () => {
     fc.assert(
       fc.property(arbitrary, (fault) => {
         expect(faultSchema.safeParse(fault).success).toBe(true)
-        expect(evaluated(faultsCode([fault]))).toEqual([plain(fault)])
+        expect(evaluateFaults(faultsCode([fault]))).toEqual([plain(fault)])
       }),
       { seed: 20260101, numRuns: 300 },
     )
   })
 }
 
-test('fault code: reads as the labs are written', () => {
+test('generates code in the style of the shipped labs', () => {
   const crash = { kind: 'crash', target: 'order' } as const
   const faults: Fault[] = [
     { ...crash, when: { side: 'after', point: 'commit', nth: 2 } },

@@ -1,4 +1,4 @@
-/** How an answer is judged, from the files to the run that speaks against it. */
+/** Tests grading, from the submitted files to the run that fails. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
@@ -16,7 +16,10 @@ const folder = path.join(root, 'patterns')
 const lab = readLabFiles(folder, 'transactional-outbox')
 const exercise = 'announce-a-cancellation'
 let supervisor: Supervisor
-/** The row of the second event is written after the transaction, where a crash can come between. */
+/**
+ * This wrong answer writes the second event after the transaction, so a crash can occur between the
+ * two.
+ */
 let code: Readonly<Record<string, string>>
 
 beforeAll(async () => {
@@ -29,12 +32,12 @@ beforeAll(async () => {
 })
 afterAll(() => supervisor.close())
 
-const judge = async (more: Partial<ExerciseSubmission> = {}) =>
+const grade = async (more: Partial<ExerciseSubmission> = {}) =>
   (await supervisor.judge({ lab, exercise, code, ...more }).done).verdict
 
-test('judging: the run that speaks against an answer can be made again, to the event', async () => {
-  // Five runs go well; in the sixth the process dies after the third commit.
-  const { solved, runs, failed, variant, error } = await judge()
+test('reports a failed run that can be reproduced exactly', async () => {
+  // Five runs pass. In the sixth, the process crashes after the third commit.
+  const { solved, runs, failed, variant, error } = await grade()
   expect([solved, runs, variant, error]).toEqual([false, 6, 'pattern', null])
   const { check, because, event, problem, ...schedule } = failed!
   expect(because).toMatch(/^o-\d+ is stored, and nobody heard of its hold$/)
@@ -43,24 +46,24 @@ test('judging: the run that speaks against an answer can be made again, to the e
   expect(again.result.checks[0]).toMatchObject({ name: check, witness: { event, because } })
 })
 
-test('judging: in short, each trial has at least one run', async () => {
+test('runs each trial at least once when the event budget is exhausted', async () => {
   const { default: exercises } = (await import(path.join(folder, lab.id, 'exercises.ts'))) as {
     default: Exercise[]
   }
   const { id, solution, trials } = exercises[1]!
   const solved = editedFiles(servicesOf(lab.files, 'pattern')!, solution)
-  const asked = { exercise: id, code: solved }
-  const shortly = await judge({ ...asked, enoughEvents: 1 })
-  expect([shortly.solved, shortly.runs]).toEqual([true, 1 + trials!.length])
-  expect((await judge(asked)).runs).toBe(5 * (1 + trials!.length))
+  const submission = { exercise: id, code: solved }
+  const abbreviated = await grade({ ...submission, enoughEvents: 1 })
+  expect([abbreviated.solved, abbreviated.runs]).toEqual([true, 1 + trials!.length])
+  expect((await grade(submission)).runs).toBe(5 * (1 + trials!.length))
 })
 
-test('judging: a crash at each place in the code finds it too, and says which', async () => {
+test('finds the failure by crashing at each call site and reports that crash', async () => {
   const exercises = lab.files['exercises.ts']!.replace(
     /trials: \[\{ faults: .*crash\('order'\).*/,
     () => 'trials: [{ crashPoints: true }],',
   )
-  const { solved, runs, failed } = await judge({
+  const { solved, runs, failed } = await grade({
     lab: { ...lab, files: { ...lab.files, 'exercises.ts': exercises } },
   })
   expect(solved).toBe(false)
@@ -71,23 +74,23 @@ test('judging: a crash at each place in the code finds it too, and says which', 
   ])
 })
 
-test('judging: code that does not run has no verdict but a place', async () => {
+test('reports a source location instead of a verdict for code that does not run', async () => {
   const wrong = { 'order.ts': `${code['order.ts']}\nconst = 1` }
-  const { solved, runs, failed, error } = await judge({ code: wrong })
+  const { solved, runs, failed, error } = await grade({ code: wrong })
   expect([solved, runs, failed]).toEqual([false, 0, null])
   expect(error).toMatchObject({ code: 'syntax', file: 'order.ts' })
-  const boot = await judge({
+  const boot = await grade({
     code: { 'order.ts': "import { sleep } from 'orrery'\nawait sleep(1e9)" },
   })
   expect(boot.failed).toMatchObject({ scenario: 'crash-between', seed: 1, check: null })
   expect(boot.error?.message).toMatch(/^order never became ready/)
-  expect((await judge({ exercise: 'gone' })).error?.message).toMatch(
+  expect((await grade({ exercise: 'gone' })).error?.message).toMatch(
     /has no exercise 'gone' \(it has: tidy/,
   )
 })
 
-test('judging: an answer that hangs, or is not waited for, says so', async () => {
-  const hung = await judge({
+test('reports a submission that hangs or is stopped', async () => {
+  const hung = await grade({
     code: {
       'order.ts': "import { handle } from 'orrery'\nhandle('placeOrder', () => { for (;;) {} })",
     },
@@ -98,27 +101,27 @@ test('judging: an answer that hangs, or is not waited for, says so', async () =>
   expect((await work.done).verdict.error?.code).toBe('stopped')
 })
 
-test('judging: the command line judges, helps, and shows how it is done', async () => {
+test('grades a submission and shows the hint and solution on the command line', async () => {
   const answer = mkdtempSync(path.join(tmpdir(), 'orrery-answer-'))
   writeFileSync(path.join(answer, 'order.ts'), code['order.ts']!)
-  const words = ['exercise', lab.id, exercise]
-  const verdict = await orrery(...words, '--code', answer)
+  const args = ['exercise', lab.id, exercise]
+  const verdict = await orrery(...args, '--code', answer)
   expect(verdict).toMatchObject({
     code: 0,
     out: expect.stringContaining('nobody heard of its hold'),
   })
   const again = /npm run orrery -- (run .*)/.exec(verdict.out)![1]!
   expect(again).toMatch(/--scenario crash-between --seed 1 --exercise announce-a-cancellation/)
-  const json = await orrery(...words, '--code', answer, '--json')
+  const json = await orrery(...args, '--code', answer, '--json')
   expect(JSON.parse(json.out)).toMatchObject({ solved: false, runs: 6, failed: { seed: 1 } })
   rmSync(answer, { recursive: true })
-  expect((await orrery(...words, '--hint')).out).toMatch(/the topic is a column/)
-  const solution = await orrery(...words, '--solution')
+  expect((await orrery(...args, '--hint')).out).toMatch(/the topic is a column/)
+  const solution = await orrery(...args, '--solution')
   expect(solution.out).toMatch(/^order\.ts:\d+\n {2}.*\n {2}.*\n\+ {5}if \(quantity >= 3\) \{\n/)
   expect(solution.out).toMatch(/It would hear that an order is held/)
 })
 
-test('judging: a check in SQL reads the totals of the run it judges', async () => {
+test('lets a SQL check read the metric totals of its run', async () => {
   const checks = lab.files['checks.ts']!.replace(
     'export default [',
     () => `export default [
@@ -141,7 +144,7 @@ test.each([
   'select m.* from messages m',
   'select to_jsonb(m) as whole from messages m',
   'select d from messages m(a, b, c, d)',
-])('judging: a check in SQL has the columns that it does not name: %s', async (query) => {
+])('provides the columns that a SQL check does not name: %s', async (query) => {
   const checks = `import { always, sql } from 'orrery'
 export default [
   always('named', sql\`select event, kind from messages order by event limit 1\`),

@@ -1,4 +1,4 @@
-/** Runs whose trace is cut: checks still know of every request of the load. */
+/** Verifies that checks can read every load request even if the trace is truncated. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Limits } from '../../app/protocol/limits.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
@@ -47,16 +47,19 @@ const checksWith = async (limits: Partial<Limits>) => {
   return checks
 }
 
-test('long runs: a cut trace still tells when each request was made and how it ended', async () => {
-  const [whole, cut] = [await checksWith({}), await checksWith({ traceRows: 1, checkedRows: 1 })]
-  const [known, ...unknown] = cut
+test('keeps the time and outcome of each request when the trace is truncated', async () => {
+  const [whole, truncated] = [
+    await checksWith({}),
+    await checksWith({ traceRows: 1, checkedRows: 1 }),
+  ]
+  const [known, ...unknown] = truncated
   expect(known).toEqual({ ...whole[0], witness: { ...known!.witness, event: expect.any(Number) } })
   const requests = JSON.parse(known!.witness!.because) as unknown[][]
   expect(requests.length).toBeGreaterThan(5_000)
-  const outcomes = new Set(requests.map((one) => one[9]))
+  const outcomes = new Set(requests.map((request) => request[9]))
   expect([...outcomes].sort()).toEqual(['failed', 'lost', 'ok', 'pending', 'timeout'])
   expect(known!.witness!.event).toBeLessThan(20_000)
-  // What was carried, and what went on between services, is not known to the end.
+  // Payloads and calls between services are unavailable after the truncation.
   for (const check of unknown) {
     expect(check).toMatchObject({ judged: false })
     expect(check.witness!.because).toMatch(/^the trace was kept until .* of \d/)
@@ -78,7 +81,7 @@ export default lab({
   },
 })`
 
-test('long runs: reading ahead among many events changes none of them', async () => {
+test('produces the same events when the engine prefetches', async () => {
   const shop = `import { call, handle, sleep } from 'orrery'
 handle('buy', async ({ n }: { n: number }) => {
   await sleep(3)
@@ -89,6 +92,6 @@ handle('buy', async ({ n }: { n: number }) => {
   const spec = { lab, variant: 'pattern', scenario: 'busy', seed: 1, knobs: {} }
   const { error, fingerprint } = (await supervisor.run(spec).done).result
   expect(error).toBeNull()
-  // As an engine made it that read nothing ahead.
+  // This fingerprint comes from an engine without prefetching.
   expect(fingerprint.slice(0, 16)).toBe('964de2f9505793d1')
 })

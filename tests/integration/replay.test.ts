@@ -1,4 +1,4 @@
-/** Runs kept as files and made again, as a command. */
+/** Tests saving and replaying runs on the command line. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
@@ -13,21 +13,21 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }))
 const fault = '{"kind":"crash","target":"order","when":{"side":"after","call":7}}'
 const outbox = ['transactional-outbox', '--variant', 'naive', '--scenario', 'crash-between']
 
-/** Keeps a run, and answers the file as it was written. */
-async function kept(name: string, ...words: string[]): Promise<Record<string, unknown>> {
-  const { code, error } = await orrery('run', ...words, '--json', '--save', at(name))
+/** Saves a run and returns the parsed file. */
+async function saveRun(name: string, ...args: string[]): Promise<Record<string, unknown>> {
+  const { code, error } = await orrery('run', ...args, '--json', '--save', at(name))
   expect({ code, error }).toMatchObject({ code: 0, error: expect.stringContaining('saved ') })
   return JSON.parse(readFileSync(at(name), 'utf8'))
 }
 
-test('replay: a crash-point run with code, knobs and faults is the same run again', async () => {
+test('replays a crash-point run with edited code and faults identically', async () => {
   const code = at('code')
   const shipped = readFileSync(`patterns/transactional-outbox/naive/order.ts`, 'utf8')
   const { mkdirSync } = await import('node:fs')
   mkdirSync(code)
   writeFileSync(path.join(code, 'order.ts'), `${shipped}\n// mine, “quoted”\n`)
-  const words = ['--seed', '9', '--no-scenario-faults', '--fault', fault, '--code', code]
-  const file = await kept('crash.orrery', ...outbox, ...words)
+  const args = ['--seed', '9', '--no-scenario-faults', '--fault', fault, '--code', code]
+  const file = await saveRun('crash.orrery', ...outbox, ...args)
   expect(file).toMatchObject({ faults: [JSON.parse(fault)], withoutScenarioFaults: true, seed: 9 })
   expect(file.code).toEqual({ 'order.ts': [...shipped.split('\n'), '// mine, “quoted”', ''] })
   const { code: exit, out } = await orrery('replay', at('crash.orrery'))
@@ -36,12 +36,12 @@ test('replay: a crash-point run with code, knobs and faults is the same run agai
   expect(out).toContain(`fingerprint  ${file.fingerprint}`)
 })
 
-test('replay: replay and compare print a notice on stderr only for a file with code', async () => {
-  const file = await kept('plain.orrery', 'retry')
+test('prints a notice on stderr in replay and compare only for a file with code', async () => {
+  const file = await saveRun('plain.orrery', 'retry')
   const shipped = readFileSync('patterns/retry/services/shop.ts', 'utf8')
   const code = { 'shop.ts': [...shipped.split('\n'), '// A comment leaves the run unchanged.'] }
   const [plain, edited] = [at('plain.orrery'), at('edited.orrery')]
-  const run = await kept('edited.orrery', 'retry', '--variant', 'pattern')
+  const run = await saveRun('edited.orrery', 'retry', '--variant', 'pattern')
   writeFileSync(edited, JSON.stringify({ ...run, code }))
   const notice = `Notice: ${edited} contains code (shop.ts), and this command runs it.`
 
@@ -58,8 +58,8 @@ test('replay: replay and compare print a notice on stderr only for a file with c
   expect(JSON.parse(compared.out)).toBeTypeOf('object')
 })
 
-test('replay: another run shows both sides of where it parts', async () => {
-  const file = await kept('seed.orrery', ...outbox)
+test('shows both sides of a divergence', async () => {
+  const file = await saveRun('seed.orrery', ...outbox)
   writeFileSync(at('other.orrery'), JSON.stringify({ ...file, seed: 2, shipped: '0'.repeat(16) }))
   const { code, out } = await orrery('replay', at('other.orrery'))
   expect(code).toBe(1)
@@ -74,11 +74,18 @@ test('replay: another run shows both sides of where it parts', async () => {
   expect(sides[4]).toContain(json.actual.row.slice(20))
 })
 
-test('replay: without its rows a file still tells the batch in which they part', async () => {
-  const { rows, ...file } = await kept('long.orrery', 'load-balancer', '--scenario', 'server-dies')
+test('reports the diverging batch for a file without rows', async () => {
+  const { rows, ...file } = await saveRun(
+    'long.orrery',
+    'load-balancer',
+    '--scenario',
+    'server-dies',
+  )
   expect((file.batches as string[]).length).toBeGreaterThan(3)
-  const batches = (file.batches as string[]).map((one, i) => (i < 2 ? one : one.replace(/./, 'z')))
-  const wrong = batches.map((one) => one.replace('z', one[0] === 'z' ? '0' : 'z'))
+  const batches = (file.batches as string[]).map((batch, i) =>
+    i < 2 ? batch : batch.replace(/./, 'z'),
+  )
+  const wrong = batches.map((batch) => batch.replace('z', batch[0] === 'z' ? '0' : 'z'))
   const changed = { ...file, batches: wrong, fingerprint: 'f'.repeat(64) }
   writeFileSync(at('batches.orrery'), JSON.stringify(changed))
   const { code, out } = await orrery('replay', at('batches.orrery'))
@@ -89,26 +96,26 @@ test('replay: without its rows a file still tells the batch in which they part',
   expect((rows as string[]).length).toBeGreaterThan(10)
 })
 
-test('replay: what is no replay file is said in a sentence', async () => {
-  const refused = async (words: string[], sentence: RegExp | string) => {
-    const { code, out, error } = await orrery('replay', ...words)
+test('reports an error for an invalid replay file', async () => {
+  const expectRejected = async (args: string[], message: RegExp | string) => {
+    const { code, out, error } = await orrery('replay', ...args)
     expect({ code, out, error }).toMatchObject({ code: 2, out: '' })
-    expect(error).toMatch(sentence)
+    expect(error).toMatch(message)
   }
-  const file = await kept('small.orrery', ...outbox)
+  const file = await saveRun('small.orrery', ...outbox)
   const written = (name: string, change: object) => {
     writeFileSync(at(name), JSON.stringify({ ...file, ...change }))
     return [at(name)]
   }
-  await refused([], 'Say which file: replay FILE.orrery.')
-  await refused([at('nowhere')], /^There is no file .*nowhere\.$/m)
-  await refused([folder], /is a folder; replay takes a file/)
-  await refused(['package.json'], 'This is no replay file')
-  await refused(written('format', { orrery: 9 }), 'This replay is of format 9')
-  await refused(written('key', { speed: 1 }), 'says "speed"')
-  await refused(written('lab', { lab: 'transactional-inbox' }), 'No lab is called')
-  await refused(written('variant', { variant: 'naiv' }), 'has no variant naiv')
-  await refused(written('rows', { rows: ['AAAA'] }), 'The rows in this replay are damaged.')
+  await expectRejected([], 'Say which file: replay FILE.orrery.')
+  await expectRejected([at('nowhere')], /^There is no file .*nowhere\.$/m)
+  await expectRejected([folder], /is a folder; replay takes a file/)
+  await expectRejected(['package.json'], 'This is no replay file')
+  await expectRejected(written('format', { orrery: 9 }), 'This replay is of format 9')
+  await expectRejected(written('key', { speed: 1 }), 'says "speed"')
+  await expectRejected(written('lab', { lab: 'transactional-inbox' }), 'No lab is called')
+  await expectRejected(written('variant', { variant: 'naiv' }), 'has no variant naiv')
+  await expectRejected(written('rows', { rows: ['AAAA'] }), 'The rows in this replay are damaged.')
   const scenario = await orrery('replay', ...written('scenario', { scenario: 'nothing' }))
   expect(scenario).toMatchObject({ code: 1, error: expect.stringContaining("'nothing'") })
 })

@@ -1,4 +1,7 @@
-/** What a search finds, and how small it makes it: programs whose bugs need one cause or two. */
+/**
+ * Tests what sweeps find and how far they shrink it, using programs whose bugs need one or two
+ * faults.
+ */
 import { expect, test } from 'vitest'
 import { watchOrders } from '../../app/engine/faults/reordering.ts'
 import type { Simulation } from '../../app/engine/simulation.ts'
@@ -12,13 +15,13 @@ import { advance, type Code, once, type Setup, simulationOf } from '../engine/ha
 const links: LinkSpec[] = [{ from: '*', to: '*', latencyMs: 2 }]
 
 interface Program {
-  /** Made anew for each run. */
+  /** Called again for each run. */
   readonly setup: () => Setup
-  /** Did the last run break what it promises? */
+  /** Returns whether the last run violated the program's invariant. */
   readonly isBroken: () => boolean
 }
 
-async function ran({ setup }: Program, faults: readonly Fault[], watched = false) {
+async function runProgram({ setup }: Program, faults: readonly Fault[], watched = false) {
   const sim: Simulation = simulationOf({ ...setup(), faults })
   if (watched) watchOrders(sim)
   await advance(sim)
@@ -26,13 +29,13 @@ async function ran({ setup }: Program, faults: readonly Fault[], watched = false
 }
 
 async function breaks(program: Program, faults: readonly Fault[]): Promise<boolean> {
-  await ran(program, faults)
+  await runProgram(program, faults)
   return program.isBroken()
 }
 
 /**
- * A payment and two notes of it for the audit. Something is wrong only if the account is paid twice
- * *and* one of the notes is missing: no single lost, doubled or late message does that.
+ * One payment and two audit records. The program fails only if the account is paid twice and an
+ * audit record is missing, which no single message fault can cause.
  */
 function twoCauses(): Program {
   let paid = 0
@@ -60,13 +63,13 @@ const used = [
   { from: 'clerk', to: 'audit', sent: 1 },
 ]
 
-test('search: a bug of two message faults is found at bound 2, not at 1, and shrinks to two', async () => {
+test('finds a bug that needs two message faults only at bound 2 and shrinks it to two faults', async () => {
   const program = twoCauses()
   const groups = messageFaults(used, 250)
   for (const plan of combinations(groups, 1)) expect(await breaks(program, plan)).toBe(false)
   const found: (readonly Fault[])[] = []
   for (const plan of combinations(groups, 2)) if (await breaks(program, plan)) found.push(plan)
-  // One of the two notes is lost; a late one still comes.
+  // Either audit record can be dropped, but a delayed one still arrives.
   expect(found.length).toBe(2)
   const noise: Fault[] = [
     { kind: 'delay', from: 'clerk', to: 'audit', nth: 1, byMs: 40 },
@@ -85,7 +88,10 @@ test('search: a bug of two message faults is found at bound 2, not at 1, and shr
   expect(tries).toBeLessThan(40)
 })
 
-/** Looks, asks elsewhere, and then acts on what it saw: two buyers may get the last one. */
+/**
+ * Checks the stock, calls another service, and then acts on the stale value, so two buyers can get
+ * the last item.
+ */
 function checkThenAct(): Program {
   let stock = 1
   let sold = 0
@@ -111,56 +117,58 @@ function checkThenAct(): Program {
   }
 }
 
-test('search: check-then-act breaks in another order of messages, not in the usual one', async () => {
+test('finds a check-then-act race that the default message order hides', async () => {
   const program = checkThenAct()
-  const undisturbed = await ran(program, [], true)
+  const baseline = await runProgram(program, [], true)
   expect(program.isBroken()).toBe(false)
   const share = { index: 0, of: 1, limit: 1_000 }
-  const source = new OrderSource(undisturbed.orders!, { bound: 1, concerns: () => true }, share)
+  const source = new OrderSource(baseline.orders!, { bound: 1, concerns: () => true }, share)
   const broken: (readonly Fault[])[] = []
   for (let plan = source.next(); plan !== null; plan = source.next()) {
     if (await breaks(program, plan.faults)) broken.push(plan.faults)
   }
-  // The first buyer comes along with the second; or the bank's answer to the first comes after the
-  // second has looked.
+  // Either the first request is delayed until the second arrives, or the bank's first response
+  // arrives after the second request has checked the stock.
   expect(broken).toEqual([
     [{ kind: 'overtake', to: 'shop', nth: 1, by: 1 }],
     [{ kind: 'overtake', to: 'shop', nth: 2, by: 1 }],
   ])
 })
 
-test('search: parts of the orders are the whole, each once', async () => {
+test('divides the orders among the parts without gaps or duplicates', async () => {
   const program = checkThenAct()
-  const undisturbed = await ran(program, [], true)
-  const plansOf = async (index: number, of: number) => {
+  const baseline = await runProgram(program, [], true)
+  const listPlans = async (index: number, of: number) => {
     const share = { index, of, limit: 50 }
-    const source = new OrderSource(undisturbed.orders!, { bound: 2, concerns: () => true }, share)
+    const source = new OrderSource(baseline.orders!, { bound: 2, concerns: () => true }, share)
     const plans: string[] = []
     for (let plan = source.next(); plan !== null; plan = source.next()) {
       plans.push(JSON.stringify([plan.number, plan.faults]))
-      if (plan.watched) source.ran((await ran(program, plan.faults, true)).orders!)
+      if (plan.watched) source.ran((await runProgram(program, plan.faults, true)).orders!)
     }
     return plans
   }
-  const whole = await plansOf(0, 1)
-  const parts = [...(await plansOf(0, 3)), ...(await plansOf(1, 3)), ...(await plansOf(2, 3))]
+  const whole = await listPlans(0, 1)
+  const parts = [...(await listPlans(0, 3)), ...(await listPlans(1, 3)), ...(await listPlans(2, 3))]
   expect(parts.sort()).toEqual(whole.sort())
   expect(new Set(whole).size).toBe(whole.length)
 })
 
-test('search: combinations are counted as they come', () => {
+test('counts as many combinations as it generates', () => {
   for (const [groups, bound] of [
     [0, 2],
     [1, 2],
     [4, 1],
     [5, 3],
   ] as const) {
-    const made = [...combinations(messageFaults([{ from: 'a', to: 'b', sent: groups }], 9), bound)]
-    expect(made.length).toBe(combinationCount(groups, 3, bound))
+    const generated = [
+      ...combinations(messageFaults([{ from: 'a', to: 'b', sent: groups }], 9), bound),
+    ]
+    expect(generated.length).toBe(combinationCount(groups, 3, bound))
   }
 })
 
-test('shrink: to the first of those that matter, and without what a simpler fault makes idle', async () => {
+test('shrinks to the earliest equivalent fault and removes faults that become unnecessary', async () => {
   const from = async (start: Fault[], fails: (faults: readonly Fault[]) => boolean) => {
     const { smallest } = await shrink(
       { seed: 1, faults: start },
@@ -169,21 +177,21 @@ test('shrink: to the first of those that matter, and without what a simpler faul
     )
     return smallest.faults
   }
-  // Each request makes five calls, and only a crash after the second of them does harm.
+  // Each request makes five calls, and only a crash after the second one causes a failure.
   const crash = (call: number): Fault => {
     return { kind: 'crash', target: 'a', when: { side: 'after', call } }
   }
   const isHarmful = (fault: Fault) => [2, 7, 12, 17, 22].some((call) => same(fault, crash(call)))
   const same = (a: Fault, b: Fault) => JSON.stringify(a) === JSON.stringify(b)
   expect(await from([crash(22)], (faults) => faults.some(isHarmful))).toEqual([crash(2)])
-  // The first message alone does what two later ones do together.
+  // Dropping the first message has the same effect as dropping two later ones.
   const drop = (nth: number): Fault => ({ kind: 'drop', from: 'a', to: 'b', nth })
   const fails = (faults: readonly Fault[]) =>
     faults.length > 1 || faults.some((fault) => same(fault, drop(1)))
   expect(await from([drop(5), drop(6)], fails)).toEqual([drop(1)])
 })
 
-test('shrink: what is simpler is never the same, and ends', () => {
+test('terminates when faults are simplified repeatedly', () => {
   let faults: Fault[] = [
     { kind: 'crash', target: 'a', when: { side: 'after', call: 40 }, restartAfterMs: 300 },
     { kind: 'overtake', to: 'a', nth: 9, by: 7, withinMs: 250 },

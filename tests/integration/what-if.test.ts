@@ -33,7 +33,7 @@ const shop: Setup = {
   loads: [{ shape: 'constant', to: 'shop', method: 'buy', rate: 50, count: 6 }],
 }
 
-function asked({ trace, sim }: Ran, faults: Setup['faults'] = []): AskedRun {
+function createContext({ trace, sim }: Ran, faults: Setup['faults'] = []): AskedRun {
   const outages = new Outages(trace)
   outages.extend(trace.count)
   const messages = new Messages(trace, sim.messageLog!.bytes())
@@ -42,48 +42,48 @@ function asked({ trace, sim }: Ran, faults: Setup['faults'] = []): AskedRun {
 
 const labels = (all: readonly WhatIf[]) => all.map(({ label }) => label.replaceAll('\u00a0', ' '))
 
-test('what if: whatever is offered at any event parts from the run after that event', async () => {
+test('offers only faults that diverge from the run after the selected event', async () => {
   const faults = [crash('shop').before('publish', 3)]
   const setup = { ...shop, faults }
   const original = await run(setup)
-  const about = asked(original, faults)
+  const context = createContext(original, faults)
   const tried = new Set<string>()
-  let parted = 0
+  let diverged = 0
   for (let row = 1; row <= original.trace.count; row += 3) {
-    for (const { group, label, event, faults } of whatIfs(about, row)) {
+    for (const { group, label, event, faults } of whatIfs(context, row)) {
       const first = firstDivergence(original.trace, (await run({ ...setup, faults })).trace)
       const at = first?.row ?? Number.POSITIVE_INFINITY
       expect([row, label, at > event]).toEqual([row, label, true])
-      // A crash at this call or right here is the very next thing that happens.
+      // A crash at this call or event must be the very next event.
       if (/^Crash/.test(label)) expect([row, label, at]).toEqual([row, label, event + 1])
-      if (first !== null) parted++
+      if (first !== null) diverged++
       tried.add(group)
     }
   }
   expect([...tried].sort()).toEqual(['call', 'instance', 'message'])
-  expect(parted).toBeGreaterThan(100)
+  expect(diverged).toBeGreaterThan(100)
 })
 
-test('what if: what a fault did can be had without it', async () => {
+test('offers to undo the effect of each fault', async () => {
   const faults = [
     crash('shop').after('call:pay', 2),
     pause('bank').from(100).until(110),
     partition('shop', 'bank').from(120).until(130),
     drop('bank', 'shop', 1),
   ]
-  const ran = await run({ ...shop, faults })
-  const about = asked(ran, faults)
+  const result = await run({ ...shop, faults })
+  const context = createContext(result, faults)
   const found: string[] = []
-  for (let row = 1; row <= ran.trace.count; row++) {
-    const [first] = whatIfs(about, row)
+  for (let row = 1; row <= result.trace.count; row++) {
+    const [first] = whatIfs(context, row)
     if (
-      !/^(crash|pause|partition|drop|delay)$/.test(ran.trace.kindName(row)) ||
+      !/^(crash|pause|partition|drop|delay)$/.test(result.trace.kindName(row)) ||
       first === undefined
     )
       continue
-    found.push(`${ran.trace.kindName(row)}: ${first.label}, ${first.faults.length} faults`)
+    found.push(`${result.trace.kindName(row)}: ${first.label}, ${first.faults.length} faults`)
     const other = await run({ ...shop, faults: first.faults })
-    expect(firstDivergence(ran.trace, other.trace)!.row).toBe(first.event + 1)
+    expect(firstDivergence(result.trace, other.trace)!.row).toBe(first.event + 1)
   }
   expect(found).toMatchInlineSnapshot(`
     [
@@ -97,17 +97,17 @@ test('what if: what a fault did can be had without it', async () => {
   `)
 })
 
-test('what if: a message names what befalls it; a load’s request is one too', async () => {
-  const ran = await run(shop)
-  const about = asked(ran)
-  const rowOf = (kind: string, lane: string) => {
-    for (let row = 1; row <= ran.trace.count; row++) {
-      const { name } = ran.trace.lane(ran.trace.instance(row))
-      if (ran.trace.kindName(row) === kind && name === lane) return row
+test('offers message and instance faults at a message event', async () => {
+  const result = await run(shop)
+  const context = createContext(result)
+  const findRow = (kind: string, lane: string) => {
+    for (let row = 1; row <= result.trace.count; row++) {
+      const { name } = result.trace.lane(result.trace.instance(row))
+      if (result.trace.kindName(row) === kind && name === lane) return row
     }
     return 0
   }
-  expect(labels(whatIfs(about, rowOf('reply', 'bank')))).toMatchInlineSnapshot(`
+  expect(labels(whatIfs(context, findRow('reply', 'bank')))).toMatchInlineSnapshot(`
     [
       "Lose this message",
       "Deliver this message twice",
@@ -119,7 +119,7 @@ test('what if: a message names what befalls it; a load’s request is one too', 
       "Slow bank down 5-fold from here for 1 s",
     ]
   `)
-  const [lose] = whatIfs(about, rowOf('deliver', 'shop'))
+  const [lose] = whatIfs(context, findRow('deliver', 'shop'))
   expect(lose!.change).toMatchInlineSnapshot(`"the 1st message from broker to shop is lost"`)
-  expect(whatIfs(about, 0)).toEqual([])
+  expect(whatIfs(context, 0)).toEqual([])
 })

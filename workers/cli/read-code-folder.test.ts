@@ -11,20 +11,20 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
-/** What is read of a folder with these files, and what is said about it. */
+/** Writes the files, reads the folder, and returns the code and the warnings. */
 function read(files: Readonly<Record<string, string | Uint8Array>>) {
   for (const [name, data] of Object.entries(files)) writeFileSync(path.join(folder, name), data)
   const told: string[] = []
   return { code: readCode(folder, lab, 'pattern', (line) => told.push(line)), told }
 }
 
-test('code: types, declarations and tests lie beside the services', () => {
+test('ignores types, declarations, and tests next to the services', () => {
   const order = "import type { Order } from './types'"
   const others = { 'types.ts': '', 'env.d.ts': '', 'order.test.ts': '', 'notes.md': '' }
   expect(read({ 'order.ts': order, ...others })).toEqual({ code: { 'order.ts': order }, told: [] })
 })
 
-test('code: what might have been meant to run is told of', () => {
+test('warns about source files that are not services', () => {
   const copies = { 'order.ts': 'new', 'order2.ts': 'old', 'payments.ts': '' }
   expect(read(copies)).toEqual({
     code: { 'order.ts': 'new' },
@@ -35,11 +35,11 @@ test('code: what might have been meant to run is told of', () => {
   })
 })
 
-test('code: a misspelt service is no other file', () => {
+test('rejects a misspelled service name', () => {
   expect(() => read({ 'order.ts': '', 'shiping.ts': '' })).toThrow(/Did you mean shipping\.ts\?/)
 })
 
-test('code: UTF-16 is read, an old code page is named with its line', () => {
+test('reads UTF-16 and reports the line that uses a legacy encoding', () => {
   const text = "// Prüft\nlog('für Köln')"
   expect(read({ 'order.ts': Buffer.from(`\uFEFF${text}`, 'utf16le') }).code['order.ts']).toBe(text)
   expect(() => read({ 'order.ts': Buffer.from(`log(1)\n${text}`, 'latin1') })).toThrow(
@@ -47,27 +47,27 @@ test('code: UTF-16 is read, an old code page is named with its line', () => {
   )
 })
 
-test('code: a file that names several services supplies each of them', () => {
+test('uses a file that names several services for each of them', () => {
   expect(read({ 'order,shipping.ts': 'both' })).toEqual({
     code: { 'order.ts': 'both', 'shipping.ts': 'both' },
     told: [],
   })
 })
 
-test("code: a service's own file overrides a shared one, with a notice", () => {
+test("prefers a service's own file to a shared one and prints a notice", () => {
   expect(read({ 'shipping,order.ts': 'both', 'order.ts': 'own' })).toEqual({
     code: { 'order.ts': 'own', 'shipping.ts': 'both' },
     told: ['order.ts overrides shipping,order.ts for that service.'],
   })
 })
 
-test('code: two shared files cannot supply the same service', () => {
+test('rejects two shared files that supply the same service', () => {
   expect(() => read({ 'order,shipping.ts': '', 'shipping,order.ts': '' })).toThrow(
     'order,shipping.ts and shipping,order.ts each supply order.ts.',
   )
 })
 
-test('code: an unknown or misspelled service in a shared name is reported', () => {
+test('reports an unknown or misspelled service in a shared name', () => {
   expect(read({ 'order,payments.ts': '' }).told).toEqual([
     expect.stringMatching(/^payments\.ts \(named in order,payments\.ts\) is left out/),
   ])
@@ -76,14 +76,14 @@ test('code: an unknown or misspelled service in a shared name is reported', () =
 })
 
 test.each(['shipping.js', 'shipping.TS', 'shipping.ts.txt', 'shipping.final.ts', 'type.ts'])(
-  'code: %s is not ignored silently',
+  'warns that %s is ignored',
   (name) => {
     const { told } = read({ 'order.ts': "import type { A } from './types'", [name]: '' })
     expect(told).toEqual([expect.stringContaining(`${name} is left out`)])
   },
 )
 
-test('code: a file beside services/ is not ignored silently', () => {
+test('warns that a file next to services/ is ignored', () => {
   mkdirSync(path.join(folder, 'services'))
   expect(read({ 'services/order.ts': 'new', 'shipping.ts': 'new' })).toEqual({
     code: { 'order.ts': 'new' },

@@ -1,4 +1,4 @@
-/** Reads the folder of `--code`: service files, as people save and keep them. */
+/** Reads the service files in the `--code` folder. */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { lostAt, textOfFile } from '../../app/formats/decode-text.ts'
@@ -10,18 +10,18 @@ import { UsageError } from './args/usage-error.ts'
 /** Names that look like source code, including `order.js`, `order.TS`, and `order.ts.txt`. */
 const sourceName = /\.[cm]?[jt]sx?(?:\.|$)/i
 
-type Tell = (line: string) => void
+type Warn = (line: string) => void
 
 /**
  * Reads the edited service files in a folder, or in its `services/`. A name such as `a,b.ts`
- * supplies several services. `tell` reports all other code except types and tests. Throws a
- * {@link UsageError}.
+ * supplies several services. `warn` reports all other code except types and tests. Throws a {@link
+ * UsageError}.
  */
 export function readCode(
   folder: string,
   lab: LabFiles,
   variant: string,
-  tell: Tell,
+  warn: Warn,
 ): Record<string, string> {
   const services = Object.keys(servicesOf(lab.files, variant) ?? {})
   if (!existsSync(folder) || !statSync(folder).isDirectory()) {
@@ -29,35 +29,35 @@ export function readCode(
   }
   const inner = path.join(folder, 'services')
   const hasInner = existsSync(inner) && statSync(inner).isDirectory()
-  const place = hasInner ? inner : folder
-  const files = listSources(place)
-  const sources = chooseSources(files, services, tell)
+  const sourceFolder = hasInner ? inner : folder
+  const files = listSources(sourceFolder)
+  const sources = chooseSources(files, services, warn)
   const unmatched = files.flatMap((file) =>
     expandFileName(file)
       .filter((name) => !services.includes(name))
       .map((name) => ({ name, label: name === file ? name : `${name} (named in ${file})` })),
   )
   for (const { name, label } of unmatched) {
-    const meant = name.endsWith('.ts') ? nearest(name, services) : undefined
-    if (meant === undefined || sources.has(meant)) continue
+    const suggestion = name.endsWith('.ts') ? nearest(name, services) : undefined
+    if (suggestion === undefined || sources.has(suggestion)) continue
     throw new UsageError(
       `${lab.id} has no service file ${label}: ${suggestAlternatives(name, services)}`,
     )
   }
   if (sources.size === 0) {
     throw new UsageError(
-      `${place} holds no service file of ${lab.id}: there are ${formatList(services)}.`,
+      `${sourceFolder} holds no service file of ${lab.id}: there are ${formatList(services)}.`,
     )
   }
   const code: Record<string, string> = {}
-  for (const [name, file] of sources) code[name] = readText(path.join(place, file))
+  for (const [name, file] of sources) code[name] = readText(path.join(sourceFolder, file))
   const isReported = (file: string) => !isSupportFile(file, Object.values(code))
   for (const { name, label } of unmatched) {
     if (!isReported(name)) continue
-    tell(`${label} is left out: it is no service of ${lab.id} (${formatList(services)}).`)
+    warn(`${label} is left out: it is no service of ${lab.id} (${formatList(services)}).`)
   }
   for (const file of hasInner ? listSources(folder).filter(isReported) : []) {
-    tell(`${file} is left out: only the files in ${inner} are used.`)
+    warn(`${file} is left out: only the files in ${inner} are used.`)
   }
   return code
 }
@@ -72,7 +72,7 @@ function listSources(folder: string): string[] {
 function chooseSources(
   files: readonly string[],
   services: readonly string[],
-  tell: Tell,
+  warn: Warn,
 ): Map<string, string> {
   const sources = new Map<string, string>()
   for (const service of services) {
@@ -81,7 +81,7 @@ function chooseSources(
     )
     if (files.includes(service)) {
       sources.set(service, service)
-      for (const file of shared) tell(`${service} overrides ${file} for that service.`)
+      for (const file of shared) warn(`${service} overrides ${file} for that service.`)
     } else if (shared.length > 1) {
       throw new UsageError(
         `${formatList(shared)} each supply ${service}. Keep that service in only one file name.`,

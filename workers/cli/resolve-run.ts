@@ -1,4 +1,7 @@
-/** From words to a run: finds the lab, asks it what it has, and refuses what it does not. */
+/**
+ * Resolves command-line arguments to a run by loading the lab and validating the arguments against
+ * it.
+ */
 import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { parseNote } from '../../app/lab/parse-note.ts'
@@ -12,17 +15,17 @@ import { UsageError } from './args/usage-error.ts'
 import type { Terminal } from './output/terminal.ts'
 import { readCode } from './read-code-folder.ts'
 
-/** What a command works with. */
+/** The dependencies that every command receives. */
 export interface CommandContext {
   readonly terminal: Terminal
   readonly supervisor: Supervisor
-  /** The labs' folder. */
+  /** The folder that contains the labs. */
   readonly folder: string
-  /** Work that an interrupt stops. */
+  /** Registers the job that Ctrl-C stops. */
   working(work: JobHandle<unknown>): void
 }
 
-/** A lab whose own files do not stand. */
+/** Thrown if a lab's definition files cannot be loaded. */
 export class BrokenLab extends Error {
   override readonly name = 'BrokenLab'
   readonly problem: Problem
@@ -33,7 +36,7 @@ export class BrokenLab extends Error {
   }
 }
 
-/** A run that may be started, and what there is to tell about it. */
+/** A validated run with its lab's title and description. */
 export interface Prepared {
   readonly spec: RunSpec
   readonly title: string
@@ -42,63 +45,70 @@ export interface Prepared {
 
 type Knob = LabDescription['knobs'][number]
 
-/** Throws a {@link UsageError} for what the lab lacks, a {@link BrokenLab} if it does not stand. */
+/**
+ * Throws a {@link UsageError} if an argument does not match the lab, or an {@link InvalidLabError}
+ * if the lab cannot be loaded.
+ */
 export async function prepare(
   { terminal, supervisor, folder }: CommandContext,
-  words: RunWords,
+  args: RunWords,
 ): Promise<Prepared> {
-  const lab = findLab(folder, words.lab)
+  const lab = findLab(folder, args.lab)
   const end = terminal.progress(() => `starting ${lab.id} …`, 'never')
   const described = await supervisor.describe(lab)
   end()
   if (described.lab === null) throw new BrokenLab(described.error!)
   const description = described.lab
-  const variant = words.variant || 'pattern'
+  const variant = args.variant || 'pattern'
   refuse('variant', variant, description.variants)
-  const scenario = words.scenario ?? defaultScenario(description, variant)
-  const scenarios = description.scenarios.map((it) => it.id)
+  const scenario = args.scenario ?? defaultScenario(description, variant)
+  const scenarios = description.scenarios.map((candidate) => candidate.id)
   refuse('scenario', scenario, scenarios)
-  const own = description.scenarios.find((it) => it.id === scenario)
-  const tell = (line: string) => terminal.tell(line)
+  const own = description.scenarios.find((candidate) => candidate.id === scenario)
+  const warn = (line: string) => terminal.tell(line)
   const spec: RunSpec = {
     lab,
     variant,
     scenario,
-    seed: words.seed ?? own?.seed ?? 1,
-    knobs: readKnobs(words.knobs, description.knobs),
-    ...(words.code === null ? {} : { code: readCode(words.code, lab, variant, tell) }),
-    ...(words.faults.length === 0 ? {} : { faults: words.faults }),
-    ...(words.host === 'threads' ? { host: words.host } : {}),
-    ...(words.withoutScenarioFaults ? { withoutScenarioFaults: true } : {}),
+    seed: args.seed ?? own?.seed ?? 1,
+    knobs: parseKnobs(args.knobs, description.knobs),
+    ...(args.code === null ? {} : { code: readCode(args.code, lab, variant, warn) }),
+    ...(args.faults.length === 0 ? {} : { faults: args.faults }),
+    ...(args.host === 'threads' ? { host: args.host } : {}),
+    ...(args.withoutScenarioFaults ? { withoutScenarioFaults: true } : {}),
   }
   const note = parseNote(lab.files['note.md'] ?? '')
   return { spec, title: note.ok ? note.value.title : lab.id, description }
 }
 
-/** The files of a lab. Throws a {@link UsageError} that names the valid ones. */
+/** Returns the files of a lab. Throws a {@link UsageError} that lists the valid IDs. */
 export function findLab(folder: string, id: string): LabFiles {
   const ids = labIds(folder)
-  // The template is a lab like the others, only not listed.
+  // The template is not listed, but it can be run like any other lab.
   if (/^[\w-]+$/.test(id) && existsSync(path.join(folder, id, 'lab.ts'))) {
     return readLabFiles(folder, id)
   }
   throw new UsageError(`No lab is called "${id}": ${suggestAlternatives(id, ids)}`)
 }
 
-/** Somebody who asks for a variant wants to see what it does: its own scenario, if it has one. */
+/**
+ * Returns the first scenario that is designed for the variant, or otherwise the lab's first
+ * scenario.
+ */
 export function defaultScenario(description: LabDescription, variant: string): string {
   const { scenarios } = description
-  const own = variant === 'pattern' ? undefined : scenarios.find((it) => it.variant === variant)
+  const own =
+    variant === 'pattern' ? undefined : scenarios.find((candidate) => candidate.variant === variant)
   return (own ?? scenarios[0])!.id
 }
 
-/** Throws a {@link UsageError} for a word that is not among the valid ones. */
-export function refuse(what: string, word: string, valid: readonly string[]): void {
-  if (valid.includes(word)) return
-  throw new UsageError(`No ${what} is called "${word}": ${suggestAlternatives(word, valid)}`)
+/** Throws a {@link UsageError} if `name` is not among the valid names. */
+export function refuse(what: string, name: string, valid: readonly string[]): void {
+  if (valid.includes(name)) return
+  throw new UsageError(`No ${what} is called "${name}": ${suggestAlternatives(name, valid)}`)
 }
 
-function readKnobs(
+function parseKnobs(
   written: ReadonlyMap<string, string>,
   knobs: readonly Knob[],
 ): Record<string, number | string> {
@@ -106,27 +116,29 @@ function readKnobs(
   const values: Record<string, number | string> = {}
   for (const [id, text] of written) {
     refuse('knob', id, ids)
-    values[id] = knobValue(knobs.find((knob) => knob.id === id)!, text)
+    values[id] = parseKnobValue(knobs.find((knob) => knob.id === id)!, text)
   }
   return values
 }
 
-function knobValue(knob: Knob, text: string): number | string {
+function parseKnobValue(knob: Knob, text: string): number | string {
   if (knob.options !== null) {
     if (knob.options.includes(text)) return text
-    const meant = nearest(text, knob.options)
-    const suggestion = meant === undefined ? '' : ` Did you mean ${meant}?`
-    throw new UsageError(`${knob.id} is ${alternatives(knob.options)}, not "${text}".${suggestion}`)
+    const closest = nearest(text, knob.options)
+    const suggestion = closest === undefined ? '' : ` Did you mean ${closest}?`
+    throw new UsageError(
+      `${knob.id} is ${formatChoices(knob.options)}, not "${text}".${suggestion}`,
+    )
   }
   const value = Number(text)
-  const low = knob.min ?? Number.NEGATIVE_INFINITY
-  const high = knob.max ?? Number.POSITIVE_INFINITY
-  if (text.trim() === '' || !Number.isFinite(value) || value < low || value > high) {
+  const min = knob.min ?? Number.NEGATIVE_INFINITY
+  const max = knob.max ?? Number.POSITIVE_INFINITY
+  if (text.trim() === '' || !Number.isFinite(value) || value < min || value > max) {
     const unit = knob.unit === '' ? '' : ` ${knob.unit}`
-    throw new UsageError(`${knob.id} is a number from ${low} to ${high}${unit}, not "${text}".`)
+    throw new UsageError(`${knob.id} is a number from ${min} to ${max}${unit}, not "${text}".`)
   }
   return value
 }
 
-const alternatives = (words: readonly string[]) =>
-  formatList(words).replace(/ and (?=[^ ]*$)/, ' or ')
+const formatChoices = (options: readonly string[]) =>
+  formatList(options).replace(/ and (?=[^ ]*$)/, ' or ')

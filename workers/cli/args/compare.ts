@@ -1,11 +1,9 @@
-/** The words after `compare` where the runs are two that were kept. */
-
-/** The two replay files; or what is wrong with the words, as a sentence. */
+/** Returns the two replay files of `compare A.orrery B.orrery`, or an error message. */
 export function twoFiles(
-  plain: readonly string[],
+  positionals: readonly string[],
   flags: readonly string[],
 ): readonly [a: string, b: string] | string {
-  const [a, b, extra] = plain
+  const [a, b, extra] = positionals
   if (a === undefined || b === undefined || extra !== undefined) {
     return 'compare takes two replay files: compare A.orrery B.orrery.'
   }

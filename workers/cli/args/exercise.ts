@@ -1,35 +1,34 @@
-/** Which exercise is meant, and what is to be done with it. */
 import { UsageError } from './usage-error.ts'
 
-/** The words of the command `exercise`. */
+/** The arguments of the `exercise` command. */
 export interface ExerciseWords {
   readonly lab: string
-  /** Null: all of the lab's. */
+  /** Null selects all exercises of the lab. */
   readonly exercise: string | null
-  /** Folder with an answer to be judged. */
+  /** The folder that contains the submission to grade. */
   readonly code: string | null
   readonly show: 'task' | 'hint' | 'solution'
   readonly json: boolean
 }
 
-/** Reads them. Throws a {@link UsageError} for words that do not go together. */
+/** Throws a {@link UsageError} for missing or conflicting arguments. */
 export function exerciseWords(
-  plain: readonly string[],
-  given: ReadonlyMap<string, readonly string[]>,
+  positionals: readonly string[],
+  flagValues: ReadonlyMap<string, readonly string[]>,
 ): ExerciseWords {
-  const [lab, exercise = null, extra] = plain
+  const [lab, exercise = null, extra] = positionals
   if (lab === undefined) throw new UsageError('Say which lab: exercise <lab>; list shows them.')
   if (extra !== undefined) {
     throw new UsageError(`exercise takes a lab and an exercise, found "${extra}" as well.`)
   }
-  const code = given.get('code')?.[0] ?? null
-  const asked = ['code', 'hint', 'solution'].filter((flag) => given.has(flag))
-  if (asked.length > 1) {
-    throw new UsageError(`Choose one of ${asked.map((flag) => `--${flag}`).join(' and ')}.`)
+  const code = flagValues.get('code')?.[0] ?? null
+  const actions = ['code', 'hint', 'solution'].filter((flag) => flagValues.has(flag))
+  if (actions.length > 1) {
+    throw new UsageError(`Choose one of ${actions.map((flag) => `--${flag}`).join(' and ')}.`)
   }
-  if (exercise === null && asked.length > 0 && code === null) {
-    throw new UsageError(`Say which exercise: exercise ${lab} <id> --${asked[0]}.`)
+  if (exercise === null && actions.length > 0 && code === null) {
+    throw new UsageError(`Say which exercise: exercise ${lab} <id> --${actions[0]}.`)
   }
-  const show = given.has('hint') ? 'hint' : given.has('solution') ? 'solution' : 'task'
-  return { lab, exercise, code, show, json: given.has('json') }
+  const show = flagValues.has('hint') ? 'hint' : flagValues.has('solution') ? 'solution' : 'task'
+  return { lab, exercise, code, show, json: flagValues.has('json') }
 }

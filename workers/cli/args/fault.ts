@@ -1,11 +1,12 @@
-/** A fault on the command line: JSON, as a sweep prints it. */
 import { formatList, suggestAlternatives } from '../../../app/lab/suggestions.ts'
 import { fault as faultSchema } from '../../../app/protocol/schemas.ts'
 import { faultKinds } from '../../../app/sdk/fault-kinds.ts'
 import type { Fault } from '../../../app/sdk/orrery.d.ts'
 import { UsageError } from './usage-error.ts'
 
-/** Reads one. Throws a {@link UsageError} that says what it lacks. */
+/**
+ * Parses the JSON value of `--fault`. Throws a {@link UsageError} that names the invalid fields.
+ */
 export function readFault(text: string): Fault {
   let data: unknown
   try {
@@ -13,14 +14,14 @@ export function readFault(text: string): Fault {
   } catch {
     throw new UsageError(`--fault takes a fault as JSON, as sweep prints it, found "${text}".`)
   }
-  const read = faultSchema.safeParse(data)
-  if (read.success) return read.data
+  const parsed = faultSchema.safeParse(data)
+  if (parsed.success) return parsed.data
   const { kind } = (data ?? {}) as { kind?: unknown }
   if (typeof kind !== 'string' || !(faultKinds as readonly string[]).includes(kind)) {
     throw new UsageError(
       `A fault has a kind: ${suggestAlternatives(String(kind ?? ''), faultKinds)}`,
     )
   }
-  const where = read.error.issues.map((issue) => issue.path.join('.') || issue.message)
+  const where = parsed.error.issues.map((issue) => issue.path.join('.') || issue.message)
   throw new UsageError(`This ${kind} is not complete or not right; look at ${formatList(where)}.`)
 }

@@ -1,8 +1,6 @@
-/** What a flag of the command line is. */
-
-/** A flag of a command. */
+/** The definition of a command-line flag. */
 export interface Flag {
-  /** What stands for its value in the usage; none for a switch. */
+  /** The placeholder for the flag's value in messages. Absent if the flag takes no value. */
   readonly value?: string
   readonly short?: string
   readonly repeats?: boolean

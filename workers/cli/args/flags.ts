@@ -1,4 +1,3 @@
-/** Which flags each command takes. */
 import { traceFormats } from '../../../app/formats/trace-files.ts'
 import type { Flag } from './flag-type.ts'
 import type { Request } from './request.ts'
@@ -14,7 +13,7 @@ const runFlags: Record<string, Flag> = {
   code: { value: 'DIR' },
   host: { value: 'simulation|threads' },
 }
-/** Every command's flags, by their long names. */
+/** The flags of each command, by long name. */
 export const flags: Record<Exclude<Request['command'], 'help'>, Record<string, Flag>> = {
   list: { json: {} },
   run: {

@@ -2,18 +2,18 @@ import { describe, expect, test } from 'vitest'
 import { parseArguments } from './parse.ts'
 import { UsageError } from './usage-error.ts'
 
-const read = (line: string) => parseArguments(line.split(' ').filter((word) => word !== ''))
-function refusal(words: string | readonly string[]): string {
+const parseLine = (line: string) => parseArguments(line.split(' ').filter((arg) => arg !== ''))
+function getUsageError(args: string | readonly string[]): string {
   try {
-    parseArguments(typeof words === 'string' ? words.split(' ').filter(Boolean) : words)
+    parseArguments(typeof args === 'string' ? args.split(' ').filter(Boolean) : args)
   } catch (error) {
     if (error instanceof UsageError) return error.message
     throw error
   }
-  throw new Error(`${words} was accepted`)
+  throw new Error(`${args} was accepted`)
 }
 
-test('arguments: a run with all its words', () => {
+test('parses a run with all its options', () => {
   const fault = { kind: 'drop', from: 'a', to: 'b', nth: 3 }
   expect(
     parseArguments([
@@ -40,7 +40,7 @@ test('arguments: a run with all its words', () => {
   })
 })
 
-test('arguments: what is not said has its usual value', () => {
+test('uses defaults for omitted options', () => {
   const run = {
     lab: 'outbox',
     variant: '',
@@ -52,19 +52,19 @@ test('arguments: what is not said has its usual value', () => {
     code: null,
     host: 'simulation',
   }
-  expect(read('run outbox')).toEqual({ command: 'run', output: 'text', run })
-  expect(read('sweep outbox')).toEqual({
+  expect(parseLine('run outbox')).toEqual({ command: 'run', output: 'text', run })
+  expect(parseLine('sweep outbox')).toEqual({
     command: 'sweep',
     sweep: { mode: 'seeds', seeds: 200 },
     json: false,
     run,
   })
-  expect(read('sweep outbox --crash-points')).toMatchObject({
+  expect(parseLine('sweep outbox --crash-points')).toMatchObject({
     sweep: { mode: 'crash-points', seeds: 1 },
   })
   const orders =
     'sweep outbox --mode orders --bound 2 --services a,b --max 50 --seeds 3 -o f.orrery'
-  expect(read(orders)).toMatchObject({
+  expect(parseLine(orders)).toMatchObject({
     sweep: {
       mode: 'orders',
       bound: 2,
@@ -74,38 +74,40 @@ test('arguments: what is not said has its usual value', () => {
       file: 'f.orrery',
     },
   })
-  expect(read('sweep outbox --mode comparisons')).toMatchObject({
+  expect(parseLine('sweep outbox --mode comparisons')).toMatchObject({
     sweep: { mode: 'comparisons', seeds: 1 },
   })
-  expect(() => read('sweep outbox --mode comparisons --set a=1')).toThrow(
+  expect(() => parseLine('sweep outbox --mode comparisons --set a=1')).toThrow(
     '--set means nothing in --mode comparisons: the lab says which runs.',
   )
-  expect(read('run outbox --comparisons')).toMatchObject({ comparisons: true })
-  expect(read('sweep outbox --mode messages --delay 20')).toMatchObject({
+  expect(parseLine('run outbox --comparisons')).toMatchObject({ comparisons: true })
+  expect(parseLine('sweep outbox --mode messages --delay 20')).toMatchObject({
     sweep: { mode: 'messages', delayMs: 20, seeds: 1 },
   })
-  expect(read('trace outbox --format chrome -o f.json')).toEqual({
+  expect(parseLine('trace outbox --format chrome -o f.json')).toEqual({
     command: 'trace',
     format: 'chrome',
     file: 'f.json',
     run,
   })
-  expect(read('compare outbox --variant naive')).toEqual({
+  expect(parseLine('compare outbox --variant naive')).toEqual({
     command: 'compare',
     run: { ...run, variant: 'naive' },
     with: { variant: null, code: null, knobs: new Map() },
     json: false,
   })
-  expect(read('compare a.orrery b.orrery --json')).toEqual({
+  expect(parseLine('compare a.orrery b.orrery --json')).toEqual({
     command: 'compare',
     files: ['a.orrery', 'b.orrery'],
     json: true,
   })
-  expect(read('compare outbox --with-variant b --with-code d --with-set rate=2')).toMatchObject({
+  expect(
+    parseLine('compare outbox --with-variant b --with-code d --with-set rate=2'),
+  ).toMatchObject({
     with: { variant: 'b', code: 'd', knobs: new Map([['rate', '2']]) },
   })
-  expect(read('list')).toEqual({ command: 'list', json: false })
-  expect(read('note outbox --write --seeds 20')).toEqual({
+  expect(parseLine('list')).toEqual({ command: 'list', json: false })
+  expect(parseLine('note outbox --write --seeds 20')).toEqual({
     command: 'note',
     lab: 'outbox',
     json: false,
@@ -113,24 +115,24 @@ test('arguments: what is not said has its usual value', () => {
     seeds: 20,
   })
   const all = { lab: 'outbox', exercise: null, code: 'd', show: 'task', json: false }
-  expect(read('exercise outbox --code d')).toEqual({ command: 'exercise', ...all })
-  expect(read('exercise outbox tidy --solution')).toMatchObject({
+  expect(parseLine('exercise outbox --code d')).toEqual({ command: 'exercise', ...all })
+  expect(parseLine('exercise outbox tidy --solution')).toMatchObject({
     exercise: 'tidy',
     show: 'solution',
   })
-  expect(read('run outbox --watch')).toMatchObject({ output: 'watch' })
-  expect(read('run outbox --set low=-5')).toMatchObject({
+  expect(parseLine('run outbox --watch')).toMatchObject({ output: 'watch' })
+  expect(parseLine('run outbox --set low=-5')).toMatchObject({
     run: { knobs: new Map([['low', '-5']]) },
   })
 })
 
-test('arguments: help, wherever it is asked for', () => {
+test('recognizes a request for help in any position', () => {
   for (const line of ['help', '--help', '-h', 'run --help', 'sweep x -h']) {
-    expect(read(line)).toEqual({ command: 'help' })
+    expect(parseLine(line)).toEqual({ command: 'help' })
   }
 })
 
-describe('arguments: what is refused, and the sentence', () => {
+describe('usage errors', () => {
   const commands = 'there are list, run, sweep, trace, compare, replay, sql, exercise and note.'
   const flags =
     '--variant, --scenario, --seed, --set, --fault, --no-scenario-faults, --code, --host, --exercise, --comparisons, --json, --watch, --csv and --save'
@@ -210,7 +212,7 @@ describe('arguments: what is refused, and the sentence', () => {
       'run a --fault {"kind":"restart","target":"a"}',
       'This restart is not complete or not right; look at atMs.',
     ],
-  ])('%s', (line, sentence) => {
-    expect(refusal(line)).toBe(sentence)
+  ])('%s', (line, message) => {
+    expect(getUsageError(line)).toBe(message)
   })
 })

@@ -1,27 +1,26 @@
-/** What the command line is asked, once its words are read. */
 import type { TraceFormat } from '../../../app/formats/trace-files.ts'
 import type { Fault } from '../../../app/sdk/orrery.d.ts'
 import type { ExerciseWords } from './exercise.ts'
 import type { SweepWords } from './sweep.ts'
 
-/** Which run is meant; absent words are the lab's to fill. */
+/** The arguments that select a run. The lab supplies defaults for omitted values. */
 export interface RunWords {
   readonly lab: string
   readonly variant: string
   readonly scenario: string | null
   readonly seed: number | null
-  /** As written; their types and ranges are the lab's. */
+  /** Unparsed values, because the lab defines their types and ranges. */
   readonly knobs: ReadonlyMap<string, string>
   readonly faults: readonly Fault[]
-  /** Leave out those of the scenario. */
+  /** Omits the scenario's own faults. */
   readonly withoutScenarioFaults: boolean
-  /** Folder with edited service files. */
+  /** The folder that contains edited service files. */
   readonly code: string | null
-  /** Who executes it: virtual time, or the cores of this machine. */
+  /** Whether the run uses virtual time or real threads on this machine. */
   readonly host: 'simulation' | 'threads'
 }
 
-/** A command, read. */
+/** A parsed command. */
 export type Request =
   | { readonly command: 'help' }
   | { readonly command: 'list'; readonly json: boolean }
@@ -29,28 +28,28 @@ export type Request =
       readonly command: 'note'
       readonly lab: string
       readonly json: boolean
-      /** Put each run's number into the note. */
+      /** Writes each run's current number into the lesson. */
       readonly write: boolean
-      /** On how many other seeds its instants are looked for. */
+      /** The number of other seeds on which event links are checked. */
       readonly seeds: number
     }
   | {
       readonly command: 'run'
       readonly run: RunWords
       readonly output: 'text' | 'json' | 'watch'
-      /** Folder for metrics and tables as CSV, if they are wanted. */
+      /** The folder to which metrics and tables are written as CSV. */
       readonly csv?: string
-      /** Where the run is kept as a replay file, if it is. */
+      /** The file to which the run is saved as a replay. */
       readonly save?: string
-      /** An exercise whose check is asked as well. */
+      /** An exercise whose check is also evaluated. */
       readonly exercise?: string
-      /** Judge the lab's comparisons as well, each with its own runs. */
+      /** Also evaluates the lab's comparisons, each with its own runs. */
       readonly comparisons?: true
     }
   | ({ readonly command: 'exercise' } & ExerciseWords)
   | {
       readonly command: 'replay'
-      /** A replay file. */
+      /** The path of a replay file. */
       readonly file: string
       readonly json: boolean
     }
@@ -68,18 +67,18 @@ export type Request =
     }
   | {
       readonly command: 'compare'
-      /** Two replay files, whose runs are made again. */
+      /** Two replay files, whose runs are repeated. */
       readonly files: readonly [a: string, b: string]
       readonly json: boolean
     }
   | {
       readonly command: 'compare'
       readonly run: RunWords
-      /** What of the other run is another; all else is common. Null: as {@link run} has it. */
+      /** The settings in which the second run differs. A null value is taken from {@link run}. */
       readonly with: {
         readonly variant: string | null
         readonly code: string | null
-        /** Laid over those of {@link run}. */
+        /** These override the knobs of {@link run}. */
         readonly knobs: ReadonlyMap<string, string>
       }
       readonly json: boolean
@@ -88,9 +87,9 @@ export type Request =
       readonly command: 'sql'
       readonly run: RunWords
       readonly sql: string
-      /** Null: the run's own tables. */
+      /** Null selects the tables that describe the run. */
       readonly service: string | null
-      /** A row of the trace (`1204`) or a virtual time (`300ms`); null: the end. */
+      /** A trace row (`1204`), a virtual time (`300ms`), or null for the end of the run. */
       readonly at: string | null
       readonly output: 'text' | 'json' | 'csv'
     }

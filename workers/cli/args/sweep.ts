@@ -1,24 +1,23 @@
-/** What a sweep varies, as written after `sweep <lab>`. */
 import { suggestAlternatives } from '../../../app/lab/suggestions.ts'
 import type { CrashSet, SweepMode } from '../../../app/protocol/sweep.ts'
 import type { Flag } from './flag-type.ts'
 import { type Given, UsageError, whole } from './usage-error.ts'
 
-/** What to vary, how far, and where to keep what was found. */
+/** The arguments that are specific to the `sweep` command. */
 export interface SweepWords {
   readonly mode: SweepMode
   readonly seeds: number
-  /** Absent words are the sweep's to fill. */
+  /** The sweep supplies defaults for omitted values. */
   readonly bound?: number
   readonly services?: readonly string[]
   readonly crashes?: CrashSet
   readonly max?: number
   readonly delayMs?: number
-  /** File for the smallest failing schedule. */
+  /** The file to which the smallest failing schedule is saved. */
   readonly file?: string
 }
 
-/** The modes, in the order they are told of. */
+/** The modes in display order. */
 export const sweepModes: readonly SweepMode[] = [
   'seeds',
   'crash-points',
@@ -30,7 +29,7 @@ export const sweepModes: readonly SweepMode[] = [
 
 const crashSets: readonly CrashSet[] = ['all', 'calls']
 
-/** Flags of `sweep` besides those that say which run. */
+/** The flags of `sweep`, other than those that select the run. */
 export const sweepFlags: Record<string, Flag> = {
   mode: { value: sweepModes.join('|') },
   'crash-points': {},
@@ -43,44 +42,48 @@ export const sweepFlags: Record<string, Flag> = {
   output: { value: 'FILE', short: 'o' },
 }
 
-const usedBy: Readonly<Record<string, readonly SweepMode[]>> = {
+const modesByFlag: Readonly<Record<string, readonly SweepMode[]>> = {
   bound: ['messages', 'orders', 'mix'],
   services: ['crash-points', 'messages', 'orders', 'mix'],
   crashes: ['crash-points', 'mix'],
   delay: ['messages', 'orders', 'mix'],
 }
 
-/** Its runs are those of the lab's `checks.ts`, but for the seed and the reader's code. */
+/**
+ * In `comparisons` mode, `checks.ts` defines the runs, and the user chooses only the seed and the
+ * code.
+ */
 const fixedInComparisons = ['scenario', 'set', 'fault', 'no-scenario-faults', 'max', 'output']
 
-/** Reads them. Throws a {@link UsageError} for what does not go together. */
-export function sweepWords(given: Given): SweepWords {
-  const mode = modeOf(given)
-  for (const [flag, modes] of Object.entries(usedBy)) {
-    if (given.has(flag) && !modes.includes(mode)) {
+/** Throws a {@link UsageError} for invalid or conflicting arguments. */
+export function sweepWords(flagValues: Given): SweepWords {
+  const mode = parseMode(flagValues)
+  for (const [flag, modes] of Object.entries(modesByFlag)) {
+    if (flagValues.has(flag) && !modes.includes(mode)) {
       throw new UsageError(
         `--${flag} means nothing in --mode ${mode}, only in ${modes.join(', ')}.`,
       )
     }
   }
-  const fixed = mode === 'comparisons' ? fixedInComparisons.find((flag) => given.has(flag)) : null
+  const fixed =
+    mode === 'comparisons' ? fixedInComparisons.find((flag) => flagValues.has(flag)) : null
   if (fixed) {
     throw new UsageError(`--${fixed} means nothing in --mode comparisons: the lab says which runs.`)
   }
-  const number = (flag: string, high: number): number | undefined => {
-    const [text] = given.get(flag) ?? []
-    return text === undefined ? undefined : whole(`--${flag}`, text, 1, high)
+  const number = (flag: string, upperLimit: number): number | undefined => {
+    const [text] = flagValues.get(flag) ?? []
+    return text === undefined ? undefined : whole(`--${flag}`, text, 1, upperLimit)
   }
   const bound = number('bound', 8)
   const max = number('max', 10_000_000)
   const delayMs = number('delay', 3_600_000)
-  const file = given.get('output')?.[0]
-  const services = given
+  const file = flagValues.get('output')?.[0]
+  const services = flagValues
     .get('services')?.[0]
     ?.split(',')
     .filter((name) => name !== '')
   if (services?.length === 0) throw new UsageError('--services takes names: --services a,b.')
-  const crashes = crashSetOf(given)
+  const crashes = parseCrashSet(flagValues)
   return {
     mode,
     seeds: number('seeds', 1_000_000) ?? (mode === 'seeds' ? (max ?? 200) : 1),
@@ -93,18 +96,18 @@ export function sweepWords(given: Given): SweepWords {
   }
 }
 
-function crashSetOf(given: Given): CrashSet | undefined {
-  const [written] = given.get('crashes') ?? []
-  const crashes = crashSets.find((one) => one === written)
+function parseCrashSet(flagValues: Given): CrashSet | undefined {
+  const [written] = flagValues.get('crashes') ?? []
+  const crashes = crashSets.find((candidate) => candidate === written)
   if (written === undefined || crashes !== undefined) return crashes
   throw new UsageError(`--crashes must be "all" or "calls", but it is "${written}".`)
 }
 
-function modeOf(given: Given): SweepMode {
-  const [written] = given.get('mode') ?? []
-  const isShort = given.has('crash-points')
+function parseMode(flagValues: Given): SweepMode {
+  const [written] = flagValues.get('mode') ?? []
+  const isShort = flagValues.has('crash-points')
   if (written === undefined) return isShort ? 'crash-points' : 'seeds'
-  const mode = sweepModes.find((one) => one === written)
+  const mode = sweepModes.find((candidate) => candidate === written)
   if (mode === undefined) {
     throw new UsageError(
       `No mode is called "${written}": ${suggestAlternatives(written, sweepModes)}`,

@@ -1,16 +1,14 @@
-/** Where a trace goes, and in which format. */
-
 import { type TraceFormat, traceFormats } from '../../../app/formats/trace-files.ts'
 import { suggestAlternatives } from '../../../app/lab/suggestions.ts'
 import { UsageError } from './usage-error.ts'
 
-/** Reads `--format` and `-o`. Throws a {@link UsageError} that names the formats. */
-export function target(given: ReadonlyMap<string, readonly string[]>): {
+/** Parses `--format` and `-o`. Throws a {@link UsageError} that lists the valid formats. */
+export function target(flagValues: ReadonlyMap<string, readonly string[]>): {
   format: TraceFormat
   file: string
 } {
-  const format = given.get('format')?.[0]
-  const file = given.get('output')?.[0]
+  const format = flagValues.get('format')?.[0]
+  const file = flagValues.get('output')?.[0]
   if (format === undefined)
     throw new UsageError(`Say --format: ${suggestAlternatives('', traceFormats)}`)
   if (!(traceFormats as readonly string[]).includes(format)) {

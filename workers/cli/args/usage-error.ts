@@ -1,18 +1,16 @@
-/** Words that are wrong, and the sentences about them. */
-
-/** What was wrong with the way a command was written. */
+/** An error in the command-line arguments. The command exits with code 2. */
 export class UsageError extends Error {
   override readonly name = 'UsageError'
 }
 
-/** Flag → its values as written. */
+/** The unparsed values of each flag. */
 export type Given = ReadonlyMap<string, readonly string[]>
 
-/** A whole number as written. Throws a {@link UsageError} that names the range. */
-export function whole(name: string, text: string, low: number, high: number): number {
+/** Parses an integer. Throws a {@link UsageError} that states the valid range. */
+export function whole(name: string, text: string, min: number, max: number): number {
   const value = Number(text)
-  if (!/^\d+$/.test(text) || value < low || value > high) {
-    throw new UsageError(`${name} is a whole number from ${low} to ${high}, not "${text}".`)
+  if (!/^\d+$/.test(text) || value < min || value > max) {
+    throw new UsageError(`${name} is a whole number from ${min} to ${max}, not "${text}".`)
   }
   return value
 }

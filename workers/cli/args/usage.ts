@@ -1,6 +1,5 @@
 import { openApp, orrery } from '../program-name.ts'
 
-/** How the command line is used, for people. */
 export const usage = `Usage: ${orrery} <command>
        ${openApp} [--web] [--port N] [--data DIR] [--no-open]   opens the app
 

@@ -1,4 +1,4 @@
-/** `compare`: two runs of one schedule, where they part and what each cost. */
+/** The `compare` command shows where two runs of one schedule diverge and what each one costs. */
 
 import path from 'node:path'
 import { aligned } from '../../../app/compare/alignment.ts'
@@ -24,16 +24,18 @@ import { readReplayFile, tellAboutCode, told } from './replay.ts'
 
 type CompareRequest = Extract<Request, { command: 'compare' }>
 
-/** Runs both, prints, and answers the exit code: 1 if one of them did not complete. */
-export async function compare(bench: CommandContext, request: CompareRequest): Promise<number> {
-  const { terminal } = bench
+/** Returns the exit code, which is 1 if either run did not complete. */
+export async function compare(context: CommandContext, request: CompareRequest): Promise<number> {
+  const { terminal } = context
   const {
     title,
     a: sideA,
     b: sideB,
-  } = await ('files' in request ? keptSides(bench, request.files) : preparedSides(bench, request))
-  const a = await finish(bench, sideA, request.json)
-  const b = await finish(bench, sideB, request.json)
+  } = await ('files' in request
+    ? loadReplaySides(context, request.files)
+    : resolveSides(context, request))
+  const a = await runSide(context, sideA, request.json)
+  const b = await runSide(context, sideB, request.json)
   const compared: Compared = {
     title,
     a,
@@ -42,7 +44,7 @@ export async function compare(bench: CommandContext, request: CompareRequest): P
     alignment: aligned(a.trace, b.trace),
     costs: costTable(costsOf(a.trace, a.done.result), costsOf(b.trace, b.done.result)),
   }
-  if (request.json) await terminal.print(toJson(asJson(compared)))
+  if (request.json) await terminal.print(toJson(toJsonResult(compared)))
   else await terminal.print(...comparison(terminal, compared))
   let code = 0
   for (const { name, done } of [a, b]) {
@@ -54,7 +56,7 @@ export async function compare(bench: CommandContext, request: CompareRequest): P
   return code
 }
 
-/** One of the two runs, to be made. */
+/** One of the two runs, before it is executed. */
 type Side = Pick<ComparedRun, 'spec' | 'name' | 'code' | 'again'>
 interface Sides {
   readonly title: string
@@ -62,17 +64,17 @@ interface Sides {
   readonly b: Side
 }
 
-/** Both runs: what is not said to differ is common, the schedule always. */
-async function preparedSides(
-  bench: CommandContext,
+/** Resolves both runs. They share the schedule and every setting that no `--with-` flag changes. */
+async function resolveSides(
+  context: CommandContext,
   { run, with: other }: Extract<CompareRequest, { run: RunWords }>,
 ): Promise<Sides> {
   const variantA = run.variant || 'pattern'
-  // Other code lies over the same variant; without any the pattern is what one compares with.
+  // Different code or knobs apply to the same variant. Otherwise, the second run uses `pattern`.
   const isOther = other.code !== null || other.knobs.size > 0
   const variantB = other.variant ?? (isOther ? variantA : 'pattern')
-  const first = await prepare(bench, run)
-  // Knobs alone: the same code, also the reader's own.
+  const first = await prepare(context, run)
+  // If only knobs differ, both runs use the same code, including the user's edits.
   const codeB = other.code ?? (other.variant === null && other.knobs.size > 0 ? run.code : null)
   if (variantA === variantB && run.code === codeB && other.knobs.size === 0) {
     const others = first.description.variants.filter((variant) => variant !== variantA)
@@ -84,46 +86,46 @@ async function preparedSides(
   const lead = variantA === 'pattern' ? variantB : variantA
   const scenario = run.scenario ?? defaultScenario(first.description, lead)
   const knobs = new Map([...run.knobs, ...other.knobs])
-  const words: RunWords = { ...run, variant: variantB, code: codeB, scenario, knobs }
-  const { spec } = await prepare(bench, words)
+  const argsB: RunWords = { ...run, variant: variantB, code: codeB, scenario, knobs }
+  const { spec } = await prepare(context, argsB)
   return {
     title: first.title,
-    a: sideOf({ ...first.spec, scenario }, run.code, new Map()),
-    b: sideOf(spec, codeB, other.knobs),
+    a: createSide({ ...first.spec, scenario }, run.code, new Map()),
+    b: createSide(spec, codeB, other.knobs),
   }
 }
 
-function sideOf(spec: RunSpec, code: string | null, knobs: ReadonlyMap<string, string>): Side {
+function createSide(spec: RunSpec, code: string | null, knobs: ReadonlyMap<string, string>): Side {
   const settings = [...knobs].map(([id, value]) => `, ${id}=${value}`).join('')
   const name = (code === null ? spec.variant : `${spec.variant} with ${code}`) + settings
   return { spec, name, code, again: replayCommand(spec, { code }) }
 }
 
-/** Both runs as two replay files keep them. */
-function keptSides(bench: CommandContext, files: readonly [string, string]): Sides {
+/** Loads both runs from replay files. */
+function loadReplaySides(context: CommandContext, files: readonly [string, string]): Sides {
   const replays = files.map(readReplayFile) as [Replay, Replay]
-  const [one, other] = replays
-  if (one.lab !== other.lab) {
+  const [replayA, other] = replays
+  if (replayA.lab !== other.lab) {
     throw new UsageError(
-      `compare takes two runs of one lab; these are of ${one.lab} and of ${other.lab}.`,
+      `compare takes two runs of one lab; these are of ${replayA.lab} and of ${other.lab}.`,
     )
   }
-  const lab = findLab(bench.folder, one.lab)
+  const lab = findLab(context.folder, replayA.lab)
   const [a, b] = replays.map((replay, i): Side => {
     const file = files[i]!
     const spec = told(file, specOf(replay, lab))
-    tellAboutCode(bench.terminal, file, replay)
+    tellAboutCode(context.terminal, file, replay)
     const changed = labHasChanged(replay, lab) ? ', of a lab that has changed since' : ''
     const { variant, scenario, seed } = replay
     const name = `${path.basename(file)} (${variant}, ${scenario}, seed ${seed}${changed})`
     return { spec, name, code: null, again: `${orrery} replay ${quoted(file)}` }
   }) as [Side, Side]
-  return { title: one.lab, a, b }
+  return { title: replayA.lab, a, b }
 }
 
-/** Runs one side with its trace. */
-async function finish(
-  bench: CommandContext,
+/** Executes one side and collects its trace. */
+async function runSide(
+  context: CommandContext,
   side: Side,
   isForScript: boolean,
 ): Promise<ComparedRun> {
@@ -132,21 +134,21 @@ async function finish(
   const startedMs = performance.now()
   let latest: Progress | null = null
   const line = () => {
-    const passed = span(performance.now() - startedMs)
-    return `running ${name} … ${passed}${latest === null ? '' : `, ${groupDigits(latest.events)} events`}`
+    const elapsed = span(performance.now() - startedMs)
+    return `running ${name} … ${elapsed}${latest === null ? '' : `, ${groupDigits(latest.events)} events`}`
   }
-  const end = bench.terminal.progress(line, isForScript ? 'never' : 'once')
-  const work = bench.supervisor.run(spec, (report: Report) => {
+  const end = context.terminal.progress(line, isForScript ? 'never' : 'once')
+  const work = context.supervisor.run(spec, (report: Report) => {
     if (report.type === 'progress') latest = report
     if (report.type === 'trace') trace.append(report satisfies TracePart)
   })
-  bench.working(work)
+  context.working(work)
   const done = await work.done
   end()
   return { ...side, trace, done }
 }
 
-function asJson({ a, b, divergence, alignment, costs }: Compared) {
+function toJsonResult({ a, b, divergence, alignment, costs }: Compared) {
   const { lab, scenario, seed, knobs } = a.done.result
   const text = ({ trace }: ComparedRun) =>
     divergence === null || divergence.row > trace.count

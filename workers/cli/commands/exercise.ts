@@ -1,4 +1,4 @@
-/** `exercise`: a lab's tasks, and what is said of an answer to them. */
+/** The `exercise` command shows a lab's exercises and grades submissions. */
 
 import { type Change, changesOf } from '../../../app/exercise/solution-diff.ts'
 import { toJson } from '../../../app/formats/json.ts'
@@ -17,56 +17,61 @@ import { readCode } from '../read-code-folder.ts'
 import { BrokenLab, type CommandContext, findLab, refuse } from '../resolve-run.ts'
 
 type Exercise = LabDescription['exercises'][number]
-type Words = Extract<Request, { command: 'exercise' }>
+type ExerciseRequest = Extract<Request, { command: 'exercise' }>
 
-/** Shows or judges, and answers the exit code: 0 for a verdict, whatever it is. */
-export async function exercise(bench: CommandContext, words: Words): Promise<number> {
-  const { terminal, supervisor, folder } = bench
-  const lab = findLab(folder, words.lab)
+/** Returns the exit code, which is 0 whether the submission passes or fails. */
+export async function exercise(context: CommandContext, args: ExerciseRequest): Promise<number> {
+  const { terminal, supervisor, folder } = context
+  const lab = findLab(folder, args.lab)
   const { lab: description, solutions = [], error } = await supervisor.describe(lab)
   if (description === null) throw new BrokenLab(error!)
   const { exercises } = description
   const ids = exercises.map(({ id }) => id)
-  if (words.exercise !== null) refuse('exercise', words.exercise, ids)
-  const meant = exercises.filter(({ id }) => words.exercise === null || id === words.exercise)
-  if (words.code !== null) return judge(bench, lab, meant, words)
-  if (words.show === 'solution') {
-    const solution = solutions.find((one) => one.exercise === words.exercise)!
-    await terminal.print(...solutionLines(terminal, lab, meant[0]!, solution, words.json))
-  } else if (words.json) await terminal.print(toJson(words.exercise === null ? meant : meant[0]))
-  else if (words.show === 'hint') {
-    const { hint } = meant[0]!
+  if (args.exercise !== null) refuse('exercise', args.exercise, ids)
+  const selected = exercises.filter(({ id }) => args.exercise === null || id === args.exercise)
+  if (args.code !== null) return grade(context, lab, selected, args)
+  if (args.show === 'solution') {
+    const solution = solutions.find((item) => item.exercise === args.exercise)!
+    await terminal.print(...formatSolution(terminal, lab, selected[0]!, solution, args.json))
+  } else if (args.json)
+    await terminal.print(toJson(args.exercise === null ? selected : selected[0]))
+  else if (args.show === 'hint') {
+    const { hint } = selected[0]!
     await terminal.print(...wrapText(hint || 'There is no hint for this one.', terminal.width))
-  } else await terminal.print(...meant.flatMap((one) => taskLines(terminal, one)), ...next(words))
+  } else
+    await terminal.print(
+      ...selected.flatMap((item) => formatTask(terminal, item)),
+      ...formatNextStep(args),
+    )
   return 0
 }
 
-/** Judges one after the other: each takes a core. */
-async function judge(
-  bench: CommandContext,
+/** Grades the exercises sequentially, because each one uses a full CPU core. */
+async function grade(
+  context: CommandContext,
   lab: LabFiles,
   exercises: readonly Exercise[],
-  { code: from, exercise, json }: Words,
+  { code: from, exercise, json }: ExerciseRequest,
 ): Promise<number> {
-  const { terminal, supervisor } = bench
+  const { terminal, supervisor } = context
   const verdicts: ExerciseVerdict[] = []
-  const told = new Set<string>()
-  const tell = (line: string) => {
-    if (!told.has(line)) terminal.tell(line)
-    told.add(line)
+  const printed = new Set<string>()
+  const warnOnce = (line: string) => {
+    if (!printed.has(line)) terminal.tell(line)
+    printed.add(line)
   }
   for (const { id, title, variant } of exercises) {
-    const code = readCode(from!, lab, variant, tell)
+    const code = readCode(from!, lab, variant, warnOnce)
     let latest: SweepProgress | null = null
-    const end = terminal.progress(() => progressLine(id, latest), json ? 'never' : 'once')
+    const end = terminal.progress(() => formatProgress(id, latest), json ? 'never' : 'once')
     const work = supervisor.judge({ lab, exercise: id, code }, (report) => {
       if (report.type === 'sweep-progress') latest = report
     })
-    bench.working(work)
+    context.working(work)
     const { verdict } = await work.done
     end()
     verdicts.push(verdict)
-    if (!json) await terminal.print(...verdictLines(terminal, lab, title, verdict, from!))
+    if (!json) await terminal.print(...formatVerdict(terminal, lab, title, verdict, from!))
   }
   if (json) await terminal.print(toJson(exercise === null ? verdicts : verdicts[0]))
   const broken = verdicts.find(({ error }) => error !== null)?.error
@@ -75,12 +80,12 @@ async function judge(
   return 1
 }
 
-function progressLine(id: string, latest: SweepProgress | null): string {
+function formatProgress(id: string, latest: SweepProgress | null): string {
   if (latest === null) return `judging ${id} …`
   return `judging ${id} … ${groupDigits(latest.done)} of ${pluralize(latest.total, 'run')}`
 }
 
-function verdictLines(
+function formatVerdict(
   terminal: Terminal,
   lab: LabFiles,
   title: string,
@@ -97,28 +102,28 @@ function verdictLines(
   if (failed === null || error !== null) return [head]
   const { scenario, seed, knobs, faults, withoutScenarioFaults, check, because, event } = failed
   const own = { lab, variant, exercise, scenario, seed, knobs, faults, withoutScenarioFaults }
-  const room = terminal.width - 11
+  const width = terminal.width - 11
   const where = event > 0 ? `event ${groupDigits(event)} of` : 'seen in'
   return [
     head,
-    ...wrapText(`${check}:`, room).map((line) => `           ${line}`),
-    ...wrapText(because, room).map((line) => `           ${terminal.style('bold', line)}`),
+    ...wrapText(`${check}:`, width).map((line) => `           ${line}`),
+    ...wrapText(because, width).map((line) => `           ${terminal.style('bold', line)}`),
     ...numbers,
     terminal.style('dim', `           ${where}  ${replayCommand(own, { code })}`),
   ]
 }
 
-function taskLines(terminal: Terminal, { id, title, task }: Exercise): string[] {
+function formatTask(terminal: Terminal, { id, title, task }: Exercise): string[] {
   const head = `${terminal.style('cyan', id)}  ${title}`
   return [head, ...wrapText(task, terminal.width - 2).map((line) => `  ${line}`), '']
 }
 
-function next({ lab, exercise }: Words): string[] {
+function formatNextStep({ lab, exercise }: ExerciseRequest): string[] {
   const id = exercise ?? '<id>'
   return [`${orrery} exercise ${lab} ${id} --code DIR judges your files; --hint helps.`]
 }
 
-function solutionLines(
+function formatSolution(
   terminal: Terminal,
   lab: LabFiles,
   { variant }: Exercise,
@@ -128,16 +133,16 @@ function solutionLines(
   const changes = changesOf(servicesOf(lab.files, variant)!, edits)
   if (json) return [toJson({ changes, answer })]
   return [
-    ...changes.flatMap((one) => changeLines(terminal, one)),
+    ...changes.flatMap((item) => formatHunk(terminal, item)),
     ...wrapText(answer, terminal.width),
   ]
 }
 
-function changeLines(terminal: Terminal, { file, line, lines }: Change): string[] {
-  const colours = { '-': 'red', '+': 'green', ' ': 'dim' } as const
+function formatHunk(terminal: Terminal, { file, line, lines }: Change): string[] {
+  const colors = { '-': 'red', '+': 'green', ' ': 'dim' } as const
   return [
     terminal.style('dim', `${file}:${line}`),
-    ...lines.map(({ sign, text }) => terminal.style(colours[sign], `${sign} ${text}`)),
+    ...lines.map(({ sign, text }) => terminal.style(colors[sign], `${sign} ${text}`)),
     '',
   ]
 }

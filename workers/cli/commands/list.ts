@@ -1,4 +1,4 @@
-/** `list`: every lab with what may be asked of it. */
+/** The `list` command prints every lab with its variants, scenarios, knobs, and checks. */
 
 import { toJson } from '../../../app/formats/json.ts'
 import type { LabDescription } from '../../../app/protocol/lab-description.ts'
@@ -9,12 +9,12 @@ import { wrapText } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
 import { orrery } from '../program-name.ts'
 
-interface Listed {
+interface ListedLab {
   readonly lab: PatternLab
   readonly description: LabDescription
 }
 
-/** Prints the labs; answers the exit code. */
+/** Returns the exit code. */
 export async function list(
   terminal: Terminal,
   supervisor: Supervisor,
@@ -32,7 +32,7 @@ export async function list(
     () => `reading the labs … ${read} of ${labs.length}`,
     asJson ? 'never' : 'once',
   )
-  const listed: Listed[] = []
+  const listed: ListedLab[] = []
   let exitCode = 0
   for (const lab of labs) {
     const { lab: description, error } = await supervisor.describe({ id: lab.id, files: lab.files })
@@ -43,19 +43,19 @@ export async function list(
     } else listed.push({ lab, description })
   }
   done()
-  if (asJson) await terminal.print(toJson(listed.map(entryOf), 2))
+  if (asJson) await terminal.print(toJson(listed.map(toJsonEntry), 2))
   else {
     for (const chapter of chapters) {
       await terminal.print(terminal.style('bold', chapter.title))
       const own = listed.filter(({ lab }) => chapter.labs.includes(lab.id))
-      for (const one of own) await terminal.print(...linesOf(terminal, one), '')
+      for (const entry of own) await terminal.print(...formatLab(terminal, entry), '')
     }
     await terminal.print(terminal.style('dim', `${orrery} run <lab>`))
   }
   return exitCode
 }
 
-function entryOf({ lab, description }: Listed) {
+function toJsonEntry({ lab, description }: ListedLab) {
   const { title, chapter, summary } = lab.note
   const { variants, scenarios, knobs, checks } = description
   return {
@@ -65,33 +65,41 @@ function entryOf({ lab, description }: Listed) {
     summary,
     variants,
     scenarios: scenarios.map(({ id }) => id),
-    knobs: knobs.map(({ id, about, unit, min, max, options, default: usual }) => {
-      return { id, about, unit, min, max, default: usual, ...(options === null ? {} : { options }) }
+    knobs: knobs.map(({ id, about, unit, min, max, options, default: defaultValue }) => {
+      return {
+        id,
+        about,
+        unit,
+        min,
+        max,
+        default: defaultValue,
+        ...(options === null ? {} : { options }),
+      }
     }),
     checks: checks.map(({ name, kind }) => ({ name, kind })),
   }
 }
 
-function linesOf(terminal: Terminal, { lab, description }: Listed): string[] {
-  const room = terminal.width - 17
-  const under = (label: string, words: readonly string[]) =>
-    wrapText(words.join(' · '), room).map((line, i) => {
+function formatLab(terminal: Terminal, { lab, description }: ListedLab): string[] {
+  const width = terminal.width - 17
+  const formatField = (label: string, values: readonly string[]) =>
+    wrapText(values.join(' · '), width).map((line, i) => {
       const head = i === 0 ? label : ''
       return `${terminal.style('dim', `    ${head.padEnd(12)}`)} ${line}`
     })
-  const knobs = description.knobs.map(({ id, min, max, unit, options, default: usual }) => {
+  const knobs = description.knobs.map(({ id, min, max, unit, options, default: defaultValue }) => {
     const range = options === null ? `${min}–${max} ${unit}`.trim() : options.join('|')
-    return `${id} ${usual} (${range})`
+    return `${id} ${defaultValue} (${range})`
   })
   return [
     `  ${terminal.style('cyan', lab.id)}  ${lab.note.title}`,
     ...wrapText(lab.note.summary, terminal.width - 4).map((line) => `    ${line}`),
-    ...under('variants', description.variants),
-    ...under(
+    ...formatField('variants', description.variants),
+    ...formatField(
       'scenarios',
       description.scenarios.map(({ id }) => id),
     ),
-    ...(knobs.length === 0 ? [] : under('knobs', knobs)),
+    ...(knobs.length === 0 ? [] : formatField('knobs', knobs)),
     ...description.checks.map(({ name, kind }, i) => {
       const head = i === 0 ? 'checks' : ''
       return `${terminal.style('dim', `    ${head.padEnd(12)}`)} ${kind}: ${name}`

@@ -1,4 +1,6 @@
-/** `note`: what a lab's note and cards say of its runs, compared with those runs. */
+/**
+ * The `note` command verifies the links and numbers in a lab's lesson and cards against its runs.
+ */
 import { writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { toJson } from '../../../app/formats/json.ts'
@@ -24,19 +26,19 @@ import { BrokenLab, type CommandContext, findLab } from '../resolve-run.ts'
 
 type NoteRequest = Extract<Request, { command: 'note' }>
 
-/** A text of a lab that speaks of runs. */
-interface Text {
+/** A file of a lab that refers to runs. */
+interface LinkedFile {
   readonly file: 'note.md' | 'cards.md'
   readonly text: string
   prove(makeRun: MakeRun, what?: 'instants'): Promise<readonly NoteAssertion[]>
 }
 
-/** Proves, prints, and answers the exit code: 1 where a text is not true. */
-export async function note(bench: CommandContext, request: NoteRequest): Promise<number> {
-  const { terminal, supervisor, folder } = bench
+/** Returns the exit code, which is 1 if any link or number is wrong. */
+export async function note(context: CommandContext, request: NoteRequest): Promise<number> {
+  const { terminal, supervisor, folder } = context
   const { lab: id, json, write, seeds } = request
   const lab = findLab(folder, id)
-  const problems = problemsOf(lab)
+  const problems = findParseErrors(lab)
   for (const problem of problems) terminal.tell(`${id}/${problem}`)
   if (problems.length > 0) return 1
   const end = terminal.progress(() => `making the runs of ${id}'s note …`, json ? 'never' : 'once')
@@ -45,30 +47,39 @@ export async function note(bench: CommandContext, request: NoteRequest): Promise
   const makeRuns = () => runsOf(supervisor, lab)
   const makeRun = makeRuns()
   const others = Array.from({ length: seeds }, (_, index) => index + 1)
-  const told: Told[] = []
-  for (const { file, text, prove } of textsOf(lab, described.lab)) {
-    const proofs = await prove(makeRun)
+  const results: AssertionResult[] = []
+  for (const { file, text, prove } of listLinkedFiles(lab, described.lab)) {
+    const assertions = await prove(makeRun)
     const missing = await missingOn(others, (make) => prove(make, 'instants'), makeRuns)
-    const corrected = write ? withNumbers(text, proofs) : text
+    const corrected = write ? withNumbers(text, assertions) : text
     if (corrected !== text) writeFileSync(path.join(folder, id, file), corrected)
-    told.push(...proofs.map((it) => ({ file, ...it, missingOn: missing.get(it.at) ?? [] })))
+    results.push(
+      ...assertions.map((assertion) => ({
+        file,
+        ...assertion,
+        missingOn: missing.get(assertion.at) ?? [],
+      })),
+    )
   }
   end()
-  const isWrong = (proof: NoteAssertion) => proof.problem !== null && !isWritten(proof, write)
-  if (json) await terminal.print(toJson(told))
+  const isWrong = (assertion: NoteAssertion) =>
+    assertion.problem !== null && !isWritten(assertion, write)
+  if (json) await terminal.print(toJson(results))
   else {
-    for (const file of new Set(told.map((proof) => proof.file))) {
-      const own = told.filter((proof) => proof.file === file)
-      await terminal.print(...own.flatMap((proof) => linesOf(terminal, proof, request)))
+    for (const file of new Set(results.map((assertion) => assertion.file))) {
+      const own = results.filter((assertion) => assertion.file === file)
+      await terminal.print(
+        ...own.flatMap((assertion) => formatAssertion(terminal, assertion, request)),
+      )
       const sum = `${pluralize(own.length, 'place')} in ${id}/${file}, ${own.filter(isWrong).length} wrong`
       await terminal.print(terminal.style('dim', `${sum}.`))
     }
   }
-  return told.some(isWrong) ? 1 : 0
+  return results.some(isWrong) ? 1 : 0
 }
 
-/** What keeps a text from being read, in sentences. */
-function problemsOf({ files }: LabFiles): readonly string[] {
+/** Returns the parse errors of the lesson and the cards. */
+function findParseErrors({ files }: LabFiles): readonly string[] {
   const read = { 'note.md': parseNote, 'cards.md': parseCards }
   return Object.entries(read).flatMap(([file, parse]) => {
     if (files[file] === undefined) return describeMissingPart(files, file)
@@ -77,7 +88,7 @@ function problemsOf({ files }: LabFiles): readonly string[] {
   })
 }
 
-function textsOf({ files }: LabFiles, lab: LabDescription): readonly Text[] {
+function listLinkedFiles({ files }: LabFiles, lab: LabDescription): readonly LinkedFile[] {
   const [note, cards] = [files['note.md'] ?? '', files['cards.md'] ?? '']
   const head = parseNote(note)
   const figures = head.ok ? head.value.figures : {}
@@ -91,20 +102,27 @@ function textsOf({ files }: LabFiles, lab: LabDescription): readonly Text[] {
   ]
 }
 
-type Told = NoteAssertion & { readonly file: Text['file']; readonly missingOn: readonly number[] }
+type AssertionResult = NoteAssertion & {
+  readonly file: LinkedFile['file']
+  readonly missingOn: readonly number[]
+}
 
-/** The run's number was put in place of another. */
+/** Returns whether `--write` replaced the number with the run's value. */
 const isWritten = ({ address, found }: NoteAssertion, write: boolean) =>
   write && address.startsWith('=') && found !== null
 
-function linesOf(terminal: Terminal, proof: Told, { write, seeds }: NoteRequest): string[] {
-  const { line, text, address, run, found, event, problem, missingOn: missing } = proof
+function formatAssertion(
+  terminal: Terminal,
+  assertion: AssertionResult,
+  { write, seeds }: NoteRequest,
+): string[] {
+  const { line, text, address, run, found, event, problem, missingOn: missing } = assertion
   const where = run === null ? '' : terminal.style('dim', `  ${runInWords(run)}`)
   const lines = [`${String(line).padStart(4)}  [${text}](${address})${where}`]
-  const add = (style: 'dim' | 'green' | 'red' | 'yellow', sentence: string) =>
-    lines.push(terminal.style(style, `      ${sentence}`))
+  const add = (style: 'dim' | 'green' | 'red' | 'yellow', message: string) =>
+    lines.push(terminal.style(style, `      ${message}`))
   if (problem !== null) {
-    if (isWritten(proof, write)) add('green', `${found} is written now`)
+    if (isWritten(assertion, write)) add('green', `${found} is written now`)
     else add('red', problem)
   } else if (event !== null) add('dim', `event ${groupDigits(event)}  ${found}`)
   if (missing.length > 0) {

@@ -1,4 +1,7 @@
-/** `replay`: a run that somebody kept, made again here: the same, or where it is another. */
+/**
+ * The `replay` command repeats a saved run and reports whether it is identical or where it
+ * diverges.
+ */
 import { readFileSync, statSync } from 'node:fs'
 import { textOfFile } from '../../../app/formats/decode-text.ts'
 import { toJson } from '../../../app/formats/json.ts'
@@ -18,9 +21,9 @@ import type { Terminal } from '../output/terminal.ts'
 import { type CommandContext, findLab } from '../resolve-run.ts'
 import { follow } from './run.ts'
 
-/** Rows shown before the divergence, and of each side from it on. */
-const before = 4
-const after = 4
+/** The number of rows shown before the divergence, and for each side from the divergence onward. */
+const rowsBefore = 4
+const rowsAfter = 4
 
 interface Replayed {
   readonly file: string
@@ -30,33 +33,35 @@ interface Replayed {
   readonly result: RunResult
   readonly verdict: Verdict
   readonly labChanged: boolean
-  /** What the simulation has learnt since, if that is why the runs part. */
+  /** The simulation correction that may explain the divergence. */
   readonly reason: string | null
 }
 
-/** Runs it, prints, and answers the exit code: 0 for the same run, 1 for another or none. */
+/** Returns the exit code, which is 0 if the run is identical and 1 if it diverges or aborts. */
 export async function replay(
-  bench: CommandContext,
+  context: CommandContext,
   { file, json }: Extract<Request, { command: 'replay' }>,
 ): Promise<number> {
-  const { terminal } = bench
-  const kept = readReplayFile(file)
-  const lab = findLab(bench.folder, kept.lab)
-  const spec = told(file, specOf(kept, lab))
-  const expected = told(file, await unpackedRows(kept.rows))
-  tellAboutCode(terminal, file, kept)
+  const { terminal } = context
+  const saved = readReplayFile(file)
+  const lab = findLab(context.folder, saved.lab)
+  const spec = told(file, specOf(saved, lab))
+  const expected = told(file, await unpackedRows(saved.rows))
+  tellAboutCode(terminal, file, saved)
   if (!json) await terminal.print(titleLine(terminal, lab.id, spec))
-  const { trace, done } = await follow(bench, spec, true)
+  const { trace, done } = await follow(context, spec, true)
   const { result, batches = [] } = done
   if (result.fingerprint === '') {
     terminal.tell(terminal.style('red', result.error ? problemLine(result.error) : 'It broke off.'))
     return 1
   }
-  const verdict = verdictOf(kept, expected, { ...result, batches, trace })
-  const labChanged = labHasChanged(kept, lab)
-  const reason = reasonOf(kept, expected, verdict)
-  const replayed = { file, replay: kept, expected, trace, result, verdict, labChanged, reason }
-  await terminal.print(...(json ? [toJson(asJson(replayed))] : lines(terminal, replayed)))
+  const verdict = verdictOf(saved, expected, { ...result, batches, trace })
+  const labChanged = labHasChanged(saved, lab)
+  const reason = reasonOf(saved, expected, verdict)
+  const replayed = { file, replay: saved, expected, trace, result, verdict, labChanged, reason }
+  await terminal.print(
+    ...(json ? [toJson(toJsonResult(replayed))] : formatResult(terminal, replayed)),
+  )
   return verdict.kind === 'identical' ? 0 : 1
 }
 
@@ -70,17 +75,17 @@ export function tellAboutCode(terminal: Terminal, file: string, { code }: Replay
   terminal.tell(terminal.style('yellow', notice))
 }
 
-/** A value; throws the sentence that is there instead as a {@link UsageError}. */
+/** Returns the value, or throws a {@link UsageError} if it is an error message. */
 export function told<T>(file: string, value: T | string): T {
   if (typeof value === 'string') throw new UsageError(`${file}: ${value}`)
   return value
 }
 
-/** What a replay file says. Throws a {@link UsageError} for one that can't be read. */
+/** Throws a {@link UsageError} if the file cannot be read or parsed. */
 export function readReplayFile(file: string): Replay {
   let text: string
   try {
-    // A character takes up to four bytes; whatever is longer need not be read to be refused.
+    // A character takes at most four bytes, so a larger file can be rejected without reading it.
     if (statSync(file).size > 4 * replayCharacters) throw new Error('it is too long for a replay')
     text = textOfFile(readFileSync(file)) ?? ''
   } catch (error) {
@@ -92,7 +97,7 @@ export function readReplayFile(file: string): Replay {
   return told(file, readReplay(text))
 }
 
-function lines(terminal: Terminal, replayed: Replayed): string[] {
+function formatResult(terminal: Terminal, replayed: Replayed): string[] {
   const { verdict, result, replay, labChanged, reason } = replayed
   const text = verdictText(verdict, groupDigits)
   const changed = terminal.style(
@@ -111,15 +116,17 @@ function lines(terminal: Terminal, replayed: Replayed): string[] {
     terminal.style('red', `✗ ${text}${fields}`),
     ...(reason === null ? [] : [reason]),
     ...(labChanged ? [changed] : []),
-    ...sides(terminal, replayed, verdict),
+    ...formatDivergence(terminal, replayed, verdict),
     '',
     `expected     ${replay.fingerprint}, ${groupDigits(replay.events)} events`,
     `here         ${result.fingerprint}, ${groupDigits(result.events)} events`,
   ]
 }
 
-/** What both have in common right before, then each side: − as it was, + as it is here. */
-function sides(
+/**
+ * Formats the shared rows before the divergence, and then the recorded (−) and replayed (+) rows.
+ */
+function formatDivergence(
   terminal: Terminal,
   { expected, trace }: Replayed,
   { event, until }: Extract<Verdict, { kind: 'diverged' }>,
@@ -130,12 +137,12 @@ function sides(
         'dim',
         'The file does not tell which it is, so that this side alone can be shown:',
       ),
-      ...rows(trace, event, event + after - 1, 8).map((line) => `  ${line}`),
+      ...formatRows(trace, event, event + rowsAfter - 1, 8).map((line) => `  ${line}`),
     ]
   }
   const width = Math.max(laneWidthOf(expected), laneWidthOf(trace))
-  const side = (mark: '−' | '+', of: TraceReader) => {
-    const shown = rows(of, event, event + after - 1, width)
+  const side = (mark: '−' | '+', source: TraceReader) => {
+    const shown = formatRows(source, event, event + rowsAfter - 1, width)
     const texts = shown.length > 0 ? shown : ['the run had ended']
     return texts.map((line, i) => {
       const text = `${mark} ${line}`
@@ -147,14 +154,14 @@ function sides(
   return [
     '',
     terminal.style('bold', 'What happened: − as it was kept, + as it is here'),
-    ...rows(trace, event - before, event - 1, width).map((line) => `  ${line}`),
+    ...formatRows(trace, event - rowsBefore, event - 1, width).map((line) => `  ${line}`),
     ...side('−', expected),
     ...side('+', trace),
   ]
 }
 
-/** Rows as numbered lines, as far as there are such. */
-function rows(trace: TraceReader, from: number, to: number, width: number): string[] {
+/** Formats the rows of the range that exist as numbered lines. */
+function formatRows(trace: TraceReader, from: number, to: number, width: number): string[] {
   const found: string[] = []
   for (let row = Math.max(1, from); row <= Math.min(to, trace.count); row++) {
     found.push(`${groupDigits(row).padStart(9)} ${rowText(trace, row, width)}`)
@@ -162,14 +169,14 @@ function rows(trace: TraceReader, from: number, to: number, width: number): stri
   return found
 }
 
-function asJson(replayed: Replayed) {
+function toJsonResult(replayed: Replayed) {
   const { file, replay, expected, trace, result, verdict, labChanged, reason } = replayed
   const { lab, variant, scenario, seed, fingerprint, events } = replay
   const at = verdict.kind === 'diverged' ? verdict : null
-  const line = (of: TraceReader | null) =>
-    of === null || at === null || at.event !== at.until || at.event > of.count
+  const line = (source: TraceReader | null) =>
+    source === null || at === null || at.event !== at.until || at.event > source.count
       ? null
-      : rowText(of, at.event, 0).trim()
+      : rowText(source, at.event, 0).trim()
   return {
     ...{ file, lab, variant, scenario, seed, labChanged },
     verdict: verdict.kind,

@@ -1,4 +1,4 @@
-/** `run`: one run, told to a person, to a script, or as it happens. */
+/** The `run` command executes one run and prints it as a report, as JSON, or as a live trace. */
 
 import { standing } from '../../../app/contract/stall-message.ts'
 import { toJson } from '../../../app/formats/json.ts'
@@ -28,17 +28,17 @@ import type { Terminal } from '../output/terminal.ts'
 import { checkFile, makeFolder } from '../output/write-file.ts'
 import { type CommandContext, type Prepared, prepare, refuse } from '../resolve-run.ts'
 
-/** Runs, prints, and answers the exit code. */
+/** Returns the exit code. */
 export async function run(
-  bench: CommandContext,
+  context: CommandContext,
   request: Extract<Request, { command: 'run' }>,
 ): Promise<number> {
-  const { terminal } = bench
+  const { terminal } = context
   const { csv, save, exercise } = request
   if (csv !== undefined) makeFolder(csv)
   if (save !== undefined) checkFile(save, '--save')
-  const prepared = await prepare(bench, request.run)
-  // Tables are written as Postgres prints them, which only their history has.
+  const prepared = await prepare(context, request.run)
+  // Only the table history contains values in the Postgres text format, which the CSV files use.
   const spec = {
     ...prepared.spec,
     ...(csv === undefined ? {} : { history: true }),
@@ -48,13 +48,13 @@ export async function run(
     const exercises = prepared.description.exercises.map(({ id }) => id)
     refuse('exercise', exercise, exercises)
   }
-  const watcher = request.output === 'watch' ? new Watcher(terminal) : null
-  const isForPerson = request.output !== 'json'
-  if (isForPerson) await terminal.print(titleLine(terminal, prepared.title, spec))
-  const wantsTrace = isForPerson || save !== undefined
-  const { trace, done } = await follow(bench, spec, wantsTrace, (part) => watcher?.show(part))
+  const watcher = request.output === 'watch' ? new LiveTracePrinter(terminal) : null
+  const isTextOutput = request.output !== 'json'
+  if (isTextOutput) await terminal.print(titleLine(terminal, prepared.title, spec))
+  const wantsTrace = isTextOutput || save !== undefined
+  const { trace, done } = await follow(context, spec, wantsTrace, (part) => watcher?.show(part))
   if (watcher !== null) await watcher.finish()
-  const compared = request.comparisons ? await judgeComparisons(bench, spec) : null
+  const compared = request.comparisons ? await judgeComparisons(context, spec) : null
   const { comparisons = [] } = compared ?? {}
   if (request.output === 'json') {
     await terminal.print(toJson(compared === null ? done.result : { ...done.result, comparisons }))
@@ -72,7 +72,7 @@ export async function run(
       ...idleSection(terminal, done),
       ...remarksSection(terminal, done),
       ...footer(terminal, done, replayCommand(spec, { code: request.run.code })),
-      ...hint(
+      ...formatVariantHint(
         terminal,
         prepared,
         done.result.error === null && done.result.checks.every((check) => check.held),
@@ -81,12 +81,12 @@ export async function run(
   }
   if (csv !== undefined) {
     const lines = await writeCsv(csv, done)
-    if (isForPerson) await terminal.print(...lines)
+    if (isTextOutput) await terminal.print(...lines)
     else for (const line of lines) terminal.tell(line)
   }
   if (save !== undefined) {
     const line = await saveReplay(save, spec, trace, done)
-    if (isForPerson) await terminal.print(line)
+    if (isTextOutput) await terminal.print(line)
     else terminal.tell(line)
   }
   const error = done.result.error ?? compared?.error ?? null
@@ -95,57 +95,67 @@ export async function run(
   return 1
 }
 
-/** Starts a run; for a person gathers its trace and shows a progress line when it takes long. */
+/**
+ * Executes a run. If `isInteractive` is true, it collects the trace and shows progress even without
+ * a terminal.
+ */
 export async function follow(
-  bench: CommandContext,
+  context: CommandContext,
   spec: RunSpec,
-  isForPerson: boolean,
+  isInteractive: boolean,
   onPart: (trace: TraceReader) => void = () => {},
 ) {
   const trace = new TraceReader()
   const startedMs = performance.now()
   let latest: Progress | null = null
-  let stands = ''
+  let stallMessage = ''
   const line = () =>
-    stands === ''
-      ? progressLine(spec, latest, performance.now() - startedMs)
-      : `${stands}; Ctrl-C stops it`
-  const end = bench.terminal.progress(line, isForPerson ? 'once' : 'never')
+    stallMessage === ''
+      ? formatProgress(spec, latest, performance.now() - startedMs)
+      : `${stallMessage}; Ctrl-C stops it`
+  const end = context.terminal.progress(line, isInteractive ? 'once' : 'never')
   const listener = (report: Report) => {
     if (report.type === 'progress') latest = report
-    if (report.type === 'alive') stands = standing(report.at, report.stillMs ?? 0)
-    if (report.type === 'trace' && isForPerson) {
+    if (report.type === 'alive') stallMessage = standing(report.at, report.stillMs ?? 0)
+    if (report.type === 'trace' && isInteractive) {
       trace.append(report satisfies TracePart)
       onPart(trace)
     }
   }
-  const work = bench.supervisor.run(spec, listener)
-  bench.working(work)
+  const work = context.supervisor.run(spec, listener)
+  context.working(work)
   const done = await work.done
   end()
   return { trace, done }
 }
 
-function progressLine(spec: RunSpec, latest: Progress | null, passedMs: number): string {
+function formatProgress(spec: RunSpec, latest: Progress | null, elapsedMs: number): string {
   const name = `${spec.lab.id} · ${spec.variant} · ${spec.scenario}`
   if (latest === null || latest.phase !== 'running') {
-    return `${latest?.phase ?? 'starting'} ${name} … ${span(passedMs)}`
+    return `${latest?.phase ?? 'starting'} ${name} … ${span(elapsedMs)}`
   }
   const { virtualMs, endMs, events } = latest
   return `running ${name} … ${span(virtualMs)} of ${span(endMs)}, ${groupDigits(events)} events`
 }
 
-/** A scenario that is meant for another variant says little about this one. */
-function hint(terminal: Terminal, { spec, description }: Prepared, isFine: boolean): string[] {
+/**
+ * Suggests the variant that the scenario is designed for, because passing with another variant
+ * shows little.
+ */
+function formatVariantHint(
+  terminal: Terminal,
+  { spec, description }: Prepared,
+  hasPassed: boolean,
+): string[] {
   const scenario = description.scenarios.find(({ id }) => id === spec.scenario)
-  if (scenario === undefined || scenario.variant === spec.variant || !isFine) return []
+  if (scenario === undefined || scenario.variant === spec.variant || !hasPassed) return []
   return [
     terminal.style('dim', `This scenario is meant to be seen with --variant ${scenario.variant}.`),
   ]
 }
 
-/** Prints the trace while it grows, no faster than it is read. */
-class Watcher {
+/** Prints the trace as it grows, and respects backpressure from stdout. */
+class LiveTracePrinter {
   readonly #terminal: Terminal
   #trace: TraceReader | null = null
   #shown = 0

@@ -1,4 +1,4 @@
-/** `sql`: one run, and what Postgres answers to a question about it. */
+/** The `sql` command executes one run and then a SQL query against its tables. */
 
 import { toJson } from '../../../app/formats/json.ts'
 import { servicesOf } from '../../../app/lab/lab-files.ts'
@@ -18,27 +18,27 @@ import { follow } from './run.ts'
 
 type SqlRequest = Extract<Request, { command: 'sql' }>
 
-/** Rows shown to a person; scripts get more. */
-const rowsForPerson = 200
-const rowsForScript = 100_000
-const widestCell = 60
-/** Types as they are usually written. */
+/** The row limit for text output. JSON and CSV output have a higher limit. */
+const maxTextRows = 200
+const maxExportRows = 100_000
+const maxCellWidth = 60
+/** The conventional short names of Postgres types. */
 const shortTypes = new Map([
   ['timestamp with time zone', 'timestamptz'],
   ['timestamp without time zone', 'timestamp'],
   ['double precision', 'double'],
   ['character varying', 'varchar'],
 ])
-const isTime = /^\d+(\.\d+)?ms$/
+const timePattern = /^\d+(\.\d+)?ms$/
 
-/** Runs, asks, prints, and answers the exit code: 1 also where Postgres refuses the question. */
-export async function sql(bench: CommandContext, request: SqlRequest): Promise<number> {
-  const { terminal } = bench
+/** Returns the exit code, which is also 1 if Postgres rejects the query. */
+export async function sql(context: CommandContext, request: SqlRequest): Promise<number> {
+  const { terminal } = context
   const { service, at } = request
-  if (at !== null && !isTime.test(at) && !/^\d+$/.test(at)) {
+  if (at !== null && !timePattern.test(at) && !/^\d+$/.test(at)) {
     throw new UsageError(`--at is an event (1204) or a virtual time (300ms), not "${at}".`)
   }
-  const { spec, title } = await prepare(bench, request.run)
+  const { spec, title } = await prepare(context, request.run)
   const services = Object.keys(servicesOf(spec.lab.files, spec.variant) ?? {}).map((file) =>
     file.replace(/\.ts$/, ''),
   )
@@ -47,18 +47,18 @@ export async function sql(bench: CommandContext, request: SqlRequest): Promise<n
       `No service is called "${service}": ${suggestAlternatives(service, services)}`,
     )
   }
-  // The trace is needed to know which event a time is at.
-  const isTimed = at !== null && isTime.test(at)
-  const { trace, done } = await follow(bench, spec, isTimed || request.output === 'text')
+  // The trace is needed to convert a time to an event.
+  const isTimed = at !== null && timePattern.test(at)
+  const { trace, done } = await follow(context, spec, isTimed || request.output === 'text')
   const { error } = done.result
   if (error !== null) terminal.tell(terminal.style('red', problemLine(error)))
-  const rows = request.output === 'text' ? rowsForPerson : rowsForScript
-  const question = { service, at: eventOf(at, trace), sql: request.sql, rows }
-  const answer = await bench.supervisor.query(done.run, spec, question)
+  const rows = request.output === 'text' ? maxTextRows : maxExportRows
+  const question = { service, at: resolveEvent(at, trace), sql: request.sql, rows }
+  const answer = await context.supervisor.query(done.run, spec, question)
   if (answer.problem !== null) {
     const { message, line, column } = answer.problem
-    const place = line === undefined ? '' : ` (line ${line}, column ${column} of the query)`
-    terminal.tell(terminal.style('red', `${message}${place}`))
+    const position = line === undefined ? '' : ` (line ${line}, column ${column} of the query)`
+    terminal.tell(terminal.style('red', `${message}${position}`))
     return 1
   }
   if (request.output === 'text') await terminal.print(titleLine(terminal, title, spec))
@@ -67,10 +67,10 @@ export async function sql(bench: CommandContext, request: SqlRequest): Promise<n
   return error === null ? 0 : 1
 }
 
-/** The event that `--at` means, in a trace. */
-function eventOf(at: string | null, trace: TraceReader): number | null {
+/** Returns the event that `--at` refers to. */
+function resolveEvent(at: string | null, trace: TraceReader): number | null {
   if (at === null) return null
-  return isTime.test(at) ? trace.rowAt(Number.parseFloat(at) * 1_000) : Number(at)
+  return timePattern.test(at) ? trace.rowAt(Number.parseFloat(at) * 1_000) : Number(at)
 }
 
 async function print(
@@ -88,20 +88,23 @@ async function print(
     }
   } else {
     const what = columns.length === 0 ? tag : pluralize(rows.length, 'row')
-    await terminal.print(...aligned(columns, rows), `${what}, after event ${groupDigits(at)}`)
+    await terminal.print(
+      ...formatResultTable(columns, rows),
+      `${what}, after event ${groupDigits(at)}`,
+    )
   }
 }
 
-/** Columns as wide as they need to be; numbers stand at the right. */
-function aligned(
+/** Formats a result as a table, with numeric columns aligned to the right. */
+function formatResultTable(
   columns: SqlAnswer['columns'],
   rows: readonly (readonly (string | null)[])[],
 ): string[] {
   if (columns.length === 0) return []
-  // A plan is lines whose indentation says what belongs to what.
+  // A query plan is printed unchanged, because its indentation shows its structure.
   if (columns.length === 1 && columns[0]!.name === 'QUERY PLAN')
     return rows.flatMap(([plan]) => (plan ?? '').split('\n'))
-  const shown = rows.map((row) => row.map(plain))
+  const shown = rows.map((row) => row.map(formatCell))
   const titles = columns.map(({ name }) => name)
   const types = columns.map(({ type }) => shortTypes.get(type) ?? type)
   const widths = titles.map((name, i) =>
@@ -117,8 +120,8 @@ function aligned(
   return [line(titles), line(types), rule, ...shown.map(line)]
 }
 
-function plain(cell: string | null): string {
+function formatCell(cell: string | null): string {
   if (cell === null) return 'null'
-  const one = cell.replace(/\s+/g, ' ')
-  return one.length > widestCell ? `${one.slice(0, widestCell - 1)}…` : one
+  const singleLine = cell.replace(/\s+/g, ' ')
+  return singleLine.length > maxCellWidth ? `${singleLine.slice(0, maxCellWidth - 1)}…` : singleLine
 }

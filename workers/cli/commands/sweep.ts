@@ -1,4 +1,7 @@
-/** `sweep`: many runs in search of one that breaks a check, and the smallest one that does. */
+/**
+ * The `sweep` command searches many runs for a failed check and prints the smallest failing
+ * schedule.
+ */
 import { availableParallelism } from 'node:os'
 import { toJson } from '../../../app/formats/json.ts'
 import type { Report } from '../../../app/protocol/messages.ts'
@@ -24,17 +27,19 @@ import { checkFile } from '../output/write-file.ts'
 import { type CommandContext, type Prepared, prepare } from '../resolve-run.ts'
 import { follow } from './run.ts'
 
-/** Sweeps, prints, and answers the exit code: violations are what was looked for, not a failure. */
+/**
+ * Returns the exit code. Finding violations is the purpose of a sweep, so they do not make it fail.
+ */
 export async function sweep(
-  bench: CommandContext,
+  context: CommandContext,
   request: Extract<Request, { command: 'sweep' }>,
 ): Promise<number> {
-  const { terminal } = bench
+  const { terminal } = context
   const { file } = request.sweep
   if (file !== undefined) checkFile(file)
-  const prepared = await prepare(bench, request.run)
-  const spec = specOf(prepared, request)
-  // The runs that are compared are not those of the base.
+  const prepared = await prepare(context, request.run)
+  const spec = createSweepSpec(prepared, request)
+  // Comparisons define their own runs, so the title omits the settings of the base run.
   const title =
     spec.mode === 'comparisons'
       ? terminal.style('bold', prepared.title)
@@ -43,42 +48,42 @@ export async function sweep(
   const startedMs = performance.now()
   let latest: SweepProgress | null = null
   const end = terminal.progress(
-    () => progressLine(latest, performance.now() - startedMs),
+    () => formatProgress(latest, performance.now() - startedMs),
     request.json ? 'never' : 'once',
   )
-  const work = search(bench.supervisor, spec, sweepParts(), (report: Report) => {
+  const work = search(context.supervisor, spec, getProcessCount(), (report: Report) => {
     if (report.type === 'sweep-progress') latest = report
   })
-  bench.working(work)
+  context.working(work)
   const { result } = await work.done
   end()
   if (request.json) await terminal.print(toJson(result))
   else {
-    const findings = summary(bench, spec, result, request.run.code)
+    const findings = formatSummary(context, spec, result, request.run.code)
     await terminal.print(...findings, ...coverageLines(spec.mode, result, terminal.width))
   }
-  if (file !== undefined) terminal.tell(await keep(bench, file, spec, result))
+  if (file !== undefined) terminal.tell(await saveSmallestFailure(context, file, spec, result))
   if (result.error === null) return 0
   terminal.tell(terminal.style('red', problemLine(result.error)))
   return 1
 }
 
-function specOf(
+function createSweepSpec(
   { spec: base, description }: Prepared,
   { sweep }: Extract<Request, { command: 'sweep' }>,
 ): SweepSpec {
-  const { file: _, ...asked } = sweep
-  for (const name of asked.services ?? []) {
+  const { file: _, ...options } = sweep
+  for (const name of options.services ?? []) {
     if (description.services.includes(name)) continue
     const known = description.services.join(', ')
     throw new UsageError(`${description.id} has no service "${name}" (it has: ${known}).`)
   }
-  return { base, ...asked }
+  return { base, ...options }
 }
 
-/** Runs the smallest failing schedule once more and writes it; answers what became of it. */
-async function keep(
-  bench: CommandContext,
+/** Repeats the smallest failing schedule and saves it as a replay. Returns a status message. */
+async function saveSmallestFailure(
+  context: CommandContext,
   file: string,
   { base, mode }: SweepSpec,
   { shrunk, first }: SweepResult,
@@ -86,23 +91,26 @@ async function keep(
   const found = shrunk[0] ?? first
   if (found === null) return `${file} was not written: no check failed.`
   const faults = [...(base.faults ?? []), ...found.faults]
-  const alone = mode === 'seeds' ? {} : { withoutScenarioFaults: true }
-  const spec = { ...base, ...alone, seed: found.seed, faults }
-  const { trace, done } = await follow(bench, spec, true)
+  const scenarioFaults = mode === 'seeds' ? {} : { withoutScenarioFaults: true }
+  const spec = { ...base, ...scenarioFaults, seed: found.seed, faults }
+  const { trace, done } = await follow(context, spec, true)
   return saveReplay(file, spec, trace, done)
 }
 
-function progressLine(latest: SweepProgress | null, passedMs: number): string {
-  if (latest === null) return `starting the sweep … ${span(passedMs)}`
+function formatProgress(latest: SweepProgress | null, elapsedMs: number): string {
+  if (latest === null) return `starting the sweep … ${span(elapsedMs)}`
   const { done, total, violations, reducing } = latest
   if (reducing) return `reducing what was found … ${groupDigits(done)} tries`
-  const perSecond = figure(done / Math.max(0.001, passedMs / 1000))
+  const perSecond = figure(done / Math.max(0.001, elapsedMs / 1000))
   const counts = `${groupDigits(done)} of ${groupDigits(total)} schedules, ${perSecond} a second`
   return `${counts}, ${groupDigits(violations)} violations`
 }
 
-/** One simulation a core; each has its own databases, so not more than a small machine bears. */
-function sweepParts(): number {
+/**
+ * Uses one process per core. Each has its own databases, so the count is capped to limit memory
+ * use.
+ */
+function getProcessCount(): number {
   return Math.min(8, availableParallelism())
 }
 
@@ -115,7 +123,7 @@ const nouns: Readonly<Record<SweepMode, readonly [one: string, many: string]>> =
   comparisons: ['run', 'runs'],
 }
 
-function summary(
+function formatSummary(
   { terminal }: CommandContext,
   spec: SweepSpec,
   result: SweepResult,
@@ -131,7 +139,7 @@ function summary(
     result.violations === 0
       ? terminal.style('green', 'every check held')
       : terminal.style('red', `${groupDigits(result.violations)} broke a check`)
-  const lines = ['', `${head}: ${verdict}`, ...asides(result)]
+  const lines = ['', `${head}: ${verdict}`, ...formatCaveats(result)]
   if (result.violations === 0) return lines
   const byCheck = Object.entries(result.byCheck).map(([name, times]) => [
     `  ${name}`,
@@ -140,17 +148,17 @@ function summary(
   lines.push('', ...table(byCheck))
   for (const example of result.examples) {
     const found = result.shrunk.find(({ check }) => check === example.check) ?? example
-    // The smallest schedule may break the check another way than the one it was made of.
+    // The shrunk schedule may fail the check with a different message than the original.
     const { check, because } = found
     lines.push('', `${terminal.style('red', '✗')} ${terminal.style('bold', check)}`)
     for (const line of wrapText(because, terminal.width - 4)) lines.push(`  ${line}`)
-    lines.push(...findingLines(spec, result, found, code))
+    lines.push(...formatFinding(spec, result, found, code))
   }
   return lines
 }
 
-/** What the counts do not say. */
-function asides({ pruned, limited, unfinished }: SweepResult): string[] {
+/** Describes the schedules that were pruned, skipped, or left without a verdict. */
+function formatCaveats({ pruned, limited, unfinished }: SweepResult): string[] {
   const lines: string[] = []
   if (pruned > 0) {
     const are = pruned === 1 ? 'is' : 'are'
@@ -163,7 +171,7 @@ function asides({ pruned, limited, unfinished }: SweepResult): string[] {
   return lines
 }
 
-function findingLines(
+function formatFinding(
   spec: SweepSpec,
   result: SweepResult,
   found: Violation | Shrunk,
@@ -171,21 +179,21 @@ function findingLines(
 ): string[] {
   const { seed, faults, event } = found
   const lines: string[] = []
-  if ('tries' in found && found.from > 0) lines.push(`  size   ${sizeText(found)}`)
+  if ('tries' in found && found.from > 0) lines.push(`  size   ${formatShrinkResult(found)}`)
   lines.push(`  seed   ${seed}`)
   for (const fault of faults) lines.push(`  fault  ${faultText(fault)}`)
   lines.push(`  event  ${groupDigits(event)}`)
   const { first } = result
   const isFirst = first !== null && first.schedule === found.schedule && first.check === found.check
-  const print = 'tries' in found ? found.fingerprint : isFirst ? first.fingerprint : ''
-  if (print !== '') lines.push(`  print  ${print}`)
-  const alone = spec.mode === 'seeds' ? {} : { withoutScenarioFaults: true }
-  const again = replayCommand({ ...spec.base, ...alone, seed }, { code, faults })
+  const fingerprint = 'tries' in found ? found.fingerprint : isFirst ? first.fingerprint : ''
+  if (fingerprint !== '') lines.push(`  print  ${fingerprint}`)
+  const scenarioFaults = spec.mode === 'seeds' ? {} : { withoutScenarioFaults: true }
+  const again = replayCommand({ ...spec.base, ...scenarioFaults, seed }, { code, faults })
   lines.push(`  again  ${again}`)
   return lines
 }
 
-/** How much smaller a schedule became: `2 faults of 5, after 31 tries`. */
-function sizeText({ faults, from, tries }: Shrunk): string {
+/** Describes how far a schedule was shrunk. */
+function formatShrinkResult({ faults, from, tries }: Shrunk): string {
   return `${faults.length} of ${pluralize(from, 'fault')}, after ${pluralize(tries, 'try', 'tries')}`
 }

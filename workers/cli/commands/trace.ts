@@ -1,4 +1,4 @@
-/** `trace`: one run, written to a file that other tools open. */
+/** The `trace` command executes one run and exports its trace for other tools. */
 import { tracePieces } from '../../../app/formats/trace-files.ts'
 import type { Request } from '../args/request.ts'
 import { problemLine, titleLine } from '../output/run-report.ts'
@@ -7,16 +7,16 @@ import { checkFile, writeWhole } from '../output/write-file.ts'
 import { type CommandContext, prepare } from '../resolve-run.ts'
 import { follow } from './run.ts'
 
-/** Runs, writes, and answers the exit code. A run that broke off is written as far as it came. */
+/** Returns the exit code. If the run aborts, its partial trace is still written. */
 export async function trace(
-  bench: CommandContext,
+  context: CommandContext,
   request: Extract<Request, { command: 'trace' }>,
 ): Promise<number> {
-  const { terminal } = bench
+  const { terminal } = context
   const { format, file } = request
   checkFile(file)
-  const { spec, title } = await prepare(bench, request.run)
-  const { trace: rows, done } = await follow(bench, spec, true)
+  const { spec, title } = await prepare(context, request.run)
+  const { trace: rows, done } = await follow(context, spec, true)
   const { result, series } = done
   const { error, fingerprint } = result
   if (rows.count > 0 || error === null) {

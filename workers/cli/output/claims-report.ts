@@ -1,4 +1,4 @@
-/** What a lab claims of several runs side by side, with the numbers and how to have each run. */
+/** Runs and formats a lab's comparisons across several runs. */
 import type { LabDescription } from '../../../app/protocol/lab-description.ts'
 import type { LabFiles, RunSpec } from '../../../app/protocol/run.ts'
 import type { ComparisonResult, SweepResult } from '../../../app/protocol/sweep.ts'
@@ -8,17 +8,20 @@ import { replayCommand } from './run-report.ts'
 import { figure, groupDigits, wrapText } from './table.ts'
 import type { Terminal } from './terminal.ts'
 
-/** Makes the runs of all comparisons of a lab, with the seed and the code of this one. */
-export async function judgeComparisons(bench: CommandContext, base: RunSpec): Promise<SweepResult> {
-  const end = bench.terminal.progress(() => 'making the runs that are compared …', 'never')
-  const work = bench.supervisor.sweep({ base, mode: 'comparisons', seeds: 1 })
-  bench.working(work)
+/** Executes the runs of all comparisons of a lab, with the seed and code of `base`. */
+export async function judgeComparisons(
+  context: CommandContext,
+  base: RunSpec,
+): Promise<SweepResult> {
+  const end = context.terminal.progress(() => 'making the runs that are compared …', 'never')
+  const work = context.supervisor.sweep({ base, mode: 'comparisons', seeds: 1 })
+  context.working(work)
   const { result } = await work.done
   end()
   return result
 }
 
-/** Those that nobody has asked to judge. */
+/** Lists the comparisons of a lab without evaluating them. */
 export function openComparisons(
   terminal: Terminal,
   { comparisons = [] }: LabDescription,
@@ -32,7 +35,9 @@ export function openComparisons(
   ]
 }
 
-/** Each with its verdict, its numbers, and the commands that make its runs again. */
+/**
+ * Formats each comparison with its result, its values, and the commands that reproduce its runs.
+ */
 export function comparisonLines(
   terminal: Terminal,
   lab: LabFiles,
@@ -42,20 +47,21 @@ export function comparisonLines(
   if (results.length === 0) return ['', 'This lab compares no runs.']
   const lines = ['', terminal.style('bold', 'Over several runs')]
   for (const { name, judged, held, because, unit, runs, seeds, failed } of results) {
-    const [sign, colour] = held ? (['✓ held', 'green'] as const) : (['✗ failed', 'red'] as const)
-    const word = judged ? sign : '○ not judged'
+    const [sign, color] = held ? (['✓ held', 'green'] as const) : (['✗ failed', 'red'] as const)
+    const label = judged ? sign : '○ not judged'
     const which = failed > 0 ? `${groupDigits(failed)} of ` : ''
-    const often = seeds > 1 ? ` (on ${which}${pluralize(seeds, 'seed')})` : ''
-    lines.push(`${terminal.style(judged ? colour : 'yellow', word.padEnd(12))}  ${name}${often}`)
-    if (!judged)
-      for (const line of wrapText(because, terminal.width - 14)) lines.push(indented(line))
-    for (const { name: called, value, ...settings } of judged ? runs : []) {
-      lines.push(indented(`${called}: ${figure(value)} ${unit}`.trimEnd()))
+    const seedCounts = seeds > 1 ? ` (on ${which}${pluralize(seeds, 'seed')})` : ''
+    lines.push(
+      `${terminal.style(judged ? color : 'yellow', label.padEnd(12))}  ${name}${seedCounts}`,
+    )
+    if (!judged) for (const line of wrapText(because, terminal.width - 14)) lines.push(indent(line))
+    for (const { name: runName, value, ...settings } of judged ? runs : []) {
+      lines.push(indent(`${runName}: ${figure(value)} ${unit}`.trimEnd()))
       const command = replayCommand({ lab, ...settings }, { code })
-      lines.push(terminal.style('dim', indented(`  ${command}`)))
+      lines.push(terminal.style('dim', indent(`  ${command}`)))
     }
   }
   return lines
 }
 
-const indented = (line: string) => `${' '.repeat(14)}${line}`
+const indent = (line: string) => `${' '.repeat(14)}${line}`

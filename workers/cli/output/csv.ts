@@ -1,4 +1,4 @@
-/** `run --csv`: what a run measured and what its tables hold, as files for a spreadsheet. */
+/** Implements `run --csv`, which exports a run's metrics and tables. */
 import path from 'node:path'
 import { seriesCsv, tableFiles, totalsCsv } from '../../../app/formats/run-csv.ts'
 import type { RunDoneReport } from '../../../app/protocol/run.ts'
@@ -6,7 +6,7 @@ import { TableHistory } from '../../../app/trace/indexes/table-history.ts'
 import { pluralize } from '../../../app/trace/text/format-value.ts'
 import { writeWhole } from './write-file.ts'
 
-/** Writes the files and tells of them in a sentence for each thing to know. */
+/** Writes the files and returns status lines. */
 export async function writeCsv(folder: string, done: RunDoneReport): Promise<string[]> {
   const { result, series, shapes, changes } = done
   const tables = new TableHistory(shapes, changes)

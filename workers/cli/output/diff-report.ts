@@ -1,4 +1,4 @@
-/** What a person is told of two runs, as lines. */
+/** Formats the output of the `compare` command. */
 import { type Alignment, Match } from '../../../app/compare/alignment.ts'
 import type { CostLine } from '../../../app/compare/cost-table.ts'
 import type { Divergence } from '../../../app/compare/divergence.ts'
@@ -18,27 +18,26 @@ import { verdict as verdictOf, verdictWidth } from './run-report.ts'
 import { groupDigits, table, wrapText } from './table.ts'
 import type { Terminal } from './terminal.ts'
 
-/** Lines of the aligned trace before a parting, and from it on. */
+/** The number of aligned lines shown before the divergence, and from the divergence onward. */
 const linesBefore = 4
 const linesAfter = 16
 const names = { a: 'A', b: 'B' } as const
-/** Where a check's name begins: after both verdicts and its kind. */
+/** The column at which a check's name starts, after both results and its kind. */
 const nameColumn = 27 + 2 * verdictWidth
 
-/** Everything there is to say of a comparison. */
 export function comparison(terminal: Terminal, compared: Compared): string[] {
   return [
-    ...head(terminal, compared),
-    ...parting(terminal, compared),
-    ...costs(terminal, compared.costs),
-    ...checks(terminal, compared),
+    ...formatHeader(terminal, compared),
+    ...formatDivergence(terminal, compared),
+    ...formatCosts(terminal, compared.costs),
+    ...formatChecks(terminal, compared),
     '',
     `again  A  ${compared.a.again}`,
     `       B  ${compared.b.again}`,
   ]
 }
 
-function head(terminal: Terminal, { title, a, b }: Compared): string[] {
+function formatHeader(terminal: Terminal, { title, a, b }: Compared): string[] {
   const { scenario, seed } = a.spec
   const side = (letter: string, { name, trace, done }: ComparedRun) => [
     `  ${letter}  ${name}`,
@@ -51,7 +50,7 @@ function head(terminal: Terminal, { title, a, b }: Compared): string[] {
   ]
 }
 
-function parting(terminal: Terminal, { alignment, divergence }: Compared): string[] {
+function formatDivergence(terminal: Terminal, { alignment, divergence }: Compared): string[] {
   const text = partingText(alignment, divergence, names)
   const lines = ['', terminal.style('bold', text)]
   if (divergence === null) return lines
@@ -63,32 +62,32 @@ function parting(terminal: Terminal, { alignment, divergence }: Compared): strin
     { letter: 'B', trace: b, lineOf: () => alignment.lineOfB(row) },
   ].filter(({ trace }) => row <= trace.count)
   for (const { letter, trace } of sides) {
-    const room = Math.max(20, terminal.width - width - 50)
-    lines.push(`  ${letter}  ${rowText(trace, row, width, room)}`)
+    const maxWidth = Math.max(20, terminal.width - width - 50)
+    lines.push(`  ${letter}  ${rowText(trace, row, width, maxWidth)}`)
   }
   const first = Math.min(...sides.map(({ lineOf }) => lineOf()))
   lines.push('', terminal.style('bold', 'Around it, both runs aligned'))
-  lines.push(...excerpt(terminal, alignment, first))
+  lines.push(...formatExcerpt(terminal, alignment, first))
   const request = firstRequestParting(alignment)
   if (request >= first + linesAfter) {
     lines.push('', terminal.style('bold', 'In the work for a request they part first here:'))
-    lines.push(...excerpt(terminal, alignment, request))
+    lines.push(...formatExcerpt(terminal, alignment, request))
   }
   lines.push('', ...wrapText(countsText(alignment, names), terminal.width))
   return lines
 }
 
-function excerpt(terminal: Terminal, alignment: Alignment, centre: number): string[] {
+function formatExcerpt(terminal: Terminal, alignment: Alignment, center: number): string[] {
   const lines: string[] = []
-  const to = Math.min(alignment.length, centre + linesAfter)
-  for (let line = Math.max(0, centre - linesBefore); line < to; line++) {
-    lines.push(...lineText(terminal, alignment, line))
+  const to = Math.min(alignment.length, center + linesAfter)
+  for (let line = Math.max(0, center - linesBefore); line < to; line++) {
+    lines.push(...formatAlignedLine(terminal, alignment, line))
   }
   return lines
 }
 
-/** One line of text where both rows say the same, else one for each. */
-function lineText(terminal: Terminal, alignment: Alignment, line: number): string[] {
+/** Formats one line if both rows are equal, and otherwise one line for each run. */
+function formatAlignedLine(terminal: Terminal, alignment: Alignment, line: number): string[] {
   const { a, b } = alignment
   const rowA = alignment.rowA(line)
   const rowB = alignment.rowB(line)
@@ -96,16 +95,16 @@ function lineText(terminal: Terminal, alignment: Alignment, line: number): strin
   const width = Math.max(laneWidthOf(a), laneWidthOf(b))
   const sign = signs[match]
   const text = (side: string, trace: TraceReader, row: number, note = '') => {
-    const room = Math.max(20, terminal.width - width - 54 - note.length)
-    return `  ${sign} ${side}  ${rowText(trace, row, width, room)}${note}`
+    const maxWidth = Math.max(20, terminal.width - width - 54 - note.length)
+    return `  ${sign} ${side}  ${rowText(trace, row, width, maxWidth)}${note}`
   }
   switch (match) {
     case Match.onlyA:
     case Match.apartA:
-      return [text('A ', a, rowA, elsewhere(alignment.mateOfA(rowA), names.b))]
+      return [text('A ', a, rowA, formatReorderNote(alignment.mateOfA(rowA), names.b))]
     case Match.onlyB:
     case Match.apartB:
-      return [text(' B', b, rowB, elsewhere(alignment.mateOfB(rowB), names.a))]
+      return [text(' B', b, rowB, formatReorderNote(alignment.mateOfB(rowB), names.a))]
     case Match.same:
       return [terminal.style('dim', text('AB', a, rowA))]
     case Match.moved: {
@@ -120,11 +119,11 @@ function lineText(terminal: Terminal, alignment: Alignment, line: number): strin
   }
 }
 
-function elsewhere(mate: number, name: string): string {
+function formatReorderNote(mate: number, name: string): string {
   return mate === 0 ? '' : `  (in ${name} in another order, event ${groupDigits(mate)})`
 }
 
-function costs(terminal: Terminal, lines: readonly CostLine[]): string[] {
+function formatCosts(terminal: Terminal, lines: readonly CostLine[]): string[] {
   const cells: string[][] = [['Costs', 'A', 'B', 'B − A', '']]
   const heads = new Set<number>()
   let group = ''
@@ -135,7 +134,7 @@ function costs(terminal: Terminal, lines: readonly CostLine[]): string[] {
       group = line.group
     }
     const unit = line.unit === '' ? '' : `, ${line.unit}`
-    const label = line.of === '' ? `${line.label}${unit}` : `${ownLabel(line)}${unit}`
+    const label = line.of === '' ? `${line.label}${unit}` : `${formatCostLabel(line)}${unit}`
     cells.push([
       `    ${label}`,
       costText(line.a),
@@ -148,23 +147,25 @@ function costs(terminal: Terminal, lines: readonly CostLine[]): string[] {
   return ['', terminal.style('bold', title!), ...rest]
 }
 
-/** What is of a service stands under its total; the rest says whose it is. */
-function ownLabel({ group, label, of }: CostLine): string {
+/**
+ * A per-service cost is indented below its total. Other costs include their subject in the label.
+ */
+function formatCostLabel({ group, label, of }: CostLine): string {
   if (group === 'Seen by loads' || label === 'Sent') return `${label} ${of}`
   return `  ${of}`
 }
 
-function checks(terminal: Terminal, { a, b }: Compared): string[] {
+function formatChecks(terminal: Terminal, { a, b }: Compared): string[] {
   const all = new Map(
     [...a.done.result.checks, ...b.done.result.checks].map((check) => [check.name, check.kind]),
   )
   if (all.size === 0) return []
   const lines = ['', terminal.style('bold', 'Checks      A             B')]
   for (const [name, kind] of all) {
-    const [left, right] = [a, b].map((side) => verdict(terminal, side, name))
+    const [left, right] = [a, b].map((side) => formatCheckResult(terminal, side, name))
     lines.push(`            ${left}  ${right}  ${kind.padEnd(10)} ${name}`)
     for (const [letter, side] of [['A', a] as const, ['B', b] as const]) {
-      const check = side.done.result.checks.find((one) => one.name === name)
+      const check = side.done.result.checks.find((result) => result.name === name)
       if (check === undefined || !isViolated(check) || check.witness === null) continue
       for (const line of wrapText(
         `${letter}: ${check.witness.because}`,
@@ -177,24 +178,24 @@ function checks(terminal: Terminal, { a, b }: Compared): string[] {
   return lines
 }
 
-function verdict(terminal: Terminal, { done }: ComparedRun, name: string): string {
-  const check = done.result.checks.find((one) => one.name === name)
+function formatCheckResult(terminal: Terminal, { done }: ComparedRun, name: string): string {
+  const check = done.result.checks.find((result) => result.name === name)
   return check === undefined ? '–'.padEnd(verdictWidth) : verdictOf(terminal, check)
 }
 
-/** One of the two runs, done. */
+/** One of the two finished runs. */
 export interface ComparedRun {
   readonly spec: RunSpec
-  /** What it is called beside the other: its variant, and the folder of its code. */
+  /** The display name, which includes the variant and the code folder. */
   readonly name: string
   readonly code: string | null
-  /** The command that makes it alone. */
+  /** The command that reproduces this run alone. */
   readonly again: string
   readonly trace: TraceReader
   readonly done: RunDoneReport
 }
 
-/** Two runs and what their comparison found. */
+/** Two runs and their differences. */
 export interface Compared {
   readonly title: string
   readonly a: ComparedRun

@@ -1,30 +1,30 @@
-/** Faults as sentences, for the terminal. */
 import type { Fault } from '../../../app/sdk/orrery.d.ts'
 
-/** A fault in words. */
+/** Describes a fault for terminal output. */
 export function faultText(fault: Fault): string {
   switch (fault.kind) {
     case 'crash': {
       const { when, restartAfterMs, losesDisk } = fault
       const later = restartAfterMs === undefined ? '' : `, back after ${restartAfterMs} ms`
-      const back = `${losesDisk ? ' and loses its disk' : ''}${later}`
-      if ('atMs' in when) return `${fault.target} crashes at ${when.atMs} ms${back}`
-      if ('event' in when) return `${fault.target} crashes right after event ${when.event}${back}`
+      const recovery = `${losesDisk ? ' and loses its disk' : ''}${later}`
+      if ('atMs' in when) return `${fault.target} crashes at ${when.atMs} ms${recovery}`
+      if ('event' in when)
+        return `${fault.target} crashes right after event ${when.event}${recovery}`
       const point = 'point' in when ? `${when.point} ${when.nth}` : `its call ${when.call}`
-      return `${fault.target} crashes ${when.side} ${point}${back}`
+      return `${fault.target} crashes ${when.side} ${point}${recovery}`
     }
     case 'restart':
       return `${fault.target} is restarted at ${fault.atMs} ms`
     case 'start':
-      return `${another(fault)} starts at ${fault.atMs} ms`
+      return `${describeNewInstance(fault)} starts at ${fault.atMs} ms`
     case 'stop':
-      return `${fault.target} is stopped at ${fault.atMs} ms${drained(fault.drainMs)}`
+      return `${fault.target} is stopped at ${fault.atMs} ms${describeDrain(fault.drainMs)}`
     case 'pause':
-      return `${fault.target} stands still, ${between(fault)}`
+      return `${fault.target} stands still, ${describeInterval(fault)}`
     case 'slow':
-      return `${fault.target} is ${fault.factor} times slower, ${between(fault)}`
+      return `${fault.target} is ${fault.factor} times slower, ${describeInterval(fault)}`
     case 'partition':
-      return `${fault.a} and ${fault.b} are cut off, ${between(fault)}`
+      return `${fault.a} and ${fault.b} are cut off, ${describeInterval(fault)}`
     case 'delay':
       return `message ${fault.nth} from ${fault.from} to ${fault.to} comes ${fault.byMs} ms later`
     case 'overtake': {
@@ -38,10 +38,10 @@ export function faultText(fault: Fault): string {
   }
 }
 
-/** A new instance, as far as it is said which: `another shop v2 in eu`. */
-const another = ({ service, version, place }: Extract<Fault, { kind: 'start' }>) =>
+/** Describes a new instance, such as `another shop v2 in eu`. */
+const describeNewInstance = ({ service, version, place }: Extract<Fault, { kind: 'start' }>) =>
   ['another', service, version, place && `in ${place}`].filter(Boolean).join(' ')
-const drained = (ms = 0) => (ms === 0 ? '' : ` and has ${ms} ms to finish`)
+const describeDrain = (ms = 0) => (ms === 0 ? '' : ` and has ${ms} ms to finish`)
 
-const between = ({ fromMs, untilMs }: { fromMs: number; untilMs: number }) =>
+const describeInterval = ({ fromMs, untilMs }: { fromMs: number; untilMs: number }) =>
   `from ${fromMs} to ${untilMs} ms`

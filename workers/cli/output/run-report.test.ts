@@ -17,7 +17,7 @@ import { figure, groupDigits, span, table, wrapText } from './table.ts'
 import { type Output, Terminal } from './terminal.ts'
 import { excerpt } from './trace-excerpt.ts'
 
-class Paper implements Output {
+class FakeOutput implements Output {
   text = ''
   isTTY = false
   columns = 120
@@ -27,7 +27,7 @@ class Paper implements Output {
   }
   once(): void {}
 }
-const plain = () => new Terminal(new Paper(), new Paper(), {})
+const plain = () => new Terminal(new FakeOutput(), new FakeOutput(), {})
 
 const spec: RunSpec = {
   lab: { id: 'outbox', files: {} },
@@ -101,13 +101,13 @@ const trace = drawn(`
   3500  order  log      <11 #10 'lost it'
 `)
 
-test('excerpt: without a failure what follows the first request, without echoes', () => {
+test('excerpts the rows from the first request without redundant ones if no check failed', () => {
   expect(excerpt(trace, 0, 40)).toEqual({ rows: [2, 3, 4, 7, 8, 9, 10, 11, 12], centre: 0 })
   expect(excerpt(trace, 0, 3)).toEqual({ rows: [2, 3, 4], centre: 0 })
   expect(excerpt(drawn(''), 0, 40)).toEqual({ rows: [], centre: 0 })
 })
 
-test('excerpt: around a witness its request, faults, and neighbours; its past when that is long', () => {
+test('excerpts the request, faults, and neighbors of a witness and prefers earlier rows', () => {
   const rows = (witness: number, limit: number) => excerpt(trace, witness, limit).rows
   expect(rows(5, 40)).toEqual([1, 2, 3, 4, 5, 7, 8, 9, 10, 11, 12])
   expect(rows(11, 3)).toEqual([10, 11, 12])
@@ -123,18 +123,19 @@ test('excerpt: around a witness its request, faults, and neighbours; its past wh
       ...Array.from({ length: 30 }, (_, i) => `${2100 + i} pay log 'noise'`),
     ].join('\n'),
   )
-  // Its request is row 1; the crash (32) came between; else only the eight rows on either side.
+  // The excerpt has the request (row 1), the crash (row 32), and eight rows on each side of the
+  // witness.
   const near = Array.from({ length: 17 }, (_, i) => 55 + i)
   expect(excerpt(busy, 63, 40)).toEqual({ rows: [1, 32, ...near], centre: 63 })
 })
 
-test('excerpt: a witness that is only the end of the run stands for the first fault', () => {
+test('centers the excerpt on the first fault if the witness is the end of the run', () => {
   expect(excerpt(trace, 12, 3)).toEqual({ rows: [8, 9, 10], centre: 9 })
   const calm = drawn('load shop\n1000 shop send →order a #1\n1100 order receive →shop a <1 #1')
   expect(excerpt(calm, 2, 40)).toEqual({ rows: [1, 2], centre: 2 })
 })
 
-test('report: the trace is shown around the first check that failed', () => {
+test('shows the trace around the first failed check', () => {
   const done = finished([
     check({ kind: 'sometimes', held: false }),
     check({ held: false, witness: { event: 11, because: 'it was lost' } }),
@@ -157,7 +158,7 @@ test('report: the trace is shown around the first check that failed', () => {
   `)
 })
 
-test('report: verdicts are told by sign and word, and witnesses in full', () => {
+test('shows each check result with a symbol, a label, and its witness', () => {
   const lines = checksSection(
     plain(),
     trace,
@@ -187,7 +188,7 @@ test('report: verdicts are told by sign and word, and witnesses in full', () => 
   `)
 })
 
-test('report: latencies, uncaught errors, footer', () => {
+test('formats latencies, uncaught errors, warnings, and the footer', () => {
   const terminal = plain()
   const problem = {
     code: 'uncaught' as const,
@@ -235,7 +236,7 @@ test('report: latencies, uncaught errors, footer', () => {
   )
 })
 
-test('report: the command that makes the same run again is safe to paste', () => {
+test('quotes the command that reproduces a run for the shell', () => {
   const crash = { kind: 'crash', target: 'order', when: { side: 'after', call: 12 } } as const
   expect(
     replayCommand({ ...spec, knobs: { mode: "it's" } }, { code: '/tmp/a b', faults: [crash] }),
@@ -248,7 +249,7 @@ test('report: the command that makes the same run again is safe to paste', () =>
   )
 })
 
-test('numbers: digits that matter, thousands set apart', () => {
+test('formats numbers with significant digits and thousands separators', () => {
   expect([0, 0.4123, 4.256, 12.34, 812.4, 12_345.6, Number.NaN].map(figure)).toEqual([
     '0',
     '0.412',
@@ -269,17 +270,17 @@ test('numbers: digits that matter, thousands set apart', () => {
   expect(wrapText('one two three', 7)).toEqual(['one two', 'three'])
 })
 
-test('json: one object, whatever the rows hold', () => {
+test('serializes big integers and dates as JSON', () => {
   expect(toJson({ big: 12n, huge: 2n ** 60n, at: new Date(0) })).toBe(
     '{"big":12,"huge":"1152921504606846976","at":"1970-01-01T00:00:00.000Z"}',
   )
 })
 
-test('terminal: colours only for a person who wants them', () => {
-  const paper = new Paper()
-  paper.isTTY = true
-  expect(new Terminal(paper, paper, {}).style('red', 'x')).toBe('\x1b[31mx\x1b[0m')
-  expect(new Terminal(paper, paper, { NO_COLOR: '' }).style('red', 'x')).toBe('\x1b[31mx\x1b[0m')
-  expect(new Terminal(paper, paper, { NO_COLOR: '1' }).style('red', 'x')).toBe('x')
+test('uses color only on a terminal without NO_COLOR', () => {
+  const output = new FakeOutput()
+  output.isTTY = true
+  expect(new Terminal(output, output, {}).style('red', 'x')).toBe('\x1b[31mx\x1b[0m')
+  expect(new Terminal(output, output, { NO_COLOR: '' }).style('red', 'x')).toBe('\x1b[31mx\x1b[0m')
+  expect(new Terminal(output, output, { NO_COLOR: '1' }).style('red', 'x')).toBe('x')
   expect(plain().style('red', 'x')).toBe('x')
 })

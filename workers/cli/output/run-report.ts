@@ -1,4 +1,4 @@
-/** What a person is told of a finished run, as lines. */
+/** Formats the text report of a finished run. */
 
 import {
   type CheckResult,
@@ -19,38 +19,38 @@ import { figure, groupDigits, span, table, wrapText } from './table.ts'
 import type { Terminal } from './terminal.ts'
 import { excerpt } from './trace-excerpt.ts'
 
-/** Lines of the trace that are shown without being asked for. */
-const traceLines = 40
-/** Where a check's name begins: after its verdict and its kind. */
+/** The maximum number of trace rows in the report. */
+const maxTraceRows = 40
+/** The column at which a check's name starts, after its result and kind. */
 const nameColumn = 27
-/** Latency rows that are shown; a lab with more methods has its charts for them. */
-const latencyRows = 16
+/** The maximum number of latency rows. The rest are available with `--json`. */
+const maxLatencyRows = 16
 
-/** `services/order.ts:12:5`-like place of a problem, if it has one. */
+/** Returns a location such as `services/order.ts:12:5`, or an empty string. */
 export function placeOf(problem: Problem): string {
   if (problem.file === undefined) return ''
   const { file, line, column } = problem
   return [file, line, column].filter((part) => part !== undefined).join(':')
 }
 
-/** A problem as one line: place, then sentence. */
+/** Formats a problem as its location followed by its message. */
 export function problemLine(problem: Problem): string {
   const { file, line, message } = problem
   const place = placeOf(problem)
   if (place === '' || message.includes(place)) return message
-  // The compiler's sentences begin with their place in words: once is enough.
-  const inWords = `${file}, line ${line}: `
-  return `${place}: ${message.startsWith(inWords) ? message.slice(inWords.length) : message}`
+  // Compiler messages already start with their location, which is removed to avoid repeating it.
+  const locationPrefix = `${file}, line ${line}: `
+  return `${place}: ${message.startsWith(locationPrefix) ? message.slice(locationPrefix.length) : message}`
 }
 
-/** The line above everything: which run this is. */
+/** Formats the heading that identifies a run. */
 export function titleLine(terminal: Terminal, title: string, spec: RunSpec): string {
   const own = spec.code === undefined ? '' : ' with your code'
   const rest = ` · ${spec.variant}${own} · ${spec.scenario} · seed ${spec.seed}`
   return `${terminal.style('bold', title)}${terminal.style('dim', rest)}`
 }
 
-/** The rows worth seeing first: around a failed check or the problem, or the first requests. */
+/** Formats the rows around the first failed check or the error, or otherwise the first requests. */
 export function traceSection(
   terminal: Terminal,
   trace: TraceReader,
@@ -59,21 +59,21 @@ export function traceSection(
   const { checks, error } = done.result
   const failed = checks.find((check) => isViolated(check) && (check.witness?.event ?? 0) > 0)
   const witness = failed?.witness?.event ?? error?.event ?? 0
-  const { rows, centre } = excerpt(trace, witness, traceLines)
+  const { rows, centre } = excerpt(trace, witness, maxTraceRows)
   if (rows.length === 0) return []
   const width = laneWidthOf(trace)
   const about = centre > 0 ? `around event ${groupDigits(centre)}` : 'from the first request on'
-  const head = `What happened, ${about} (${rows.length} of ${groupDigits(trace.count)} events)`
-  const lines = ['', terminal.style('bold', head)]
+  const heading = `What happened, ${about} (${rows.length} of ${groupDigits(trace.count)} events)`
+  const lines = ['', terminal.style('bold', heading)]
   for (const row of rows) {
-    const room = Math.max(20, terminal.width - width - 50)
-    const line = rowText(trace, row, width, room).slice(0, terminal.width)
+    const maxWidth = Math.max(20, terminal.width - width - 50)
+    const line = rowText(trace, row, width, maxWidth).slice(0, terminal.width)
     lines.push(row === centre ? terminal.style('red', line) : line)
   }
   return lines
 }
 
-/** Every check with its verdict and what shows it. */
+/** Formats every check with its result and witness. */
 export function checksSection(
   terminal: Terminal,
   trace: TraceReader,
@@ -100,74 +100,86 @@ export function checksSection(
   return lines
 }
 
-/** Room for the longest verdict. */
+/** The width of the longest result label. */
 export const verdictWidth = '○ not judged'.length
 
-/** A check's verdict with its sign and colour, padded. */
+/** Formats a check result with its symbol and color, padded to a fixed width. */
 export function verdict(terminal: Terminal, check: CheckResult): string {
-  const [sign, colour] = check.held
+  const [sign, color] = check.held
     ? (['✓', 'green'] as const)
     : isViolated(check)
       ? (['✗', 'red'] as const)
       : (['○', 'yellow'] as const)
-  return terminal.style(colour, `${sign} ${verdictWord(check)}`.padEnd(verdictWidth))
+  return terminal.style(color, `${sign} ${verdictWord(check)}`.padEnd(verdictWidth))
 }
 
-/** Percentiles of everything that was timed. */
+/** Formats the percentiles of every latency metric. */
 export function latencySection(terminal: Terminal, done: RunDoneReport): string[] {
   const timed = Object.entries(done.result.metrics).filter(([, total]) => total.p50 !== undefined)
   if (timed.length === 0) return []
-  const shown = timed.slice(0, latencyRows)
-  const head = ['Latency, ms', 'count', 'per s', 'P50', 'P95', 'P99', 'P99.9', 'max']
-  const lines = table([head, ...shown.map(([name, total]) => latencyCells(name, total))])
-  const left = timed.length - shown.length
+  const shown = timed.slice(0, maxLatencyRows)
+  const heading = ['Latency, ms', 'count', 'per s', 'P50', 'P95', 'P99', 'P99.9', 'max']
+  const lines = table([heading, ...shown.map(([name, total]) => latencyCells(name, total))])
+  const omitted = timed.length - shown.length
   return [
     '',
     terminal.style('bold', lines[0]!),
     ...lines.slice(1),
-    ...(left > 0 ? [terminal.style('dim', `and ${left} more, in --json`)] : []),
+    ...(omitted > 0 ? [terminal.style('dim', `and ${omitted} more, in --json`)] : []),
   ]
 }
 
 function latencyCells(name: string, total: MetricTotal): string[] {
   const { count, rate, p50, p95, p99, p999, max } = total
-  const percentiles = [p50, p95, p99, p999, max].map((it) => (it === undefined ? '' : figure(it)))
+  const percentiles = [p50, p95, p99, p999, max].map((value) =>
+    value === undefined ? '' : figure(value),
+  )
   return [`  ${name}`, groupDigits(count), figure(rate), ...percentiles]
 }
 
-/** Errors nobody caught: the run went on, its reader should know. */
+/** Formats the uncaught errors that did not end the run. */
 export function uncaughtSection(terminal: Terminal, { result }: RunDoneReport): string[] {
   const { uncaught } = result
-  const head = uncaught.length === 1 ? 'An error' : `${uncaught.length} errors`
-  return firstOf(terminal, `${head} nobody caught`, uncaught.map(problemLine))
+  const heading = uncaught.length === 1 ? 'An error' : `${uncaught.length} errors`
+  return formatShortSection(terminal, `${heading} nobody caught`, uncaught.map(problemLine))
 }
 
-/** Faults without effect: that nothing broke says nothing of them. */
+/**
+ * Formats the faults that did not trigger, because passing checks prove nothing about those faults.
+ */
 export function idleSection(terminal: Terminal, { result }: RunDoneReport): string[] {
   const { idleFaults } = result
-  const head = idleFaults.length === 1 ? 'A fault' : `${idleFaults.length} faults`
-  return firstOf(terminal, `${head} for which there was no occasion`, idleFaults.map(faultText))
+  const heading = idleFaults.length === 1 ? 'A fault' : `${idleFaults.length} faults`
+  return formatShortSection(
+    terminal,
+    `${heading} for which there was no occasion`,
+    idleFaults.map(faultText),
+  )
 }
 
-/** What is no fault, and would be otherwise on real servers. */
+/** Formats the warnings about behavior that would differ on real servers. */
 export function remarksSection(terminal: Terminal, { result }: RunDoneReport): string[] {
   const lines = result.remarks.map(({ file, line, message }) => `${file}:${line}: ${message}`)
-  return firstOf(terminal, 'Good to know', lines)
+  return formatShortSection(terminal, 'Good to know', lines)
 }
 
-/** A section of the first few lines; none without lines. */
-function firstOf(terminal: Terminal, head: string, lines: readonly string[]): string[] {
+/** Formats a section with the first three lines, or nothing if there are no lines. */
+function formatShortSection(
+  terminal: Terminal,
+  heading: string,
+  lines: readonly string[],
+): string[] {
   if (lines.length === 0) return []
-  const left = lines.length - 3
+  const omitted = lines.length - 3
   return [
     '',
-    terminal.style('bold', head),
+    terminal.style('bold', heading),
     ...lines.slice(0, 3).map((line) => `  ${line}`),
-    ...(left > 0 ? [terminal.style('dim', `  and ${left} more`)] : []),
+    ...(omitted > 0 ? [terminal.style('dim', `  and ${omitted} more`)] : []),
   ]
 }
 
-/** How long it was, what it is known by, and how to have it again. */
+/** Formats the duration, the fingerprint, and the command that reproduces the run. */
 export function footer(terminal: Terminal, done: RunDoneReport, command: string): string[] {
   const { fingerprint, virtualMs, wallMs, events, truncated, host } = done.result
   const cut = truncated ? ', cut short' : ''
@@ -184,10 +196,10 @@ export function footer(terminal: Terminal, done: RunDoneReport, command: string)
   ]
 }
 
-/** The command that makes the same run: what was given, quoted for a shell. */
+/** Returns the shell command that reproduces a run. */
 export function replayCommand(
   spec: RunSpec,
-  words: { code: string | null; faults?: readonly Fault[] },
+  options: { code: string | null; faults?: readonly Fault[] },
 ): string {
   const parts = [`${orrery} run`, spec.lab.id]
   if (spec.variant !== 'pattern') parts.push('--variant', spec.variant)
@@ -197,13 +209,13 @@ export function replayCommand(
   if (spec.host === 'threads') parts.push('--host', 'threads')
   if (spec.withoutScenarioFaults) parts.push('--no-scenario-faults')
   if (spec.exercise !== undefined) parts.push('--exercise', spec.exercise)
-  const faults = [...(spec.faults ?? []), ...(words.faults ?? [])]
+  const faults = [...(spec.faults ?? []), ...(options.faults ?? [])]
   for (const fault of faults) parts.push('--fault', quoted(JSON.stringify(fault)))
-  if (words.code !== null) parts.push('--code', quoted(words.code))
+  if (options.code !== null) parts.push('--code', quoted(options.code))
   return parts.join(' ')
 }
 
-/** A word as a shell reads it as one. */
+/** Quotes text so that a shell reads it as one argument. */
 export function quoted(text: string): string {
   return /^[\w./=:@%+,-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`
 }

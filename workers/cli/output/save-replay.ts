@@ -1,11 +1,10 @@
-/** A finished run, kept as a file that anybody can replay. */
 import type { RunDoneReport, RunSpec } from '../../../app/protocol/run.ts'
 import { replayOf, writeReplay } from '../../../app/replay/replay.ts'
 import { packedRows } from '../../../app/replay/rows-codec.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
 import { writeWhole } from './write-file.ts'
 
-/** Writes the run and says so, or why it can't be kept; rows are in it where there are few. */
+/** Saves a run as a replay file, including its rows if they fit. Returns a status message. */
 export async function saveReplay(
   file: string,
   spec: RunSpec,

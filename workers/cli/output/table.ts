@@ -1,6 +1,9 @@
-/** Columns of text, and numbers as people read them. */
+/** Formats numbers, tables, and wrapped text for the terminal. */
 
-/** A number with the digits that matter and thousands set apart: `0.412`, `12.3`, `1,204`. */
+/**
+ * Formats a number with about three significant digits and thousands separators: `0.412`, `12.3`,
+ * `1,204`.
+ */
 export function figure(value: number): string {
   if (!Number.isFinite(value)) return '–'
   const size = Math.abs(value)
@@ -8,19 +11,19 @@ export function figure(value: number): string {
   return groupDigits(value.toFixed(digits))
 }
 
-/** Thousands set apart, in a number as text. */
+/** Adds thousands separators to a number. */
 export function groupDigits(value: number | string): string {
   const [whole, part] = String(value).split('.') as [string, string?]
   const spaced = whole.replace(/\B(?=(\d{3})+$)/g, ',')
   return part === undefined ? spaced : `${spaced}.${part}`
 }
 
-/** Real or virtual time: `412 ms`, `20 s`, `2.5 s`. */
+/** Formats a duration, such as `412 ms`, `2.50 s`, or `20 s`. */
 export function span(ms: number): string {
   return ms < 1_000 ? `${figure(Math.round(ms))} ms` : `${figure(Math.round(ms / 10) / 100)} s`
 }
 
-/** Lines of cells, aligned: the first column to the left, the others to the right. */
+/** Aligns rows of cells, with the first column on the left and the others on the right. */
 export function table(rows: readonly (readonly string[])[], gap = '   '): string[] {
   const widths: number[] = []
   for (const row of rows) {
@@ -34,7 +37,7 @@ export function table(rows: readonly (readonly string[])[], gap = '   '): string
   )
 }
 
-/** Breaks a text into lines of at most `width` characters, at spaces. */
+/** Wraps text at spaces into lines of at most `width` characters. */
 export function wrapText(text: string, width: number): string[] {
   const lines: string[] = []
   let line = ''

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { type Output, Terminal } from './terminal.ts'
 
-class Paper implements Output {
+class FakeOutput implements Output {
   pieces: string[] = []
   isTTY: boolean
   columns = 40
@@ -26,36 +26,36 @@ afterEach(() => {
   vi.useRealTimers()
 })
 
-test('progress: nothing is said of what takes less than 300 ms', () => {
-  const paper = new Paper(true)
-  const end = new Terminal(paper, paper, {}).progress(() => 'working')
+test('shows no progress for work that takes less than 300 ms', () => {
+  const output = new FakeOutput(true)
+  const end = new Terminal(output, output, {}).progress(() => 'working')
   vi.advanceTimersByTime(299)
   end()
   vi.advanceTimersByTime(10_000)
-  expect(paper.pieces).toEqual([])
+  expect(output.pieces).toEqual([])
 })
 
-test('progress: on a terminal the line is rewritten in place, cut to fit, and wiped', () => {
-  const paper = new Paper(true)
+test('rewrites, truncates, and clears the progress line on a terminal', () => {
+  const output = new FakeOutput(true)
   let count = 0
-  const end = new Terminal(paper, paper, {}).progress(() => `${++count} ${'x'.repeat(60)}`)
+  const end = new Terminal(output, output, {}).progress(() => `${++count} ${'x'.repeat(60)}`)
   vi.advanceTimersByTime(400)
   end()
   const line = (n: number) => `\r\x1b[2K${n} ${'x'.repeat(37)}`
-  expect(paper.pieces).toEqual([line(1), line(2), '\r\x1b[2K'])
+  expect(output.pieces).toEqual([line(1), line(2), '\r\x1b[2K'])
 })
 
-test('progress: elsewhere one line and no more', () => {
-  const paper = new Paper(false)
-  const end = new Terminal(paper, paper, {}).progress(() => 'working')
+test('prints progress only once without a terminal', () => {
+  const output = new FakeOutput(false)
+  const end = new Terminal(output, output, {}).progress(() => 'working')
   vi.advanceTimersByTime(60_000)
   end()
-  expect(paper.pieces).toEqual(['working\n'])
+  expect(output.pieces).toEqual(['working\n'])
 })
 
-test('output: goes around the progress line, and waits for a slow reader', async () => {
-  const out = new Paper(false)
-  const error = new Paper(true)
+test('clears the progress line before printing and waits for a slow consumer', async () => {
+  const out = new FakeOutput(false)
+  const error = new FakeOutput(true)
   const terminal = new Terminal(out, error, {})
   terminal.progress(() => 'working')
   vi.advanceTimersByTime(300)

@@ -1,6 +1,4 @@
-/** Where the command line writes: results to stdout, everything else to stderr. */
-
-/** What is needed of a stream. */
+/** The parts of a writable stream that {@link Terminal} uses. */
 export interface Output {
   write(text: string): boolean
   once(event: 'drain', listener: () => void): unknown
@@ -8,19 +6,19 @@ export interface Output {
   readonly columns?: number
 }
 
-/** A style is used only where a person reads it on a terminal. */
+/** Styles apply only if stdout is a terminal. */
 export type Style = 'bold' | 'dim' | 'red' | 'green' | 'yellow' | 'cyan'
 const codes: Record<Style, number> = { bold: 1, dim: 2, red: 31, green: 32, yellow: 33, cyan: 36 }
 
-/** After this long something is said about what takes so long, in ms. */
+/** The delay before a progress line first appears. */
 const progressAfterMs = 300
 const progressEveryMs = 100
 
-/** Writes for people and for pipes. */
+/** Writes results to stdout and all other messages to stderr. */
 export class Terminal {
   readonly #out: Output
   readonly #error: Output
-  readonly #coloured: boolean
+  readonly #useColor: boolean
   #progressLine: string | null = null
   #clearProgress: (() => void) | null = null
 
@@ -31,41 +29,42 @@ export class Terminal {
   ) {
     this.#out = out
     this.#error = error
-    // https://no-color.org: set and not empty.
-    this.#coloured = out.isTTY === true && (environment.NO_COLOR ?? '') === ''
+    // Color is disabled if the variable is set and not empty. See https://no-color.org.
+    this.#useColor = out.isTTY === true && (environment.NO_COLOR ?? '') === ''
   }
 
-  /** Columns to fill; a pipe has room for a long line. */
+  /** The output width in columns. A pipe gets a fixed, generous width. */
   get width(): number {
     return this.#out.isTTY === true ? Math.max(60, this.#out.columns ?? 100) : 160
   }
 
-  /** A text in a style, or as it is where colours are not wanted. */
+  /** Applies a style, or returns the text unchanged if color is disabled. */
   style(style: Style, text: string): string {
-    return this.#coloured ? `\x1b[${codes[style]}m${text}\x1b[0m` : text
+    return this.#useColor ? `\x1b[${codes[style]}m${text}\x1b[0m` : text
   }
 
-  /** Lines on stdout. Resolves when there is room for more. */
+  /** Writes lines to stdout. Resolves when the stream can accept more. */
   print(...lines: string[]): Promise<void> {
-    this.#wipe()
+    this.#eraseProgress()
     const hasRoom = this.#out.write(lines.map((line) => `${line}\n`).join(''))
     return hasRoom ? Promise.resolve() : new Promise((done) => this.#out.once('drain', done))
   }
 
-  /** A line on stderr. */
+  /** Writes a line to stderr. */
   tell(line: string): void {
-    this.#wipe()
+    this.#eraseProgress()
     this.#error.write(`${line}\n`)
   }
 
   /**
-   * Shows `line()` on stderr while something takes long: rewritten in place on a terminal, said
-   * once elsewhere, or never if it is of interest only to somebody waiting. The answer ends it.
+   * Shows `line()` on stderr during a slow operation. On a terminal, the line is updated in place.
+   * Otherwise, `withoutTerminal` determines whether it is printed once or never. Returns a function
+   * that ends the display.
    */
-  progress(line: () => string, elsewhere: 'once' | 'never' = 'once'): () => void {
+  progress(line: () => string, withoutTerminal: 'once' | 'never' = 'once'): () => void {
     this.#clearProgress?.()
     const isTerminal = this.#error.isTTY === true
-    if (!isTerminal && elsewhere === 'never') return () => {}
+    if (!isTerminal && withoutTerminal === 'never') return () => {}
     let timer = setTimeout(show, progressAfterMs, this)
     function show(terminal: Terminal) {
       terminal.#show(line(), isTerminal)
@@ -73,7 +72,7 @@ export class Terminal {
     }
     const end = () => {
       clearTimeout(timer)
-      this.#wipe()
+      this.#eraseProgress()
       this.#clearProgress = null
     }
     this.#clearProgress = end
@@ -85,12 +84,12 @@ export class Terminal {
       this.#error.write(`${line}\n`)
       return
     }
-    const room = Math.max(20, (this.#error.columns ?? 80) - 1)
-    this.#error.write(`\r\x1b[2K${line.slice(0, room)}`)
+    const maxWidth = Math.max(20, (this.#error.columns ?? 80) - 1)
+    this.#error.write(`\r\x1b[2K${line.slice(0, maxWidth)}`)
     this.#progressLine = line
   }
 
-  #wipe(): void {
+  #eraseProgress(): void {
     if (this.#progressLine === null) return
     this.#error.write('\r\x1b[2K')
     this.#progressLine = null

@@ -1,9 +1,9 @@
-/** Chooses the rows of a trace that a person wants to see first. */
+/** Selects the most relevant rows of a trace for the run report. */
 import { EventKind } from '../../../app/trace/format.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
 
-/** What changes the world: shown whenever it falls within the excerpt. */
-const notable = new Set<number>([
+/** Faults and lifecycle events, which are always shown if they fall within the excerpt. */
+const notableKinds = new Set<number>([
   EventKind.crash,
   EventKind.restart,
   EventKind.launch,
@@ -24,8 +24,8 @@ const notable = new Set<number>([
   EventKind.limit,
   EventKind.deadLetter,
 ])
-/** What another row has already said, or will. */
-const echoes = new Set<number>([
+/** Events that repeat information from another row. */
+const redundantKinds = new Set<number>([
   EventKind.execute,
   EventKind.confirm,
   EventKind.wake,
@@ -34,49 +34,49 @@ const echoes = new Set<number>([
   EventKind.fire,
 ])
 
-/** Neighbours shown on each side of a witness whose own story is short. */
-const neighbours = 8
+/** The number of neighboring rows shown on each side of a witness. */
+const neighborCount = 8
 
-/** What is shown, and why: the row in its middle, 0 for none. */
+/** The selected rows, and the row on which they are centered (0 if there is none). */
 export interface Excerpt {
   readonly rows: readonly number[]
   readonly centre: number
 }
 
 /**
- * At most `limit` rows, ascending. Around `witness` (a row; 0 for none): the story of its request
- * and what happened to the world meanwhile. A witness that is only the run's end says nothing of
- * its own; then it is the first fault. Without either it is what follows the first request.
+ * Returns at most `limit` rows in ascending order. If `witness` is a row, they show its request and
+ * the faults during that request. A witness at the end of the run is uninformative, so the first
+ * fault replaces it. If `witness` is 0, the rows start at the first request.
  */
 export function excerpt(trace: TraceReader, witness: number, limit: number): Excerpt {
   if (trace.count === 0) return { rows: [], centre: 0 }
-  const centre = witness >= trace.count ? firstFault(trace) || trace.count : witness
-  if (centre <= 0) return { rows: opening(trace, limit), centre: 0 }
-  return { rows: windowOf(aroundRows(trace, centre), centre, limit), centre }
+  const center = witness >= trace.count ? findFirstFault(trace) || trace.count : witness
+  if (center <= 0) return { rows: findOpeningRows(trace, limit), centre: 0 }
+  return { rows: selectWindow(findRelatedRows(trace, center), center, limit), centre: center }
 }
 
-function firstFault(trace: TraceReader): number {
-  for (let row = 1; row <= trace.count; row++) if (notable.has(trace.kind(row))) return row
+function findFirstFault(trace: TraceReader): number {
+  for (let row = 1; row <= trace.count; row++) if (notableKinds.has(trace.kind(row))) return row
   return 0
 }
 
 function isShown(trace: TraceReader, row: number): boolean {
   const kind = trace.kind(row)
-  // An answer without rows says only that the statement is done; a transaction shows at its end.
+  // A result without rows only confirms a statement, and a transaction is shown at its end.
   if (kind === EventKind.rows) return Array.isArray(trace.payload(row))
   if (kind === EventKind.query) return trace.name(row) !== 'begin'
-  return !echoes.has(kind)
+  return !redundantKinds.has(kind)
 }
 
-/** Rows of the witness's request, what befell the world meanwhile, and the nearest neighbours. */
-function aroundRows(trace: TraceReader, witness: number): number[] {
+/** Returns the rows of the witness's request, the faults during it, and the nearest neighbors. */
+function findRelatedRows(trace: TraceReader, witness: number): number[] {
   const request = trace.request(witness) || (trace.kind(witness) <= EventKind.arrive ? witness : 0)
   const isOfRequest = (row: number) =>
     request > 0 && (trace.request(row) === request || row === request)
   const near = new Set([
-    ...neighboursOf(trace, witness, -1),
+    ...findNeighbors(trace, witness, -1),
     witness,
-    ...neighboursOf(trace, witness, 1),
+    ...findNeighbors(trace, witness, 1),
   ])
   let first = Math.min(...near)
   let last = Math.max(...near)
@@ -87,26 +87,26 @@ function aroundRows(trace: TraceReader, witness: number): number[] {
   }
   const rows: number[] = []
   for (let row = first; row <= last; row++) {
-    const belongs = near.has(row) || notable.has(trace.kind(row))
+    const belongs = near.has(row) || notableKinds.has(trace.kind(row))
     if (belongs || (isOfRequest(row) && isShown(trace, row))) rows.push(row)
   }
   return rows
 }
 
-function neighboursOf(trace: TraceReader, row: number, direction: 1 | -1): readonly number[] {
+function findNeighbors(trace: TraceReader, row: number, direction: 1 | -1): readonly number[] {
   const rows: number[] = []
   for (let at = row + direction; at >= 1 && at <= trace.count; at += direction) {
     if (isShown(trace, at)) rows.push(at)
-    if (rows.length >= neighbours) break
+    if (rows.length >= neighborCount) break
   }
   return rows
 }
 
-/** The rows from the first request on; of a run that has none, from its beginning. */
-function opening(trace: TraceReader, limit: number): number[] {
-  // A load that calls at the door is the peer of the row that tells it.
-  const lanesOf = (row: number) => [trace.instance(row), trace.peer(row)]
-  const isRequest = (row: number) => lanesOf(row).some((it) => trace.lane(it).kind === 'load')
+/** Returns the rows from the first request onward, or from the start if there is no request. */
+function findOpeningRows(trace: TraceReader, limit: number): number[] {
+  // A load that calls a service directly appears as the peer of the row.
+  const getLanes = (row: number) => [trace.instance(row), trace.peer(row)]
+  const isRequest = (row: number) => getLanes(row).some((lane) => trace.lane(lane).kind === 'load')
   let first = 1
   while (first <= trace.count && !isRequest(first)) first++
   if (first > trace.count) first = 1
@@ -117,8 +117,11 @@ function opening(trace: TraceReader, limit: number): number[] {
   return rows
 }
 
-/** `limit` rows with the witness in their second half: what led to it matters more. */
-function windowOf(rows: readonly number[], witness: number, limit: number): readonly number[] {
+/**
+ * Returns `limit` rows with the witness in the second half, because its causes matter more than its
+ * effects.
+ */
+function selectWindow(rows: readonly number[], witness: number, limit: number): readonly number[] {
   if (rows.length <= limit) return rows
   const at = Math.max(0, rows.indexOf(witness))
   const start = Math.max(0, Math.min(at - Math.floor(limit * 0.65), rows.length - limit))

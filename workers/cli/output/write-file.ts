@@ -1,4 +1,4 @@
-/** Files that a command writes: checked before the run, never half there after it. */
+/** Validates output paths before a run and writes files atomically after it. */
 import { randomBytes } from 'node:crypto'
 import {
   accessSync,
@@ -16,8 +16,8 @@ import { pipeline } from 'node:stream/promises'
 import { UsageError } from '../args/parse.ts'
 
 /**
- * Says so before the run when the file a flag names can't be written after it: throws a
- * {@link UsageError}.
+ * Throws a {@link UsageError} if the file cannot be written, so that the command fails before the
+ * run starts.
  */
 export function checkFile(file: string, flag = '-o'): void {
   const folder = path.dirname(path.resolve(file))
@@ -25,27 +25,28 @@ export function checkFile(file: string, flag = '-o'): void {
   if (existsSync(file) && statSync(file).isDirectory()) {
     throw new UsageError(`${file} is a folder; ${flag} takes a file.`)
   }
-  allowed(folder, () => accessSync(folder, constants.W_OK))
+  withWriteAccess(folder, () => accessSync(folder, constants.W_OK))
 }
 
-/** A folder that is there, or is made in one that is: throws a {@link UsageError} else. */
+/** Ensures that a writable folder exists. Throws a {@link UsageError} if its parent is missing. */
 export function makeFolder(folder: string): void {
   if (existsSync(folder)) {
     if (!statSync(folder).isDirectory()) {
       throw new UsageError(`${folder} is a file; --csv takes a folder.`)
     }
-    allowed(folder, () => accessSync(folder, constants.W_OK))
+    withWriteAccess(folder, () => accessSync(folder, constants.W_OK))
     return
   }
-  const above = path.dirname(path.resolve(folder))
-  if (!existsSync(above)) throw new UsageError(`There is no folder ${above} to make ${folder} in.`)
-  allowed(above, () => mkdirSync(folder))
+  const parent = path.dirname(path.resolve(folder))
+  if (!existsSync(parent))
+    throw new UsageError(`There is no folder ${parent} to make ${folder} in.`)
+  withWriteAccess(parent, () => mkdirSync(folder))
 }
 
-/** What the system refuses is told as a sentence: it is not ours to mend. */
-function allowed(folder: string, act: () => void): void {
+/** Converts a file system error into a {@link UsageError}. */
+function withWriteAccess(folder: string, operation: () => void): void {
   try {
-    act()
+    operation()
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException
     throw new UsageError(`Nothing can be written in ${folder} (${code}): choose another folder.`)
@@ -53,8 +54,8 @@ function allowed(folder: string, act: () => void): void {
 }
 
 /**
- * Writes a file in one piece: nobody finds half of it, also when the disk is full. Answers whether
- * there was one before, whose place it took.
+ * Writes a file atomically, so that no partial file remains even if the disk is full. Returns
+ * whether an existing file was replaced.
  */
 export async function writeWhole(file: string, pieces: Iterable<string>): Promise<boolean> {
   const temporary = `${file}.${randomBytes(4).toString('hex')}.tmp`
