@@ -170,7 +170,7 @@ export class Life {
         break
       case 'later':
         run.write('timer', this.name)
-        run.at(run.now + step.n * 1000, this, () => {
+        run.at(run.now + Math.max(1, step.n) * 1000, this, () => {
           run.write('fire', this.name)
           this.steps(step.steps, () => {})
         })
