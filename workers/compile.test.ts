@@ -2,23 +2,23 @@ import { expect, test } from 'vitest'
 import { type Seen, Stage } from './compile/test-harness.ts'
 import { compileService } from './compile.ts'
 
-/** Code of a service that must compile. */
-function codeOf(source: string): string {
+/** Compiles a service and returns its code. Throws if compilation fails. */
+function compileOrThrow(source: string): string {
   const result = compileService('order.ts', source)
   if (!result.ok) throw new Error(result.problem.message)
   return result.module.code
 }
 
-async function seen(source: string): Promise<string[]> {
-  const stage = new Stage()
-  await stage.play(source)
-  await stage.settle()
-  expect(stage.errors).toEqual([])
+async function recordCalls(source: string): Promise<string[]> {
+  const harness = new Stage()
+  await harness.play(source)
+  await harness.settle()
+  expect(harness.errors).toEqual([])
   const text = ({ word, line, args }: Seen) => `${word}@${line}(${args.map(String).join(', ')})`
-  return stage.seen.map(text)
+  return harness.seen.map(text)
 }
 
-test('a whole service: types vanish, words get their line, lines stay', () => {
+test('strips types, adds line numbers to SDK calls, and preserves lines', () => {
   const source = `import { db, handle, type Message, publish } from 'orrery'
 import type { Order } from './order.ts'
 
@@ -31,7 +31,7 @@ handle('place', async (order: Order): Promise<{ id: string }> => {
   return { id: order.id }
 })
 `
-  expect(codeOf(source)).toMatchInlineSnapshot(`
+  expect(compileOrThrow(source)).toMatchInlineSnapshot(`
     "{const $c=$g();;
                                            
 
@@ -47,7 +47,7 @@ handle('place', async (order: Order): Promise<{ id: string }> => {
   `)
 })
 
-const located: [source: string, calls: string[]][] = [
+const lineTrackingCases: [source: string, calls: string[]][] = [
   ["import { log } from 'orrery'\nlog('a')", ['log@2(a)']],
   ["import { log } from 'orrery'\n\nlog()", ['log@3()']],
   ["import { log } from 'orrery'\nlog(\n  'a',\n  'b',\n)", ['log@2(a, b)']],
@@ -95,16 +95,17 @@ const located: [source: string, calls: string[]][] = [
     ['log@2(1)', 'log@2(2)', 'log@3(3)'],
   ],
   ["const console = { log() {} }\nconsole.log('a')", []],
-  // Neither a call by another way nor a word as a value is located; both still work.
+  // Indirect calls and SDK functions that are used as values get no line number, but they still
+  // work.
   ["import { log } from 'orrery'\n;[1].forEach(log); log.call(null, 2)\nconst f = log; f(3)", []],
   [
     "import { db } from 'orrery'\nawait db['query']('a'); const { query } = db; await query('b')",
     [],
   ],
 ]
-for (const [source, calls] of located) {
-  test(`located: ${source.replace(/^import.*\n/, '')}`, async () => {
-    expect(await seen(source)).toEqual(calls)
+for (const [source, calls] of lineTrackingCases) {
+  test(`tracks call lines in: ${source.replace(/^import.*\n/, '')}`, async () => {
+    expect(await recordCalls(source)).toEqual(calls)
   })
 }
 
@@ -127,16 +128,18 @@ const shadows = [
   'class A { log(n) {} run() { this.log(1) } }; new A().run()',
 ]
 for (const code of shadows) {
-  test(`shadowed: ${code}`, async () => {
-    expect(await seen(`import { log } from 'orrery'\n${code}\nlog('mine')`)).toEqual([
+  test(`does not rewrite a shadowed name: ${code}`, async () => {
+    expect(await recordCalls(`import { log } from 'orrery'\n${code}\nlog('mine')`)).toEqual([
       'log@3(mine)',
     ])
   })
 }
 
-test('shadowed: the run’s globals may be declared anew', async () => {
-  expect(await seen('const setTimeout = (n: number) => n\nsetTimeout(1)')).toEqual([])
-  expect(codeOf('const Date = { now: () => 1 }\nfunction performance() {}')).toContain('const Date')
+test('allows a service to shadow the virtual globals', async () => {
+  expect(await recordCalls('const setTimeout = (n: number) => n\nsetTimeout(1)')).toEqual([])
+  expect(compileOrThrow('const Date = { now: () => 1 }\nfunction performance() {}')).toContain(
+    'const Date',
+  )
 })
 
 const connections: [name: string, code: string, lines: number[]][] = [
@@ -199,17 +202,17 @@ const connections: [name: string, code: string, lines: number[]][] = [
   ],
 ]
 for (const [name, code, lines] of connections) {
-  test(`connections: ${name}`, async () => {
-    const stage = new Stage()
-    await stage.play(`import { db } from 'orrery'; ${code}`)
-    await stage.settle()
-    expect(stage.errors).toEqual([])
-    const queries = stage.seen.filter(({ word }) => word === 'query')
+  test(`tracks query lines on database connections: ${name}`, async () => {
+    const harness = new Stage()
+    await harness.play(`import { db } from 'orrery'; ${code}`)
+    await harness.settle()
+    expect(harness.errors).toEqual([])
+    const queries = harness.seen.filter(({ word }) => word === 'query')
     expect(queries.map(({ line }) => line)).toEqual(lines)
   })
 }
 
-test('imports: reported as they are called, types left out', () => {
+test('reports imports with their local names and omits types', () => {
   const result = compileService(
     'order.ts',
     "import { call as rpc, type Message, Queryable } from 'orrery'\nimport 'orrery'\nimport {} from 'orrery'\nimport { type A } from './a.ts'\nimport { db } from \"orrery\"",
@@ -220,9 +223,9 @@ test('imports: reported as they are called, types left out', () => {
   ])
 })
 
-test('exports of a service lose the keyword only', async () => {
+test("removes only the export keyword from a service's exports", async () => {
   expect(
-    await seen(`import { log } from 'orrery'
+    await recordCalls(`import { log } from 'orrery'
 export const a = 1, b = 2
 export function f() { return a + b }
 export class C {}

@@ -1,4 +1,4 @@
-/** From a learner's TypeScript to code that a host can run, watch and stop. */
+/** Compiles learner TypeScript to JavaScript that a host can run, trace, and interrupt. */
 import type { Compiled, CompileResult } from '../app/protocol/compiled-module.ts'
 import { extent } from './compile/ast.ts'
 import { checkNames } from './compile/check-names.ts'
@@ -10,18 +10,19 @@ import { type FileKind, SourceFile } from './compile/source-file.ts'
 import { strip, tooDeep } from './compile/strip.ts'
 
 /**
- * Compiles a service file to the body of an async function, line for line, whose parameters are
- * its imports, all `$` twins and guards, and the run's globals. An imported word may be renamed:
- * `call as rpc` is passed as `rpc`, and a call of it becomes `$call(…)` all the same.
+ * Compiles a service file to the body of an async function and preserves its line numbers. The
+ * function's parameters are the file's imports, the `$` variants of SDK functions, the guards, and
+ * the virtual globals. An import can have an alias: `call as rpc` is passed as `rpc`, and calls to
+ * it still become `$call(…)`.
  */
 export function compileService(file: string, source: string): CompileResult {
   return compile(file, source, 'service')
 }
 
 /**
- * Compiles `lab.ts`, `checks.ts` or `exercises.ts` to the body of a plain function, line for line,
- * whose parameters are its imports and the guards, and which returns the file's exports:
- * `{ default, … }`.
+ * Compiles `lab.ts`, `checks.ts`, or `exercises.ts` to the body of a synchronous function and
+ * preserves its line numbers. The function takes the file's imports and the guards, and returns the
+ * file's exports as `{ default, … }`.
  */
 export function compileLab(file: string, source: string): CompileResult {
   return compile(file, source, 'lab')
@@ -30,33 +31,35 @@ export function compileLab(file: string, source: string): CompileResult {
 function compile(file: string, source: string, kind: FileKind): CompileResult {
   const stripped = strip(file, source, kind === 'service')
   if (!stripped.ok) return stripped
-  const draft = new SourceFile(file, kind, stripped.text, stripped.tree)
+  const sourceFile = new SourceFile(file, kind, stripped.text, stripped.tree)
   try {
-    const module = emit(draft)
-    const problem = draft.firstProblem()
+    const module = emit(sourceFile)
+    const problem = sourceFile.firstProblem()
     return problem ? { ok: false, problem } : { ok: true, module }
   } catch (error) {
-    // The passes below recurse, so code nested beyond the stack ends here: it is the learner's.
+    // The passes are recursive, so deeply nested code overflows the stack. That is a compile error,
+    // not an internal error.
     if (error instanceof RangeError) return { ok: false, problem: tooDeep(file) }
     throw error
   }
 }
 
-function emit(draft: SourceFile): Compiled {
-  const { file, kind, tree, edits, text } = draft
+function emit(sourceFile: SourceFile): Compiled {
+  const { file, kind, tree, edits, text } = sourceFile
   const names = resolveNames(tree)
-  checkNames(draft, names)
-  const imports = takeImports(draft)
+  checkNames(sourceFile, names)
+  const imports = takeImports(sourceFile)
   let end = ''
-  if (kind === 'lab') end = collectExports(draft)
-  else dropExports(draft)
-  rewrite(draft, kind === 'service' ? meaningOf(imports, names) : null)
+  if (kind === 'lab') end = collectExports(sourceFile)
+  else dropExports(sourceFile)
+  rewrite(sourceFile, kind === 'service' ? meaningOf(imports, names) : null)
   if (text.startsWith('#!')) edits.update(0, 2, '//')
-  // A block, so that a file may declare names that its function has as parameters, like `Date`.
-  const around = extent(tree)
-  if (around) {
-    edits.prependRight(around.start, '{')
-    edits.appendLeft(around.end, `${end}}`)
+  // The enclosing block lets a file declare names that are also parameters of its function, such as
+  // `Date`.
+  const range = extent(tree)
+  if (range) {
+    edits.prependRight(range.start, '{')
+    edits.appendLeft(range.end, `${end}}`)
   }
   return { file, code: edits.toString(), imports }
 }

@@ -1,5 +1,3 @@
-/** A start of all services without load, to learn what their databases must hold before a run. */
-
 import { type Databases, keeperOf } from '../engine/database-port.ts'
 import type { Instance } from '../engine/instances/instance.ts'
 import type { RecorderPorts } from '../engine/recording/recorder-types.ts'
@@ -8,36 +6,36 @@ import type { Migration } from '../postgres/prepared-database.ts'
 import type { Recording, RunInputs } from './run-inputs.ts'
 import { RunSession } from './run-session.ts'
 
-const ignoring = (bytes: (size: number) => ArrayBufferLike): RecorderPorts => ({
+const createNoopPorts = (bytes: (size: number) => ArrayBufferLike): RecorderPorts => ({
   allocate: (_kind, size) => bytes(size),
   named: () => {},
   joined: () => {},
 })
 
 /**
- * Starts the services without load to learn their migrations, in order. Statements are not
- * answered, migrations are, at once. The host drains between steps and stops at `finished`.
- * Of a recording only names, lanes and header are used: they tell where it hangs.
+ * Starts the services without load to collect their migrations, in order. Migrations resolve
+ * immediately, and other statements never resolve. The host drains microtasks between steps and
+ * stops at `finished`. Only the names, lanes, and header of `recording` are used, to locate a hang.
  */
 export function rehearse(
   parts: RunInputs,
   recording?: Pick<Recording, 'ports' | 'header'>,
 ): { session: RunSession; migrations: Migration[] } {
   const migrations: Migration[] = []
-  const ignored = ignoring((size) => new ArrayBuffer(size))
+  const noopPorts = createNoopPorts((size) => new ArrayBuffer(size))
   const session = new RunSession({
     ...parts,
     recording: { rows: 0, payloadBytes: 0, hash: null },
-    ports: { ...ignored, ...recording?.ports, allocate: ignored.allocate },
+    ports: { ...noopPorts, ...recording?.ports, allocate: noopPorts.allocate },
     header: recording?.header ?? new Float64Array(8),
     bootOnly: true,
-    databases: () => new Rehearsal(migrations) as unknown as Databases,
+    databases: () => new MigrationCollector(migrations) as unknown as Databases,
   })
   return { session, migrations }
 }
 
-/** Databases that only listen. */
-class Rehearsal {
+/** A stand-in for the databases that records migrations and executes nothing. */
+class MigrationCollector {
   readonly #migrations: Migration[]
 
   constructor(migrations: Migration[]) {
@@ -45,14 +43,16 @@ class Rehearsal {
   }
   ask(
     instance: Instance,
-    what: { control: string; sql: string; line: number },
+    statement: { control: string; sql: string; line: number },
     resolve: (result: unknown) => void,
   ): void {
-    if (what.control !== 'migrate') return
-    const { sql, line } = what
+    if (statement.control !== 'migrate') return
+    const { sql, line } = statement
     const service = keeperOf(instance)
-    const known = this.#migrations.some((one) => one.service === service && one.sql === sql)
-    if (!known) this.#migrations.push({ service, sql, line })
+    const isDuplicate = this.#migrations.some(
+      (migration) => migration.service === service && migration.sql === sql,
+    )
+    if (!isDuplicate) this.#migrations.push({ service, sql, line })
     resolve({ rows: [], rowCount: 0 })
   }
   begin(): object {

@@ -16,8 +16,8 @@ const spec: LabSpec = {
 const checks = [{ kind: 'always' as const, name: 'fine', test: () => undefined }]
 const defined = define('shop', { 'lab.ts': spec, 'checks.ts': checks })
 
-/** What is said about a lab that is wrong somewhere, and of which file. */
-function complaint(files: Record<string, unknown>): string {
+/** Returns the file and the message of the error for an invalid lab. */
+function getDefinitionError(files: Record<string, unknown>): string {
   try {
     define('shop', { 'lab.ts': spec, 'checks.ts': checks, ...files })
   } catch (error) {
@@ -26,24 +26,24 @@ function complaint(files: Record<string, unknown>): string {
   return 'none'
 }
 
-test('definition: what is wrong with a lab is told of its file', () => {
-  const scenarios = (more: object) => ({
+test('reports each definition error with its file', () => {
+  const scenarios = (overrides: object) => ({
     ...spec,
-    scenarios: { calm: { ...spec.scenarios.calm, ...more } },
+    scenarios: { calm: { ...spec.scenarios.calm, ...overrides } },
   })
   expect([
-    complaint({}),
-    complaint({ 'lab.ts': undefined }),
-    complaint({ 'lab.ts': { ...spec, servics: {} } }),
-    complaint({ 'lab.ts': { ...spec, services: {} } }),
-    complaint({ 'lab.ts': { ...spec, services: { shop: { replica: 2 } } } }),
-    complaint({ 'lab.ts': { ...spec, scenarios: {} } }),
-    complaint({ 'lab.ts': scenarios({ endMs: 0 }) }),
-    complaint({ 'lab.ts': scenarios({ knobs: { rat: 1 } }) }),
-    complaint({ 'lab.ts': { ...spec, charts: [{ title: 'Votes', windowMs: 0 }] } }),
-    complaint({ 'checks.ts': [{ name: 'no test' }] }),
-    complaint({ 'checks.ts': [...checks, ...checks] }),
-    complaint({ 'exercises.ts': {} }),
+    getDefinitionError({}),
+    getDefinitionError({ 'lab.ts': undefined }),
+    getDefinitionError({ 'lab.ts': { ...spec, servics: {} } }),
+    getDefinitionError({ 'lab.ts': { ...spec, services: {} } }),
+    getDefinitionError({ 'lab.ts': { ...spec, services: { shop: { replica: 2 } } } }),
+    getDefinitionError({ 'lab.ts': { ...spec, scenarios: {} } }),
+    getDefinitionError({ 'lab.ts': scenarios({ endMs: 0 }) }),
+    getDefinitionError({ 'lab.ts': scenarios({ knobs: { rat: 1 } }) }),
+    getDefinitionError({ 'lab.ts': { ...spec, charts: [{ title: 'Votes', windowMs: 0 }] } }),
+    getDefinitionError({ 'checks.ts': [{ name: 'no test' }] }),
+    getDefinitionError({ 'checks.ts': [...checks, ...checks] }),
+    getDefinitionError({ 'exercises.ts': {} }),
   ]).toMatchInlineSnapshot(`
     [
       "none",
@@ -62,29 +62,29 @@ test('definition: what is wrong with a lab is told of its file', () => {
   `)
 })
 
-test('definition: knobs are the lab’s, over them the scenario’s, over them the reader’s', () => {
-  const knobs = (scenario: string, given: Record<string, number | string>) =>
-    knobsOf(defined, scenarioOf(defined, scenario), given)
+test('overrides parameter defaults with scenario values, and those with user values', () => {
+  const knobs = (scenario: string, overrides: Record<string, number | string>) =>
+    knobsOf(defined, scenarioOf(defined, scenario), overrides)
   expect(knobs('calm', {})).toEqual({ rate: 5, order: 'fifo' })
   expect(knobs('busy', {})).toEqual({ rate: 9, order: 'fifo' })
   expect(knobs('busy', { rate: 2, order: 'lifo' })).toEqual({ rate: 2, order: 'lifo' })
 })
 
-test('definition: a wrong knob, value or scenario is named with what there is', () => {
-  const said = (scenario: string, given: Record<string, number | string>) => {
+test('lists the valid choices for an invalid parameter, value, or scenario', () => {
+  const getErrorMessage = (scenario: string, overrides: Record<string, number | string>) => {
     try {
-      knobsOf(defined, scenarioOf(defined, scenario), given)
+      knobsOf(defined, scenarioOf(defined, scenario), overrides)
     } catch (error) {
       return (error as LabError).message
     }
     return 'none'
   }
   expect([
-    said('calm', { rat: 1 }),
-    said('calm', { rate: 11 }),
-    said('calm', { rate: 'fast' }),
-    said('calm', { order: 'random' }),
-    said('claim', {}),
+    getErrorMessage('calm', { rat: 1 }),
+    getErrorMessage('calm', { rate: 11 }),
+    getErrorMessage('calm', { rate: 'fast' }),
+    getErrorMessage('calm', { order: 'random' }),
+    getErrorMessage('claim', {}),
   ]).toEqual([
     "There is no knob 'rat' (there are: rate, order)",
     "Knob 'rate' must be between 1 and 10 1/s, not 11",
@@ -94,30 +94,30 @@ test('definition: a wrong knob, value or scenario is named with what there is', 
   ])
 })
 
-test('definition: a catalogue sees scenarios, knobs and checks', () => {
-  const shown = describe(defined, ['pattern', 'naive'])
-  expect(shown.scenarios.map(({ id, variant, knobs }) => [id, variant, knobs])).toEqual([
+test('describes scenarios, parameters, and checks for the catalogue', () => {
+  const description = describe(defined, ['pattern', 'naive'])
+  expect(description.scenarios.map(({ id, variant, knobs }) => [id, variant, knobs])).toEqual([
     ['calm', 'pattern', {}],
     ['busy', 'pattern', { rate: 9 }],
   ])
-  expect(shown.knobs.map(({ id, min, options }) => [id, min, options])).toEqual([
+  expect(description.knobs.map(({ id, min, options }) => [id, min, options])).toEqual([
     ['rate', 1, null],
     ['order', null, ['fifo', 'lifo']],
   ])
-  expect(shown.checks).toEqual([{ name: 'fine', kind: 'always' }])
+  expect(description.checks).toEqual([{ name: 'fine', kind: 'always' }])
 })
 
-test('definition: a run may end later where its knobs give it more to do', () => {
-  const long = (endMs: (knobs: Record<string, number>) => number) => {
+test('computes the end time of a run from its parameters', () => {
+  const defineWithEnd = (endMs: (knobs: Record<string, number>) => number) => {
     const scenarios = { calm: { ...spec.scenarios.calm!, endMs, knobs: { rate: 4 } } }
     return define('shop', { 'lab.ts': { ...spec, scenarios }, 'checks.ts': checks })
   }
-  const growing = long(({ rate = 0 }) => 100 * rate)
+  const growing = defineWithEnd(({ rate = 0 }) => 100 * rate)
   expect(endOf(growing, 'calm', () => ({ rate: 10 }))).toBe(1_000)
   expect(describe(growing, []).scenarios[0]?.endMs).toBe(400)
   expect(() =>
     describe(
-      long(() => Number.NaN),
+      defineWithEnd(() => Number.NaN),
       [],
     ),
   ).toThrow("Scenario 'calm' needs endMs above 0")

@@ -1,4 +1,4 @@
-/** A lab as its files define it: evaluated, checked for sense, described for a catalogue. */
+/** Validates the exports of a lab's files and describes the lab for the catalogue. */
 
 import type { LabDescription } from '../protocol/lab-description.ts'
 import type {
@@ -13,19 +13,22 @@ import type {
 } from '../sdk/orrery.d.ts'
 import { wrongRuns } from './checks/evaluate-comparison.ts'
 
-/** What `lab.ts`, `checks.ts` and `exercises.ts` export. */
+/** The validated exports of `lab.ts`, `checks.ts`, and `exercises.ts`. */
 export interface Definition {
   readonly id: string
   readonly spec: LabSpec
   readonly checks: readonly Check[]
-  /** Claims over several runs, which stand among the checks. */
+  /** The claims about several runs, which `checks.ts` exports together with the checks. */
   readonly comparisons: readonly NamedComparison[]
   readonly exercises: readonly Exercise[]
-  /** A check may ask what was measured: only then do runs that nobody looks at measure anything. */
+  /**
+   * Whether a check might read metrics. Runs that are not displayed collect metrics only if it is
+   * true.
+   */
   readonly asksMetrics: boolean
 }
 
-/** A mistake in a lab's own files; `file` is which. */
+/** An error in a lab's definition. `file` is the file that contains the error. */
 export class LabError extends Error {
   readonly file: string
   constructor(file: string, message: string) {
@@ -35,7 +38,7 @@ export class LabError extends Error {
   }
 }
 
-const known = {
+const allowedKeys = {
   lab: ['services', 'topics', 'links', 'knobs', 'scenarios', 'database', 'charts'],
   scenario: [
     'title',
@@ -52,24 +55,35 @@ const known = {
   topic: ['partitions', 'retentionMs'],
 }
 
-/** Connections of an instance: more would share few processors, and the server has 400 in all. */
-const mostSessions = 50
+/**
+ * The maximum number of connections per instance. More would compete for few CPUs, and the server
+ * allows 400 in total.
+ */
+const maxSessions = 50
 
-function refuseUnknown(file: string, what: string, keys: readonly string[], value: object): void {
+function rejectUnknownKeys(
+  file: string,
+  subject: string,
+  keys: readonly string[],
+  value: object,
+): void {
   for (const key of Object.keys(value)) {
     if (keys.includes(key)) continue
-    throw new LabError(file, `${what} has an unknown key '${key}' (known are: ${keys.join(', ')})`)
+    throw new LabError(
+      file,
+      `${subject} has an unknown key '${key}' (known are: ${keys.join(', ')})`,
+    )
   }
 }
 
 /** Any mention of `metric` counts, because a check can pass the function on as a value. */
-const measuring = /\bmetric\b/
+const metricUsePattern = /\bmetric\b/
 const asksMetrics = (checks: readonly Check[], code: string): boolean =>
-  measuring.test(code) || checks.some(({ sql = '' }) => /\bmetrics\b/i.test(sql))
+  metricUsePattern.test(code) || checks.some(({ sql = '' }) => /\bmetrics\b/i.test(sql))
 
 /**
- * Puts the exports together. Throws a {@link LabError} that says what is wrong where. `code` is
- * that of the files with checks.
+ * Validates and combines the exports of a lab's files. Throws a {@link LabError} if they are
+ * invalid. `code` is the compiled code of the files that contain checks.
  */
 export function define(id: string, exports: Record<string, unknown>, code = ''): Definition {
   const spec = exports['lab.ts'] as LabSpec | undefined
@@ -77,21 +91,21 @@ export function define(id: string, exports: Record<string, unknown>, code = ''):
   if (spec === null || typeof spec !== 'object') {
     throw new LabError(file, 'lab.ts must export default lab({ services, scenarios, … })')
   }
-  refuseUnknown(file, 'The lab', known.lab, spec)
+  rejectUnknownKeys(file, 'The lab', allowedKeys.lab, spec)
   if (Object.keys(spec.services ?? {}).length === 0) {
     throw new LabError(file, 'The lab declares no services')
   }
   for (const [name, service] of Object.entries(spec.services)) {
-    refuseUnknown(file, `Service '${name}'`, known.service, service)
-    checkStart(file, name, service)
+    rejectUnknownKeys(file, `Service '${name}'`, allowedKeys.service, service)
+    validateStartMs(file, name, service)
   }
   for (const [name, topic] of Object.entries(spec.topics ?? {})) {
-    refuseUnknown(file, `Topic '${name}'`, known.topic, topic)
+    rejectUnknownKeys(file, `Topic '${name}'`, allowedKeys.topic, topic)
   }
   const { sessions = 1, pageMs = 0 } = spec.database ?? {}
-  if (!Number.isSafeInteger(sessions) || sessions < 1 || sessions > mostSessions) {
-    const wrong = `database.sessions must be a whole number from 1 to ${mostSessions}, not ${sessions}`
-    throw new LabError(file, wrong)
+  if (!Number.isSafeInteger(sessions) || sessions < 1 || sessions > maxSessions) {
+    const problem = `database.sessions must be a whole number from 1 to ${maxSessions}, not ${sessions}`
+    throw new LabError(file, problem)
   }
   if (!(pageMs >= 0 && pageMs < Number.POSITIVE_INFINITY)) {
     throw new LabError(file, `database.pageMs must be a number from 0, not ${pageMs}`)
@@ -108,8 +122,8 @@ export function define(id: string, exports: Record<string, unknown>, code = ''):
     throw new LabError(file, 'The lab declares no scenarios')
   }
   for (const [name, scenario] of Object.entries(spec.scenarios)) {
-    refuseUnknown(file, `Scenario '${name}'`, known.scenario, scenario)
-    if (typeof scenario.endMs !== 'function') checkedEnd(file, name, scenario.endMs)
+    rejectUnknownKeys(file, `Scenario '${name}'`, allowedKeys.scenario, scenario)
+    if (typeof scenario.endMs !== 'function') validateEndMs(file, name, scenario.endMs)
     const { seed = 1 } = scenario
     if (!Number.isSafeInteger(seed) || seed < 0) {
       throw new LabError(file, `Scenario '${name}' needs a whole number as its seed, not ${seed}`)
@@ -119,51 +133,54 @@ export function define(id: string, exports: Record<string, unknown>, code = ''):
       throw new LabError(file, `Scenario '${name}' sets '${knob}', which is no knob of the lab`)
     }
   }
-  const { checks, comparisons } = checksOf(id, exports, Object.keys(spec.scenarios))
+  const { checks, comparisons } = parseChecks(id, exports, Object.keys(spec.scenarios))
   for (const comparison of comparisons) {
-    const wrong = wrongRuns(spec, comparison)
-    if (wrong !== '') throw new LabError(`${id}/checks.ts`, wrong)
+    const problem = wrongRuns(spec, comparison)
+    if (problem !== '') throw new LabError(`${id}/checks.ts`, problem)
   }
-  const exercises = exercisesOf(id, exports, spec, checks)
+  const exercises = parseExercises(id, exports, spec, checks)
   const all = [...checks, ...exercises.map(({ check }) => check)]
   return { id, spec, checks, comparisons, exercises, asksMetrics: asksMetrics(all, code) }
 }
 
-/** No other instance can be started where each has a disk of its own. */
-function checkStart(file: string, name: string, { database, startMs }: ServiceSpec): void {
+/** Rejects `startMs` for a service with per-instance databases, because it cannot scale out. */
+function validateStartMs(file: string, name: string, { database, startMs }: ServiceSpec): void {
   if (typeof database !== 'object' || startMs === undefined) return
   const why = 'has a database for each instance, so the platform starts no more: leave out startMs'
   throw new LabError(file, `Service '${name}' ${why}`)
 }
 
-function checkedEnd(file: string, scenario: string, endMs: number): number {
+function validateEndMs(file: string, scenario: string, endMs: number): number {
   if (endMs > 0 && Number.isFinite(endMs)) return endMs
   throw new LabError(file, `Scenario '${scenario}' needs endMs above 0`)
 }
 
-/** When a run of a scenario is over, virtual ms; `knobs` are asked for where that depends. */
+/**
+ * Returns the end time of a scenario in virtual milliseconds. Calls `knobs` only if the end time
+ * depends on them.
+ */
 export function endOf(
   { id, spec }: Definition,
   name: string,
   knobs: () => Readonly<Record<string, number | string>>,
 ): number {
   const { endMs } = spec.scenarios[name]!
-  return typeof endMs === 'function' ? checkedEnd(`${id}/lab.ts`, name, endMs(knobs())) : endMs
+  return typeof endMs === 'function' ? validateEndMs(`${id}/lab.ts`, name, endMs(knobs())) : endMs
 }
 
-function checksOf(
+function parseChecks(
   id: string,
   exports: Record<string, unknown>,
   scenarios: readonly string[],
 ): Pick<Definition, 'checks' | 'comparisons'> {
   const all = exports['checks.ts']
-  const isComparison = (one: Check | NamedComparison) => one?.kind === 'compare'
+  const isComparison = (entry: Check | NamedComparison) => entry?.kind === 'compare'
   const comparisons = Array.isArray(all) ? all.filter(isComparison) : []
-  const checks = Array.isArray(all) ? all.filter((one) => !isComparison(one)) : [null]
+  const checks = Array.isArray(all) ? all.filter((entry) => !isComparison(entry)) : [null]
   if (checks.every((check) => typeof check?.test === 'function')) {
     const names = new Set<string>()
-    for (const { name, scenarios: asked = [] } of [...checks, ...comparisons] as Check[]) {
-      for (const scenario of asked) {
+    for (const { name, scenarios: checkScenarios = [] } of [...checks, ...comparisons] as Check[]) {
+      for (const scenario of checkScenarios) {
         if (scenarios.includes(scenario)) continue
         const message = `The check '${name}' is asked of '${scenario}', which is no scenario`
         throw new LabError(`${id}/checks.ts`, message)
@@ -176,7 +193,7 @@ function checksOf(
   throw new LabError(`${id}/checks.ts`, 'checks.ts must export default [always(…), …]')
 }
 
-function exercisesOf(
+function parseExercises(
   id: string,
   exports: Record<string, unknown>,
   spec: LabSpec,
@@ -187,28 +204,28 @@ function exercisesOf(
   if (!Array.isArray(exercises)) {
     throw new LabError(file, 'exercises.ts must export default [exercise({…}), …]')
   }
-  const refuse = (exercise: Exercise, wrong: string) => {
-    throw new LabError(file, `The exercise '${exercise.id}' ${wrong}`)
+  const reject = (exercise: Exercise, problem: string) => {
+    throw new LabError(file, `The exercise '${exercise.id}' ${problem}`)
   }
   for (const exercise of exercises as Exercise[]) {
     const { trials = [], suspends = [] } = exercise
     for (const { scenario, knobs = {} } of [exercise, ...trials]) {
       if (scenario !== undefined && spec.scenarios[scenario] === undefined) {
-        refuse(exercise, `is tried in '${scenario}', which is no scenario`)
+        reject(exercise, `is tried in '${scenario}', which is no scenario`)
       }
       for (const knob of Object.keys(knobs)) {
-        if (spec.knobs?.[knob] === undefined) refuse(exercise, `sets '${knob}', which is no knob`)
+        if (spec.knobs?.[knob] === undefined) reject(exercise, `sets '${knob}', which is no knob`)
       }
     }
     for (const name of suspends) {
       if (checks.some((check) => check.name === name)) continue
-      refuse(exercise, `suspends '${name}', which is no check of the lab`)
+      reject(exercise, `suspends '${name}', which is no check of the lab`)
     }
   }
   return exercises
 }
 
-/** The scenario of this name. */
+/** Returns the named scenario, or throws a {@link LabError}. */
 export function scenarioOf({ id, spec }: Definition, name: string): ScenarioSpec {
   const scenario = spec.scenarios[name]
   if (scenario !== undefined) return scenario
@@ -216,28 +233,33 @@ export function scenarioOf({ id, spec }: Definition, name: string): ScenarioSpec
   throw new LabError(`${id}/lab.ts`, `There is no scenario '${name}' (there are: ${names})`)
 }
 
-/** The run's knobs: the lab's defaults, over them the scenario's, over them the reader's. */
+/**
+ * Resolves a run's parameters. User values override scenario values, which override the defaults.
+ */
 export function knobsOf(
   { id, spec }: Definition,
   scenario: ScenarioSpec,
-  given: Readonly<Record<string, number | string>>,
+  overrides: Readonly<Record<string, number | string>>,
 ): Record<string, number | string> {
   const knobs: Record<string, number | string> = {}
   for (const [name, knob] of Object.entries(spec.knobs ?? {})) knobs[name] = knob.default
-  for (const [name, value] of [...Object.entries(scenario.knobs ?? {}), ...Object.entries(given)]) {
+  for (const [name, value] of [
+    ...Object.entries(scenario.knobs ?? {}),
+    ...Object.entries(overrides),
+  ]) {
     const knob = spec.knobs?.[name]
     if (knob === undefined) {
       const names = Object.keys(knobs).join(', ') || 'none'
       throw new LabError(`${id}/lab.ts`, `There is no knob '${name}' (there are: ${names})`)
     }
-    const wrong = wrongValue(name, knob, value)
-    if (wrong !== '') throw new LabError(`${id}/lab.ts`, wrong)
+    const problem = validateKnobValue(name, knob, value)
+    if (problem !== '') throw new LabError(`${id}/lab.ts`, problem)
     knobs[name] = value
   }
   return knobs
 }
 
-function wrongValue(name: string, knob: Knob, value: number | string): string {
+function validateKnobValue(name: string, knob: Knob, value: number | string): string {
   if ('options' in knob) {
     if (knob.options.includes(String(value))) return ''
     return `Knob '${name}' cannot be '${value}' (it can be: ${knob.options.join(', ')})`
@@ -246,18 +268,18 @@ function wrongValue(name: string, knob: Knob, value: number | string): string {
   return `Knob '${name}' must be between ${knob.min} and ${knob.max} ${knob.unit}, not ${value}`
 }
 
-/** A scenario's faults while no knob is turned; none where they cannot be told without a run. */
-function usualFaults(definition: Definition, scenario: ScenarioSpec): readonly Fault[] {
+/** Returns a scenario's faults for its default parameters, or none if computing them throws. */
+function getDefaultFaults(definition: Definition, scenario: ScenarioSpec): readonly Fault[] {
   const { faults = [] } = scenario
   try {
     return typeof faults === 'function' ? faults(knobsOf(definition, scenario, {})) : faults
   } catch {
-    // The run itself says what is wrong.
+    // The error is reported when the scenario runs.
     return []
   }
 }
 
-/** What a catalogue shows of it. */
+/** Creates the description of a lab that the catalogue displays. */
 export function describe(definition: Definition, variants: readonly string[]): LabDescription {
   const { id, spec, checks, comparisons, exercises } = definition
   return {
@@ -272,7 +294,7 @@ export function describe(definition: Definition, variants: readonly string[]): L
       seed: scenario.seed ?? 1,
       endMs: endOf(definition, name, () => knobsOf(definition, scenario, {})),
       knobs: scenario.knobs ?? {},
-      faults: usualFaults(definition, scenario),
+      faults: getDefaultFaults(definition, scenario),
     })),
     knobs: Object.entries(spec.knobs ?? {}).map(([name, knob]) => ({
       id: name,

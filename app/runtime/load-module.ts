@@ -1,11 +1,11 @@
-/** A service's module, ready to be called with the words it names. */
+/** Turns a compiled service module into a function that takes its SDK bindings as arguments. */
 import type { Compiled, MakeFunction } from '../protocol/compiled-module.ts'
 import { coroutineWords, guardNames, locatedWords } from '../protocol/compiled-module.ts'
 
-/** Names every service is given besides what it imports. */
+/** The names that are available to every service without an import. */
 export const ambient: readonly string[] = [
-  ...locatedWords.map((word) => `$${word}`),
-  ...coroutineWords.map((word) => `$$${word}`),
+  ...locatedWords.map((name) => `$${name}`),
+  ...coroutineWords.map((name) => `$$${name}`),
   ...guardNames,
   'setTimeout',
   'setInterval',
@@ -16,25 +16,28 @@ export const ambient: readonly string[] = [
   'console',
 ]
 
-/** A service's module as a function, and the words it is called with. */
+/** A service module as a function, and the names of the SDK bindings to pass to it. */
 export interface Loaded {
   readonly run: (...words: unknown[]) => unknown
   readonly words: readonly string[]
 }
-const known = new WeakMap<Compiled, Loaded>()
+const cache = new WeakMap<Compiled, Loaded>()
 
-/** A module's function, made once a realm; ambient words that its code never names are left out. */
+/**
+ * Returns a module's function, which is created once per realm. Ambient names that the code does
+ * not mention are omitted.
+ */
 export function loaded(module: Compiled, makeFunction: MakeFunction): Loaded {
-  let found = known.get(module)
-  if (found === undefined) {
+  let cached = cache.get(module)
+  if (cached === undefined) {
     const { imports, code } = module
-    // An escape in a name could hide it.
-    const isNamed = (word: string) => code.includes(word) || code.includes('\\u')
-    const around = ambient.filter(isNamed)
-    const words = [...imports.map((one) => one.name), ...around]
-    const run = makeFunction(module, [...imports.map((one) => one.as), ...around])
-    found = { run, words }
-    known.set(module, found)
+    // A Unicode escape in an identifier could hide a use of the name.
+    const isMentioned = (name: string) => code.includes(name) || code.includes('\\u')
+    const usedAmbient = ambient.filter(isMentioned)
+    const words = [...imports.map((binding) => binding.name), ...usedAmbient]
+    const run = makeFunction(module, [...imports.map((binding) => binding.as), ...usedAmbient])
+    cached = { run, words }
+    cache.set(module, cached)
   }
-  return found
+  return cached
 }

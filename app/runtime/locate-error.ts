@@ -1,8 +1,9 @@
-/** Finds where in a learner's files an error comes from. */
-
 const frame = /\b([\w-]+(?:@[\w-]+)?\.ts):(\d+)/
 
-/** File and line: the error's own fields, else the first frame of its stack in a lab's file. */
+/**
+ * Returns the source location from the error's own fields, or from its first stack frame in a lab
+ * file.
+ */
 export function locate(error: unknown): { file?: string; line?: number } {
   if (error === null || typeof error !== 'object') return {}
   const { file, line, stack } = error as { file?: unknown; line?: unknown; stack?: unknown }

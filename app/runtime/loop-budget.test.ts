@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
 import { freshTurns, labTurn } from './loop-budget.ts'
 
-const turn = (times: number) => {
+const iterate = (times: number) => {
   for (let i = 0; i < times; i++) labTurn(7)
 }
 
-test('lab loops: each answer has its own budget; an endless one is stopped, with its line', () => {
-  for (let answer = 0; answer < 2; answer++) {
+test('resets the budget for each evaluation and reports the line of an infinite loop', () => {
+  for (let evaluation = 0; evaluation < 2; evaluation++) {
     freshTurns()
-    turn(60_000_000)
+    iterate(60_000_000)
   }
-  turn(40_000_000)
-  expect(() => turn(1)).toThrow(
+  iterate(40_000_000)
+  expect(() => iterate(1)).toThrow(
     'An endless loop at line 7, or too much of one: 100 million turns for one answer',
   )
 })

@@ -1,22 +1,27 @@
-/** The budget that keeps a lab's own files, which run outside any event, from looping for ever. */
+/**
+ * Stops infinite loops in a lab's own files, which run outside the budget of any simulation event.
+ */
 
 /**
- * Loop turns for one answer of a lab's file: its definition, a load's list, a check. About a second
- * of real time; checks may look at millions of events more than once.
+ * The maximum number of loop iterations in one evaluation of a definition, a load list, or a check.
+ * It takes about one second of real time, and lets a check scan millions of events several times.
  */
-const mostTurns = 100_000_000
+const maxIterations = 100_000_000
 
-let turns = 0
+let iterations = 0
 
-/** Begins a new answer; without it a long sweep's many short answers would add up. */
+/**
+ * Resets the budget before an evaluation. Otherwise, the many evaluations of a sweep would exhaust
+ * it.
+ */
 export function freshTurns(): void {
-  turns = 0
+  iterations = 0
 }
 
-/** The guard `$t` of a lab's own files. Throws when one answer has taken too many turns. */
+/** The `$t` loop guard for a lab's own files. Throws when the budget is exhausted. */
 export function labTurn(line: number): void {
-  if (++turns > mostTurns) {
-    const took = `${mostTurns / 1_000_000} million turns for one answer`
+  if (++iterations > maxIterations) {
+    const took = `${maxIterations / 1_000_000} million turns for one answer`
     throw new RangeError(`An endless loop at line ${line}, or too much of one: ${took}`)
   }
 }

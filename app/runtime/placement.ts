@@ -1,26 +1,29 @@
-/** What services are placed on: where their tables lie, and how many cores they have. */
+/** Resolves the database and the number of CPU cores of a service. */
 import type { Knobs, ServiceSpec } from '../sdk/orrery.d.ts'
 
-const placedBy = ({ database = false }: ServiceSpec, knobs: Knobs): unknown =>
+const resolveDatabaseSetting = ({ database = false }: ServiceSpec, knobs: Knobs): unknown =>
   typeof database === 'function' ? database(knobs) : database
 
-/** Whether each instance of a service has a database of its own. */
+/** Returns whether each instance of a service has its own database. */
 export const hasOwnDisks = (spec: ServiceSpec, knobs: Knobs): boolean =>
-  (placedBy(spec, knobs) as { each?: unknown } | null)?.each === 'instance'
+  (resolveDatabaseSetting(spec, knobs) as { each?: unknown } | null)?.each === 'instance'
 
-/** The database that a service uses in a run; null for none. Throws a TypeError for no name. */
+/**
+ * Returns the name of a service's database, or null if it has none. Throws a TypeError for an
+ * invalid setting.
+ */
 export function databaseOf(service: string, spec: ServiceSpec, knobs: Knobs): string | null {
-  const placed = placedBy(spec, knobs)
-  if (placed === false) return null
-  if (placed === true || hasOwnDisks(spec, knobs)) return service
-  if (typeof placed === 'string' && placed !== '') return placed
-  const given = placed === '' ? 'an empty one' : String(placed)
+  const setting = resolveDatabaseSetting(spec, knobs)
+  if (setting === false) return null
+  if (setting === true || hasOwnDisks(spec, knobs)) return service
+  if (typeof setting === 'string' && setting !== '') return setting
+  const received = setting === '' ? 'an empty one' : String(setting)
   throw new TypeError(
-    `Service '${service}' needs true, false, a name or { each: 'instance' } as its database: ${given}`,
+    `Service '${service}' needs true, false, a name or { each: 'instance' } as its database: ${received}`,
   )
 }
 
-/** Jobs that each instance of a service works on at once. */
+/** Returns the number of CPU cores of each instance of a service. */
 export function coresOf(service: string, { cores = 1 }: ServiceSpec, knobs: Knobs): number {
   const count = typeof cores === 'function' ? cores(knobs) : cores
   if (Number.isInteger(count) && count >= 1) return count

@@ -1,4 +1,7 @@
-/** What the lab's own realm offers its host: the only functions that cross between the two. */
+/**
+ * The API that a lab's realm exposes to its host. No other functions are called across the
+ * boundary.
+ */
 
 import { DatabaseActor } from '../postgres/embedded/actor.ts'
 import { bundlesIn } from '../postgres/embedded/extensions.ts'
@@ -46,126 +49,141 @@ import { labBuilders } from './sdk/lab-builders.ts'
 
 export { guardHostFunction, judgeComparison, leaveCode, rehearse }
 
-/** Makes this realm the world that labs and services live in; called once. */
+/** Prepares this realm to run labs and services. The host calls it once. */
 export const installRealm = (platform: Platform) =>
   installWorld(guardPlatform(platform), [CallError, DatabaseError, labBuilders])
 
-/** Evaluates a lab's own files; a mistake in them is a problem, not an exception. */
+/**
+ * Evaluates a lab's own files. An error in them is returned as a `Problem` instead of being thrown.
+ */
 export function defineLab(
   id: string,
   modules: Readonly<Record<string, Compiled>>,
   makeFunction: MakeFunction,
 ): Definition | Problem {
-  let at = `${id}/lab.ts`
+  let currentFile = `${id}/lab.ts`
   // Top-level code must not see the clock or the random numbers of an earlier run.
   enterRun(null)
   freshTurns()
-  // Made first: what its files change of the language is the lab's.
+  // The object is created first, because it owns any changes that the lab's files make to
+  // built-ins.
   const definition = {}
   enterLab(definition)
   try {
     const exports: Record<string, unknown> = {}
     for (const [file, module] of Object.entries(modules)) {
-      at = `${id}/${file}`
-      const names = ['$t', '$b', ...module.imports.map((one) => one.as)]
-      const words = [labTurn, written, ...module.imports.map((one) => labBuilders[one.name])]
-      const exported = makeFunction(module, names)(...words) as { default?: unknown }
+      currentFile = `${id}/${file}`
+      const names = ['$t', '$b', ...module.imports.map((binding) => binding.as)]
+      const bindings = [
+        labTurn,
+        written,
+        ...module.imports.map((binding) => labBuilders[binding.name]),
+      ]
+      const exported = makeFunction(module, names)(...bindings) as { default?: unknown }
       exports[file] = exported.default
     }
-    const judging = ['checks.ts', 'exercises.ts'].map((file) => modules[file]?.code ?? '')
-    return Object.assign(definition, define(id, exports, judging.join('\n')))
+    const checkSources = ['checks.ts', 'exercises.ts'].map((file) => modules[file]?.code ?? '')
+    return Object.assign(definition, define(id, exports, checkSources.join('\n')))
   } catch (error) {
-    return labProblem(error, at)
+    return labProblem(error, currentFile)
   } finally {
     leaveCode()
   }
 }
 
-/** Any error while a lab's own files are evaluated, as a problem that names the file. */
-export function labProblem(error: unknown, at: string): Problem {
-  const file = error instanceof LabError ? error.file : at
+/** Converts an error from a lab's own files to a `Problem` with a source location. */
+export function labProblem(error: unknown, fallbackFile: string): Problem {
+  const file = error instanceof LabError ? error.file : fallbackFile
   const { message, stack } = error as { message?: string; stack?: string }
   const name = file.slice(file.lastIndexOf('/') + 1)
   const line = new RegExp(`${name.replace('.', '\\.')}:(\\d+)`).exec(stack ?? '')?.[1]
-  const place = line === undefined ? {} : { line: Number(line) }
-  return { code: 'lab', message: `${file}: ${message ?? String(error)}`, file, ...place }
+  const location = line === undefined ? {} : { line: Number(line) }
+  return { code: 'lab', message: `${file}: ${message ?? String(error)}`, file, ...location }
 }
 
-/** What a catalogue shows of a lab. */
+/** Returns the description of a lab that the catalogue displays. */
 export const describeLab = (definition: Definition, variants: readonly string[]): LabDescription =>
   describe(definition, variants)
 
-/** What the databases of a lab are: their services, and who shares. */
+/** One database of a lab and the services that use it. */
 export interface DatabasePlan {
   readonly name: string
-  /** Whose tables are in it; an instance that has one of its own stands for its service. */
+  /**
+   * The services that have tables in the database. For a per-instance database, this is the
+   * instance.
+   */
   readonly services: readonly string[]
-  /** Each service has a schema of its own name. */
+  /** Whether each service has a schema that is named after it. */
   readonly isShared: boolean
-  /** Bundles of the extensions their code creates. */
+  /** The bundles for the extensions that the services create. */
   readonly extensions: readonly string[]
-  /** Connections of an instance to a real server; absent: the built-in Postgres, with one. */
+  /**
+   * The number of connections per instance to a PostgreSQL server. If absent, the built-in
+   * PostgreSQL is used, with one connection.
+   */
   readonly sessions?: number | undefined
-  /** Whether their code names `currval` or `lastval`. */
+  /** Whether the services' code mentions `currval` or `lastval`. */
   readonly readsSequences?: boolean | undefined
 }
 
-/** The databases a lab declares, with what the code of its services needs there. */
+/** Lists the databases that a lab declares, with the features that its services need. */
 export function databasesOf(
   spec: LabSpec,
   code: Readonly<Record<string, Pick<Compiled, 'code'>>> = {},
   knobs: Readonly<Record<string, number | string>> = {},
 ): DatabasePlan[] {
   const plans = new Map<string, string[]>()
-  for (const [service, own] of Object.entries(spec.services)) {
-    if (hasOwnDisks(own, knobs)) {
-      const { replicas = 1 } = own
+  for (const [service, entry] of Object.entries(spec.services)) {
+    if (hasOwnDisks(entry, knobs)) {
+      const { replicas = 1 } = entry
       const count = typeof replicas === 'function' ? replicas(knobs) : replicas
       for (const name of instanceNames(service, count)) plans.set(name, [name])
       continue
     }
-    const name = databaseOf(service, own, knobs)
+    const name = databaseOf(service, entry, knobs)
     if (name !== null) plans.set(name, [...(plans.get(name) ?? []), service])
   }
   return [...plans].map(([name, services]) => {
     const files = services.map(serviceOf)
-    const isTheirs = (program: string) => files.includes(program.replace(/@.*/, ''))
-    const programs = Object.entries(code).filter(([program]) => isTheirs(program))
-    const text = programs.map(([, own]) => own.code).join('\n')
+    const usesDatabase = (program: string) => files.includes(program.replace(/@.*/, ''))
+    const programs = Object.entries(code).filter(([program]) => usesDatabase(program))
+    const text = programs.map(([, entry]) => entry.code).join('\n')
     const extensions = bundlesIn(text)
     const sessions = spec.database?.sessions
-    // Where knobs place a service, its tables have the same names everywhere.
-    const isPlaced = files.some((one) => typeof spec.services[one]!.database === 'function')
-    const isShared = isPlaced || services.length > 1
+    // If parameters select a service's database, its tables must have the same names in every case.
+    const dependsOnKnobs = files.some(
+      (service) => typeof spec.services[service]!.database === 'function',
+    )
+    const isShared = dependsOnKnobs || services.length > 1
     const plan = { name, services, isShared, extensions, sessions }
     return readsSequences(text) ? { ...plan, readsSequences: true } : plan
   })
 }
 
-const costsOf = ({ database = {} }: LabSpec): Costs => ({
+const getDatabaseCosts = ({ database = {} }: LabSpec): Costs => ({
   statementUs: Math.round((database.statementMs ?? 0.2) * 1000),
   rowUs: Math.round((database.rowMs ?? 0.002) * 1000),
   commitUs: Math.round((database.commitMs ?? 0.8) * 1000),
   pageUs: database.pageMs && database.pageMs * 1000,
 })
 
-/** What databases are brought to before a run. */
+/** The migrations to apply before a run. */
 export interface Migrating {
   readonly migrations: readonly Migration[]
-  /** Told of each migration before it is sent. */
+  /** Called before each migration is executed. */
   readonly doing?: (what: Doing) => void
 }
 
 /**
- * Brings an empty database to where runs begin: roles and migrations. The host takes its snapshot
- * right after. A migration Postgres refuses is a problem with its line.
+ * Creates the roles and applies the migrations in an empty database. The host takes a snapshot
+ * immediately afterward. A failed migration is returned as a `Problem` with its line.
  */
 export function prepareDatabase(
   plan: DatabasePlan,
   port: PostgresPort,
   { migrations, doing }: Migrating,
 ): PreparedDatabase | Problem {
-  let refused: { fields: DatabaseErrorFields; migration: Migration } | null = null
+  let failure: { fields: DatabaseErrorFields; migration: Migration } | null = null
   let finished: Job | null = null
   const host = {
     nowUs: () => migrationTimeUs,
@@ -203,9 +221,9 @@ export function prepareDatabase(
     if (finished !== null) actor.finished(finished)
     finished = null
     const { error } = job
-    if (error !== null) refused ??= { fields: error, migration }
+    if (error !== null) failure ??= { fields: error, migration }
   }
-  if (refused !== null) return migrationProblem(refused)
+  if (failure !== null) return createMigrationProblem(failure)
   return {
     name: plan.name,
     port,
@@ -215,7 +233,7 @@ export function prepareDatabase(
   }
 }
 
-function migrationProblem({
+function createMigrationProblem({
   fields,
   migration,
 }: {
@@ -239,12 +257,12 @@ export function prepareServerDatabase(
   const onMigration = ({ line }: Migration, file: string) =>
     doing?.({ what: `the migration at ${file}:${line}`, file, line })
   const state = migrateServer(server, port, { services, isShared, migrations, onMigration })
-  if ('fields' in state) return migrationProblem(state)
+  if ('fields' in state) return createMigrationProblem(state)
   return { name, port, server, state, services, isShared }
 }
 
-/** Tables by owner, for the sentence about another service's table. */
-function ownersOf(databases: readonly PreparedDatabase[]): Map<string, string> {
+/** Maps each table to the service that owns it, for the error about another service's table. */
+function mapTableOwners(databases: readonly PreparedDatabase[]): Map<string, string> {
   const owners = new Map<string, string>()
   for (const { state } of databases) {
     for (const { service, table } of state.shapes)
@@ -253,23 +271,26 @@ function ownersOf(databases: readonly PreparedDatabase[]): Map<string, string> {
   return owners
 }
 
-/** A run ready to advance, and what it needs afterwards. */
+/** A run that is ready to start, with accessors for its results. */
 export interface ReadyRun {
   readonly session: RunSession
-  /** Tables as checks see them, each read when one looks at it, before the next run. */
+  /**
+   * Returns the tables for checks. Each table is read on first access, which must precede the next
+   * run.
+   */
   readonly tables: () => TablesOnDemand
-  /** All of them, as they are shown. */
+  /** Returns all tables for display. */
   readonly shownTables: () => Tables
   readonly changes: readonly RowChange[]
 }
 
-/** Makes a run over prepared databases, which the host has restored and reseeded. */
+/** Creates a run on prepared databases that the host has restored and reseeded. */
 export function makeRun(
   parts: RunInputs,
   databases: readonly PreparedDatabase[],
   recording: Recording,
 ): ReadyRun {
-  let own: SimulatedDatabases | null = null
+  let createdDatabases: SimulatedDatabases | null = null
   const { spec } = parts.definition
   resetStackLimit()
   const { hash } = recording.options
@@ -281,20 +302,21 @@ export function makeRun(
       databases.length === 0
         ? null
         : (sim) => {
-            own = new SimulatedDatabases(sim, {
+            createdDatabases = new SimulatedDatabases(sim, {
               databases,
-              costs: costsOf(spec),
+              costs: getDatabaseCosts(spec),
               linkUs: Math.round((spec.database?.linkMs ?? 0.1) * 1000),
               history: recording.history,
-              owners: ownersOf(databases),
+              owners: mapTableOwners(databases),
             })
-            return own
+            return createdDatabases
           },
-    // Last: V8 gives an object that begins with others' fields, and goes on with its own, a hidden
-    // class for itself, which keeps all it leads to until all memory is collected.
+    // The spread must come last. If an object literal starts with a spread and adds more fields, V8
+    // gives it a unique hidden class, which retains everything it references until a full garbage
+    // collection.
     ...parts,
   })
-  const simulated = own as SimulatedDatabases | null
+  const simulated = createdDatabases as SimulatedDatabases | null
   return {
     session,
     tables: () => simulated?.last.onDemand() ?? {},
@@ -303,11 +325,11 @@ export function makeRun(
   }
 }
 
-/** The values of all knobs in a run; throws a {@link LabError} for a wrong one. */
+/** Returns all parameter values of a run. Throws a {@link LabError} for an invalid value. */
 export function resolveKnobs(
   definition: Definition,
   scenario: string,
-  given: Readonly<Record<string, number | string>>,
+  overrides: Readonly<Record<string, number | string>>,
 ): Record<string, number | string> {
-  return knobsOf(definition, scenarioOf(definition, scenario), given)
+  return knobsOf(definition, scenarioOf(definition, scenario), overrides)
 }

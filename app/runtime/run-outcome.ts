@@ -1,22 +1,20 @@
-/** How a run that is over is judged, and what comes of it. */
-
 import type { TargetMeasurement } from '../protocol/exercise.ts'
 import type { CheckResult, Doing, MetricTotal, Problem, RunWarning } from '../protocol/run.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 import type { MetricSeries } from '../trace/format.ts'
 import type { AskSql } from './checks/sql-check.ts'
 
-/** How a finished run is judged. */
+/** Options for evaluating the checks of a finished run. */
 export interface Judging {
-  /** Id of an exercise whose check is asked too. */
+  /** The ID of an exercise whose check is also evaluated. */
   readonly exercise?: string | undefined
-  /** Answers the checks in SQL. */
+  /** Executes the queries of SQL checks. */
   readonly ask?: AskSql | undefined
-  /** Told of each check before it is asked. */
+  /** Called before each check is evaluated. */
   readonly doing?: (what: Doing) => void
 }
 
-/** What a finished run measured. */
+/** The results of a finished run. */
 export interface Outcome {
   readonly events: number
   readonly virtualMs: number
@@ -26,9 +24,9 @@ export interface Outcome {
   readonly truncated: boolean
   readonly error: Problem | null
   readonly uncaught: readonly Problem[]
-  /** Faults that met nothing. */
+  /** The faults that were not triggered. */
   readonly idleFaults: readonly Fault[]
   readonly remarks: readonly RunWarning[]
-  /** By the targets of the exercise that was judged; absent where there is none. */
+  /** The measurements for the targets of the graded exercise. Absent if there are no targets. */
   readonly measured?: readonly TargetMeasurement[]
 }

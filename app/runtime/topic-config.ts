@@ -1,27 +1,29 @@
-/** The topics of a lab that are logs, with the values a run's knobs give them. */
 import type { TopicPlan } from '../engine/broker/partitioned-log.ts'
 import { msToUs } from '../engine/instances/timers.ts'
 import { type Definition, LabError } from './lab-definition.ts'
 
-const mostPartitions = 64
+const maxPartitions = 64
 
-/** Throws a {@link LabError} for a number that makes no sense. */
+/**
+ * Resolves the lab's log topics for a run's parameters. Throws a {@link LabError} for an invalid
+ * value.
+ */
 export function topicsOf(
   { id, spec }: Definition,
   knobs: Readonly<Record<string, number | string>>,
 ): TopicPlan[] {
   return Object.entries(spec.topics ?? {}).map(([name, topic]) => {
-    const inForce = (given: typeof topic.partitions) =>
-      typeof given === 'function' ? given(knobs) : given
-    const partitions = inForce(topic.partitions) ?? 1
-    const retentionMs = inForce(topic.retentionMs) ?? Number.POSITIVE_INFINITY
-    const refuse = (needs: string) => {
-      throw new LabError(`${id}/lab.ts`, `Topic '${name}' needs ${needs}`)
+    const resolveSetting = (setting: typeof topic.partitions) =>
+      typeof setting === 'function' ? setting(knobs) : setting
+    const partitions = resolveSetting(topic.partitions) ?? 1
+    const retentionMs = resolveSetting(topic.retentionMs) ?? Number.POSITIVE_INFINITY
+    const reject = (requirement: string) => {
+      throw new LabError(`${id}/lab.ts`, `Topic '${name}' needs ${requirement}`)
     }
-    if (!Number.isInteger(partitions) || partitions < 1 || partitions > mostPartitions) {
-      refuse(`1 to ${mostPartitions} partitions, not ${partitions}`)
+    if (!Number.isInteger(partitions) || partitions < 1 || partitions > maxPartitions) {
+      reject(`1 to ${maxPartitions} partitions, not ${partitions}`)
     }
-    if (!(retentionMs > 0)) refuse(`a retentionMs above 0, not ${retentionMs}`)
+    if (!(retentionMs > 0)) reject(`a retentionMs above 0, not ${retentionMs}`)
     return { name, partitions, retentionUs: msToUs(retentionMs) }
   })
 }

@@ -1,6 +1,6 @@
 import type { Fault } from './orrery.d.ts'
 
-/** All kinds of fault; each is also the word that makes one. */
+/** All fault kinds. Each kind is also the name of the SDK function that creates the fault. */
 export const faultKinds: readonly Fault['kind'][] = [
   'crash',
   'restart',

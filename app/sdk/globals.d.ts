@@ -1,13 +1,17 @@
 /**
- * What a service finds without an import, besides the language itself: for the editor, and for
- * `tsc`. Times, draws and order are the run's own. Held against the real thing by a test.
+ * The globals that service code can use without an import, in addition to the JavaScript built-ins.
+ * The editor and `tsc` use these declarations, and a test compares them with the implementation.
+ * Time, randomness, and scheduling are simulated, so they are deterministic.
  */
 
-/** A timer that was set. Node's and the web's ways to hold one both work. */
+/** A timer handle. You can use it as a number, as in browsers, or as an object, as in Node.js. */
 type RunTimer = number & {
-  /** Affects only `hasRef`, because a service never exits for lack of work. */
+  /**
+   * Marks the timer as unreferenced. This affects only `hasRef`, because a service never exits when
+   * it is idle.
+   */
   unref(): RunTimer
-  /** As `unref`. */
+  /** Marks the timer as referenced. This affects only `hasRef`. */
   ref(): RunTimer
   hasRef(): boolean
   /** Restarts the delay, unless the timer was cleared. */
@@ -49,19 +53,25 @@ declare function clearImmediate(timer: number | null | undefined): void
 declare function queueMicrotask(task: () => unknown): void
 
 declare const performance: {
-  /** Virtual ms since the run began. It stands still while code runs. */
+  /**
+   * Returns the virtual milliseconds since the start of the run. Time does not advance while
+   * synchronous code runs.
+   */
   now(): number
-  /** When the run began, in virtual ms since 1970. */
+  /** The start time of the run, in virtual milliseconds since the Unix epoch. */
   readonly timeOrigin: number
 }
 
 declare const crypto: {
-  /** A UUID drawn from the run's seed. */
+  /** Returns a version 4 UUID that is derived from the run's seed. */
   randomUUID(): string
-  /** Fills the bytes from the run's seed. */
+  /** Fills the array with random bytes that are derived from the run's seed, and returns it. */
   getRandomValues<Bytes extends ArrayBufferView>(into: Bytes): Bytes
   readonly subtle: {
-    /** SHA-1, SHA-256, SHA-384 or SHA-512. */
+    /**
+     * Computes a hash of `data`. Supports SHA-1, SHA-256, SHA-384, and SHA-512, and rejects with a
+     * `NotSupportedError` for other algorithms.
+     */
     digest(
       name: string | { name: string },
       data: ArrayBuffer | ArrayBufferView,
@@ -69,7 +79,7 @@ declare const crypto: {
   }
 }
 
-/** Everything written to it becomes lines of the run's log. */
+/** Writes to the run's log. */
 declare const console: {
   log(...values: unknown[]): void
   info(...values: unknown[]): void
@@ -79,7 +89,7 @@ declare const console: {
   trace(...values: unknown[]): void
   dir(value: unknown, options?: object): void
   dirxml(...values: unknown[]): void
-  /** Rows below one another, a line each; `columns` chooses among their fields. */
+  /** Logs `rows` as a table, with one line per row. `columns` selects the properties to include. */
   table(rows: unknown, columns?: readonly string[]): void
   assert(holds?: unknown, ...values: unknown[]): void
   count(label?: string): void
@@ -93,11 +103,17 @@ declare const console: {
   clear(): void
 }
 
-/** A deep copy of data. Throws a `DataCloneError` for functions. */
+/** Returns a deep copy of `value`. Throws a `DataCloneError` if the value contains a function. */
 declare function structuredClone<T>(value: T): T
-/** From base64 to a text of bytes. */
+/**
+ * Decodes Base64 into a string with one character per byte. Throws a `RangeError` for invalid
+ * input.
+ */
 declare function atob(text: string): string
-/** From a text of bytes to base64. */
+/**
+ * Encodes a string with one character per byte as Base64. Throws a `RangeError` for characters
+ * above U+00FF.
+ */
 declare function btoa(text: string): string
 
 declare class TextEncoder {
@@ -173,7 +189,7 @@ declare class CustomEvent<T = any> extends Event {
   readonly detail: T
 }
 type Listener = ((event: any) => unknown) | { handleEvent(event: any): unknown }
-/** Events within one instance; `publish` tells others. */
+/** Dispatches events within one instance. To notify other instances, use `publish`. */
 declare class EventTarget {
   addEventListener(
     type: string,
@@ -187,7 +203,10 @@ declare class EventTarget {
 declare class AbortSignal extends EventTarget {
   private constructor()
   static abort(reason?: unknown): AbortSignal
-  /** Aborts after `ms` of virtual time. Throws a `RangeError` for a negative or fractional `ms`. */
+  /**
+   * Returns a signal that aborts after `ms` of virtual time. Throws a `RangeError` if `ms` is
+   * negative or fractional.
+   */
   static timeout(ms: number): AbortSignal
   static any(signals: Iterable<AbortSignal>): AbortSignal
   readonly aborted: boolean

@@ -1,16 +1,20 @@
 /**
- * The words a lab is written in. This one file is what the editor completes, what the compiler
- * checks and what authors read; `words.ts` and `lab.ts` beside it are the implementation.
+ * The Orrery SDK. The editor uses this file for completion and documentation, and the compiler
+ * checks imports against it. The implementation is in `app/runtime/sdk`.
  *
- * All times are virtual milliseconds unless a name says otherwise. `Date`, `performance.now`,
- * `setTimeout`, `setInterval`, `Math.random` and `crypto.randomUUID` are the run's own, so
- * ordinary code stays repeatable. What needs no import is in `globals.d.ts` beside this file.
+ * All times are in virtual milliseconds unless a name specifies another unit. `Date`,
+ * `performance.now`, `setTimeout`, `setInterval`, `Math.random`, and `crypto.randomUUID` use the
+ * run's virtual clock and seed, so ordinary code is deterministic. Globals that need no import are
+ * declared in `globals.d.ts`.
  *
  * The functions for services validate their arguments. An argument that cannot be used throws a
- * `TypeError`. An unknown option, or a wrong value that can still be used, produces a warning.
+ * `TypeError`. An unknown option, or an invalid value that can still be used, produces a warning.
  */
 
-/** What a message, a row parameter or a piece of state may carry: plain data, copied when sent. */
+/**
+ * Plain data that can be used in a message, a query parameter, or `state`. The data is copied when
+ * it is sent.
+ */
 export type Plain =
   | null
   | undefined
@@ -22,78 +26,95 @@ export type Plain =
   | readonly Plain[]
   | { readonly [key: string]: Plain }
 
-// ---- services: who am I --------------------------------------------------------------------
+// ---- Instance information ------------------------------------------------------------------
 
-/** The instance this code runs in. */
+/** Information about the instance that is running this code. */
 export const self: {
-  /** The service's name, as the lab declares it. */
+  /** The name of the service, as declared in `lab.ts`. */
   readonly service: string
   /**
-   * `order`, or `order#2` where the service has several replicas. Of one that grew from a single
-   * instance, the first goes on as `order`; calls and faults for it alone say `order#1`.
+   * The name of this instance: `order`, or `order#2` if the service has several replicas. If a
+   * service scales out from a single instance, the first instance keeps the name `order`. Use
+   * `order#1` to address only that instance in a call or a fault.
    */
   readonly instance: string
-  /** The program it runs: `v1` for `order.ts`, `v2` for `order@v2.ts` beside it. */
+  /**
+   * The version of the code that this instance runs: `v1` for `order.ts`, or `v2` for
+   * `order@v2.ts`.
+   */
   readonly version: string
-  /** Where it is, if the lab gives the service `places`; else ''. */
+  /** The region or zone of this instance. An empty string if the service declares no `places`. */
   readonly place: string
-  /** Replicas the service was started with. */
+  /** The number of replicas that the service had at the start of the run. */
   readonly replicas: number
 }
 
-/** The value of one of the lab's knobs in this run. Throws for a name the lab does not declare. */
+/**
+ * Returns the value of a lab parameter (a knob) in this run. Throws a `TypeError` if `lab.ts` does
+ * not declare the parameter.
+ */
 export function knob<T extends number | string = number>(id: string): NoInfer<T>
 
 /**
- * Names of the instances of `service` as deployed, dead or alive: `['server#1', 'server#2']`. One
- * that the platform still starts, or already stops, is not among them. With `place`, those there.
+ * Returns the names of the deployed instances of `service`, such as `['server#1', 'server#2']`. The
+ * list includes crashed instances, but not instances that the platform is starting or stopping. If
+ * you pass `place`, the list contains only the instances in that place.
  */
 export function instances(service: string, place?: string): string[]
 
 /**
- * An object whose changes the inspector shows at every instant. Lost in a crash, like all memory.
+ * In-memory state that you can view in the inspector at any point in the run. Values must be plain
+ * data. Like all memory, the state is lost when the instance crashes.
  */
 export const state: Record<string, any>
 
-// ---- the platform ------------------------------------------------------------------------
+// ---- Platform ------------------------------------------------------------------------------
 
-/** Which instance is to be started. */
+/** Options for starting an instance. */
 export interface StartOptions {
-  /** `v2` for the program `shop@v2.ts`. Default: what the service is deployed with, `v1`. */
+  /** The version to run, such as `v2` for `shop@v2.ts`. Defaults to `v1`. */
   version?: string
-  /** One of the service's `places`. Default: the one with the fewest of its instances. */
+  /**
+   * One of the service's `places`. Defaults to the place with the fewest instances of the service.
+   */
   place?: string
 }
-/** Starts and stops instances while the run goes on. */
+/** Starts and stops instances during a run. */
 export const platform: {
   /**
-   * Adds an instance; resolves with its name once it is ready. That takes as long as the lab says
-   * (`startMs`). When it begins to run, calls by the service's name reach it too. Rejects with a
-   * {@link CallError} if it fails at its start, or is stopped before.
+   * Starts a new instance and resolves with its name when it is ready. Startup takes the service's
+   * `startMs`. As soon as the instance begins to run, it receives calls that are addressed to the
+   * service. Rejects with a {@link CallError} if the instance fails during startup or is stopped
+   * before it is ready.
    *
    * Names are reused, as in a Kubernetes StatefulSet. The new instance takes the lowest-numbered
    * name of a stopped instance in the same place, so `server#1` can return with empty memory. If
-   * there is none, it takes a new number. A crashed or draining instance keeps its name. If you
-   * keep data by instance name, delete the entry when that instance stops.
+   * there is no such name, it takes a new number. A crashed or draining instance keeps its name. If
+   * you store data by instance name, delete the entry when that instance stops.
    */
   start(service: string, options?: StartOptions): Promise<string>
   /**
-   * Takes an instance away; resolves when it is gone. At once it gets no more calls by the
-   * service's name, and no messages. It has `drainMs` to finish what it has in hand, and goes
-   * as soon as it has. Default 0: callers of what it was working on get `lost`.
+   * Stops an instance and resolves when it has exited. The instance immediately stops receiving
+   * messages and calls that are addressed to the service. It then has up to `drainMs` to finish its
+   * in-flight work, and exits as soon as that work is done. `drainMs` defaults to 0, in which case
+   * in-flight calls fail with the code `lost`.
    */
   stop(instance: string, options?: { drainMs?: number }): Promise<void>
 }
 
-// ---- calls -------------------------------------------------------------------------------
+// ---- Remote procedure calls ----------------------------------------------------------------
 
-/** How calls of a method are worked on. */
+/** Options for {@link handle}. */
 export interface HandleOptions {
-  /** Requests worked on at once by this instance; the others wait in order. Default: no limit. */
+  /**
+   * The maximum number of calls of this method that the instance processes concurrently. Further
+   * calls wait in arrival order. Defaults to no limit.
+   */
   concurrency?: number
 }
 /**
- * Answers calls of `method`. What the handler returns is the reply; what it throws fails the call.
+ * Registers the handler for calls of `method`. The handler's return value is the response. If the
+ * handler throws, the call fails with the code `failed`.
  */
 export function handle<In = any, Out = unknown>(
   method: string,
@@ -101,25 +122,27 @@ export function handle<In = any, Out = unknown>(
   options?: HandleOptions,
 ): void
 
-/** Who is calling. */
+/** Metadata about an incoming call. */
 export interface Request {
-  /** Instance or load that sent the call. */
+  /** The name of the instance or load that sent the call. */
   readonly from: string
-  /** Number of the request this work belongs to, the same in every service it passes through. */
+  /** The ID of the end-to-end request. It is the same in every service that the request reaches. */
   readonly id: number
 }
 
-/** How long an answer is waited for. */
+/** Options for {@link call}. */
 export interface CallOptions {
   /**
-   * Give up after this long, in ms. Without it an answer is waited for as long as the connection
-   * lasts, however long that takes. What has got through by then is worked on all the same.
+   * How long to wait for a response, in milliseconds. Without a timeout, the caller waits for as
+   * long as the connection stays open. A timeout does not cancel the call: if the call reaches the
+   * target, the target still processes it.
    */
   timeoutMs?: number
 }
 /**
- * Calls a method of a service (its live instances take turns) or of one instance (`server#2`).
- * Rejects with a {@link CallError}.
+ * Calls a method and resolves with the response. `target` is either a service, whose running
+ * instances are selected round robin, or one instance, such as `server#2`. Rejects with a {@link
+ * CallError}.
  */
 export function call<Out = any>(
   target: string,
@@ -128,148 +151,191 @@ export function call<Out = any>(
   options?: CallOptions,
 ): Promise<Out>
 
-/** Why a call did not answer, and so whether its effect may have happened. */
+/** The error for a failed call. Its `code` indicates whether the call might have taken effect. */
 export class CallError extends Error {
   /**
-   * `refused`: nobody listens there, the effect certainly did not happen. `failed`: the handler
-   * threw. `timeout` and `lost` (the connection broke, or nothing got through for 3 s): the effect
-   * may have happened.
+   * The reason for the failure:
+   * - `refused`: The connection was refused. The call definitely had no effect.
+   * - `failed`: The handler threw an error.
+   * - `timeout`: No response arrived within `timeoutMs`. The call might have taken effect.
+   * - `lost`: The connection broke, or nothing was delivered for 3 s. The call might have taken
+   *   effect.
    */
   readonly code: 'refused' | 'failed' | 'timeout' | 'lost'
-  /** What was thrown on the other side, for `failed`: its `name` and own fields. */
+  /** For the code `failed`, the name, message, and own properties of the handler's error. */
   readonly cause: { name: string; message: string; [field: string]: unknown } | undefined
 }
 
-// ---- the broker --------------------------------------------------------------------------
+// ---- Messaging -----------------------------------------------------------------------------
 
-/** What a message carries besides its payload. */
+/** Options for {@link publish} and {@link enqueue}. */
 export interface PublishOptions {
-  /** Messages with one key keep their order in a topic that is a log. An exchange goes by it. */
+  /**
+   * The partition key or routing key. On a log topic, messages with the same key stay in order. An
+   * exchange uses the key to route the message.
+   */
   key?: string
-  /** What an exchange of type `headers` goes by. `CC` and `BCC` hold further keys. */
+  /**
+   * The message headers, which an exchange of type `headers` uses for routing. The `CC` and `BCC`
+   * headers contain additional routing keys.
+   */
   headers?: Headers
-  /** Reject with `refused` when nobody gets a copy; else that is confirmed like all. */
+  /**
+   * If true, the operation rejects with the code `refused` when no queue receives the message. By
+   * default, the broker confirms an unroutable message like any other.
+   */
   mandatory?: boolean
-  /** False: it is lost when the broker dies. Default true. */
+  /** If false, the message is lost when the broker crashes. Defaults to true. */
   persistent?: boolean
-  /** The message's own id; made by the broker when absent. Redelivered copies keep it. */
+  /** The message ID, which stays the same on redelivery. By default, the broker generates one. */
   id?: string
-  /** Give up waiting for the broker's confirmation after this long, in ms. Default 5,000. */
+  /** How long to wait for the broker's confirmation, in milliseconds. Defaults to 5,000. */
   timeoutMs?: number
 }
 /**
- * Hands an event to the broker; resolves when the broker has it. Every group gets one copy. Rejects
- * with `code` `timeout` or `lost` (the connection to the broker broke): the broker may have it.
+ * Publishes a message to a topic or an exchange, and resolves when the broker confirms it. Each
+ * consumer group receives one copy.
+ *
+ * Rejects with the code `timeout` if no confirmation arrives in time, or `lost` if the connection
+ * to the broker breaks. In both cases, the broker might have stored the message.
  */
 export function publish(topic: string, payload?: unknown, options?: PublishOptions): Promise<void>
 
-/** Values that a message carries in its head. */
+/** The headers of a message, as pairs of names and values. */
 export type Headers = Readonly<Record<string, string | number | boolean | null | readonly string[]>>
 
-/** Puts a message into one queue; resolves when the broker has it. */
+/** Sends a message to one queue, and resolves when the broker confirms it. */
 export function enqueue(queue: string, payload?: unknown, options?: PublishOptions): Promise<void>
 
-/** How an exchange finds the queues that get a copy. */
+/** Options for {@link exchange}. */
 export interface ExchangeOptions {
   /**
-   * `direct`: those bound with the message's key. `topic`: those whose key fits it word by word,
-   * where `*` is one word and `#` any number. `fanout`: all. `headers`: by the message's headers.
+   * How the exchange routes a message:
+   * - `direct`: To the queues whose binding key equals the message's key.
+   * - `topic`: To the queues whose binding pattern matches the dot-separated words of the key. `*`
+   *   matches one word, and `#` matches zero or more words.
+   * - `fanout`: To all bound queues.
+   * - `headers`: To the queues whose binding matches the message's headers.
    */
   type: 'direct' | 'topic' | 'fanout' | 'headers'
-  /** Exchange that gets what no binding takes. Default: nobody does. */
+  /** The exchange that receives messages that match no binding. By default, they are discarded. */
   alternate?: string
-  /** Takes messages from other exchanges only. */
+  /** If true, the exchange accepts messages only from other exchanges. */
   internal?: boolean
-  /** False: gone when the broker dies. Default true. */
+  /** If false, the exchange is deleted when the broker crashes. Defaults to true. */
   durable?: boolean
 }
 /**
- * Declares an exchange: what is published to its name goes to the queues bound to it. Resolves when
- * the broker has it, and so do all declarations; they reject with `refused` what contradicts what
- * is there. When the broker comes back from its death, they are made again by themselves.
+ * Declares an exchange, which routes the messages that are published to it to its bound queues.
+ *
+ * Like all declarations, this function resolves when the broker confirms it, and rejects with the
+ * code `refused` if it conflicts with an existing declaration. Declarations are repeated
+ * automatically when the broker restarts after a crash.
  */
 export function exchange(name: string, options: ExchangeOptions): Promise<void>
 
-/** How long a queue lives, and for whom. */
+/** Options for {@link queue}. */
 export interface QueueOptions {
-  /** False: gone when the broker dies, with its messages. Default true. */
+  /** If false, the queue and its messages are lost when the broker crashes. Defaults to true. */
   durable?: boolean
-  /** True: of this instance alone, and gone with it. */
+  /** If true, only this instance can use the queue, and the queue is deleted with the instance. */
   exclusive?: boolean
-  /** True: gone with its last consumer. */
+  /** If true, the queue is deleted when its last consumer disconnects. */
   autoDelete?: boolean
 }
-/** Declares a queue. One that somebody consumes or fills is there without. */
+/**
+ * Declares a queue. This call is optional, because `enqueue` and `consume` create a missing queue
+ * automatically.
+ */
 export function queue(name: string, options?: QueueOptions): Promise<void>
 
-/** Which messages a binding takes. */
+/** Options that select the messages that a binding matches. */
 export interface BindingOptions {
-  /** Default: the empty key. */
+  /** The binding key, or the pattern for a `topic` exchange. Defaults to an empty string. */
   key?: string
   /**
-   * Conditions of a binding to an exchange of type `headers`. All must hold, or with `'x-match':
-   * 'any'` one; `null` asks only that the header is there.
+   * The headers to match, for an exchange of type `headers`. By default, all of them must match.
+   * With `'x-match': 'any'`, one match is enough. A `null` value requires only that the header is
+   * present.
    */
   headers?: Headers
 }
-/** Has a queue, or another exchange, get copies of what an exchange is sent. */
+/** Binds a queue or another exchange to `exchange`, so that it receives matching messages. */
 export function bind(to: string, exchange: string, options?: BindingOptions): Promise<void>
-/** Takes a binding back; it is named as it was made. */
+/** Removes a binding. Pass the same arguments that you passed to {@link bind}. */
 export function unbind(to: string, exchange: string, options?: BindingOptions): Promise<void>
 
-/** A message as its consumer sees it. */
+/** Metadata about a delivered message. */
 export interface Message {
   readonly id: string
   readonly key: string | undefined
   readonly headers: Headers | undefined
-  /** Of a topic that is a log: where it lies, both counted from 0. */
+  /** The zero-based partition number. Undefined unless the message comes from a log topic. */
   readonly partition: number | undefined
   readonly offset: number | undefined
-  /** 1 for the first delivery, 2 for the first redelivery, … */
+  /** The delivery count: 1 for the first delivery, 2 for the first redelivery, and so on. */
   readonly attempt: number
-  /** When the broker took it, in virtual ms. */
+  /** The time at which the broker accepted the message, in virtual milliseconds. */
   readonly publishedAtMs: number
-  /** In a dead letter queue: which queue gave it up, after how many deliveries, and why. */
+  /**
+   * For a message in a dead-letter queue, the original queue, the number of delivery attempts, and
+   * the reason why the message was dead-lettered.
+   */
   readonly died: { queue: string; attempts: number; because: string } | undefined
 }
-/** How messages are taken, and when they are given up. */
+/** Options that control how messages are delivered, retried, and dead-lettered. */
 export interface ConsumeOptions {
-  /** Messages this instance works on at once. Default 1, which keeps their order. */
+  /**
+   * The maximum number of messages that this instance processes concurrently. Defaults to 1, which
+   * preserves their order.
+   */
   concurrency?: number
-  /** Messages it is sent before it has acknowledged any. Default: as many as it works on. */
+  /**
+   * The maximum number of unacknowledged messages that the broker sends to this consumer. Defaults
+   * to `concurrency`.
+   */
   prefetch?: number
   /**
-   * A message not acknowledged within this time is taken back, with all else this consumer holds:
-   * the broker closes its channel, and what it acknowledges afterwards is too late. Default 30,000.
+   * How long the broker waits for an acknowledgment, in milliseconds. After this time, the broker
+   * closes the consumer's channel, requeues all of its unacknowledged messages, and ignores late
+   * acknowledgments. Defaults to 30,000.
+   *
    * On a log topic, this option corresponds to Kafka's `max.poll.interval.ms`: the consumer is
    * removed from its group, and it rejoins only after its handlers have returned.
    */
   ackTimeoutMs?: number
-  /** After this many deliveries the message goes to the queue `<queue>.dead`. Default: no limit. */
+  /**
+   * The maximum number of deliveries, after which the message moves to the dead-letter queue
+   * `<queue>.dead`. Defaults to no limit.
+   */
   maxAttempts?: number
-  /** Wait before a message whose handler threw is delivered again. Default 100. */
+  /** The delay before redelivery when the handler throws, in milliseconds. Defaults to 100. */
   retryDelayMs?: number
 }
 /**
- * Thrown by the handler of a message it never wants again: that goes to `<queue>.dead` at once.
- * After any other error it comes again.
+ * Throw this error from a message handler to reject the message permanently. The message moves to
+ * the dead-letter queue `<queue>.dead` immediately. Any other error causes a redelivery.
  */
 export class Nack extends Error {}
 
-/** How a topic is taken, and with whom. */
+/** Options for {@link subscribe}. */
 export interface SubscribeOptions extends ConsumeOptions {
-  /** Instances with one group share the topic's messages. Default: the service's name. */
+  /**
+   * The consumer group. Instances in the same group divide the topic's messages among them.
+   * Defaults to the name of the service.
+   */
   group?: string
   /**
-   * Where a new group begins to read a topic that is a log: at the oldest record it still has, or
-   * with what comes from now on. Default `end`. Like Kafka's `auto.offset.reset`, this option also
-   * decides where the group resumes after retention has deleted the record at its offset.
+   * Where a new group starts to read a log topic: `start` for the oldest retained record, or `end`
+   * for new records only. Defaults to `end`. Like Kafka's `auto.offset.reset`, this option also
+   * determines where the group resumes after retention has deleted the record at its offset.
    */
   from?: 'start' | 'end'
 }
 /**
- * Takes a topic's messages. Returning acknowledges; throwing has the message delivered again. Of a
- * log each partition is read by one instance of the group, a record after the other.
+ * Subscribes to a topic. The message is acknowledged when the handler returns, and redelivered if
+ * the handler throws. On a log topic, each partition is assigned to one instance in the group,
+ * which processes its records one at a time, in order.
  */
 export function subscribe<In = any>(
   topic: string,
@@ -280,7 +346,11 @@ export function subscribe<In = any>(
   topic: string,
   handler: (payload: In, message: Message) => unknown,
 ): void
-/** Takes messages from a queue, in competition with its other consumers. */
+/**
+ * Consumes messages from a queue. The consumers of a queue compete, so each delivery goes to only
+ * one of them. The message is acknowledged when the handler returns, and redelivered if the handler
+ * throws.
+ */
 export function consume<In = any>(
   queue: string,
   options: ConsumeOptions,
@@ -291,36 +361,44 @@ export function consume<In = any>(
   handler: (payload: In, message: Message) => unknown,
 ): void
 
-// ---- the database ------------------------------------------------------------------------
+// ---- Database ------------------------------------------------------------------------------
 
 /**
- * The result of a statement. Timestamps are a `Date`. Values of type `numeric`, `date`, `interval`,
- * and `bytea` are text. Integers that a double cannot hold are a `bigint`, even inside JSON.
+ * The result of a SQL statement. Timestamps are returned as `Date` objects. Values of type
+ * `numeric`, `date`, `interval`, and `bytea` are returned as strings. An integer that is too large
+ * for a `number` is returned as a `bigint`, even inside JSON.
  */
 export interface QueryResult<Row = any> {
   rows: Row[]
-  /** Rows returned or touched. */
+  /** The number of rows that the statement returned or affected. */
   rowCount: number
 }
-/** What takes statements: the database, or a transaction open in it. */
+/** An object that executes SQL statements: either `db` or an open transaction. */
 export interface Queryable {
-  /** One statement; parameters are `$1`, `$2`, … Rejects with a {@link DatabaseError}. */
+  /**
+   * Executes one SQL statement. Refer to the values in `params` as `$1`, `$2`, and so on. Rejects
+   * with a {@link DatabaseError} if the statement fails.
+   */
   query<Row = any>(sql: string, params?: readonly unknown[]): Promise<QueryResult<Row>>
 }
-/** The service's own Postgres. */
+/** The service's PostgreSQL database. To use it, set `database` for the service in `lab.ts`. */
 export const db: Queryable & {
   /**
-   * Tables and first rows, run once in a database's life: a restarted or second instance finds
-   * them there. Several statements may be separated by semicolons. Extensions that come with
-   * Postgres, such as `pgcrypto`, can be created.
+   * Runs a migration that creates tables and initial rows. A migration runs only once per database,
+   * so it is not repeated when an instance restarts or another instance starts. Separate multiple
+   * statements with semicolons. You can create extensions that are included with PostgreSQL, such
+   * as `pgcrypto`.
    */
   migrate(sql: string): Promise<void>
-  /** Begins, runs `body`, commits; rolls back and throws again when `body` throws. */
+  /**
+   * Runs `body` in a transaction, commits, and resolves with the result of `body`. If `body`
+   * throws, the transaction is rolled back and the error is rethrown.
+   */
   transaction<T>(body: (tx: Queryable) => Promise<T>): Promise<T>
 }
-/** A statement Postgres refused. */
+/** The error for a failed SQL statement. */
 export class DatabaseError extends Error {
-  /** SQLSTATE, e.g. `23505` for a unique violation. */
+  /** The SQLSTATE error code, such as `23505` for a unique violation. */
   readonly code: string
   readonly detail: string | undefined
   readonly hint: string | undefined
@@ -329,68 +407,85 @@ export class DatabaseError extends Error {
   readonly column: string | undefined
 }
 
-// ---- time, chance, telling ------------------------------------------------------------------
+// ---- Time, randomness, and observability ---------------------------------------------------
 
-/** Waits without using the processor. Unlike `setTimeout`, it has no minimum delay of 1 ms. */
+/** Waits for `ms` without using the CPU. Unlike `setTimeout`, it has no minimum delay of 1 ms. */
 export function sleep(ms: number): Promise<void>
 /**
- * Occupies one core of the instance for `ms`. An instance has one core unless the lab sets `cores`,
- * and further `work` waits for a free core. Timers and other handlers keep running during `work`,
- * as if it ran on a worker thread. In Node.js, synchronous computation would block them.
+ * Simulates CPU work by occupying one core of the instance for `ms`. An instance has one core
+ * unless the lab sets `cores`, and further `work` waits for a free core. Timers and other handlers
+ * keep running during `work`, as if it ran on a worker thread. In Node.js, synchronous computation
+ * would block them.
  */
 export function work(ms: number): Promise<void>
-/** Runs `task` every `ms`, the first time after `ms`; a run still going is not overlapped. */
+/**
+ * Runs `task` every `ms` milliseconds, starting after the first interval. Executions never overlap.
+ * Call `stop()` on the result to cancel the timer.
+ */
 export function every(ms: number, task: () => unknown): { stop(): void }
-/** Numbers drawn from this instance's own stream. */
+/** A random number generator that is derived from the seed. Each instance has its own sequence. */
 export const random: {
-  /** Exponentially distributed, for times between independent arrivals. */
+  /** Returns an exponentially distributed number, such as the time between independent arrivals. */
   exponential(mean: number): number
-  /** A whole number from `low` to `high`, both included. */
+  /** Returns a random integer from `low` to `high`, inclusive. */
   integer(low: number, high: number): number
   pick<T>(from: readonly T[]): T
 }
 /**
- * Where this work belongs in the trace, as text that fits into a column beside what is stored: what
- * OpenTelemetry sends along as `traceparent`. Null for work of no request.
+ * Returns the current trace context as a string, like the `traceparent` header in OpenTelemetry.
+ * Store it with deferred work, such as an outbox row, and pass it to {@link resumeTrace} later.
+ * Returns null if the code is not running as part of a request.
  */
 export function traceContext(): string | null
 /**
- * Takes stored work up again: what `body` does belongs to the request whose context was stored, so
- * that its trace goes on here. Answers what `body` answers. Without a context, or with one that is
- * none, `body` runs as it is.
+ * Runs `body` as part of the request that `context` identifies, so that deferred work appears in
+ * the trace of that request. Returns the result of `body`. If `context` is missing or invalid,
+ * `body` runs in the current context.
  */
 export function resumeTrace<T>(context: string | null | undefined, body: () => T): T
-/** A line in the run's log, with instance, time and request. */
+/** Writes a line to the run's log, tagged with the instance, the time, and the request. */
 export function log(...parts: unknown[]): void
-/** Numbers of your own, drawn as charts. */
+/** Records custom metrics, which are displayed as charts. */
 export const metric: {
   /**
-   * Adds to a counter. With `atMs` also to the time at which it happened, in ms since the run
-   * began: charts with `windowMs` are drawn over that.
+   * Increments a counter by `by`, which defaults to 1. Pass `atMs` to also record the event time,
+   * in milliseconds since the start of the run. Charts that set `windowMs` group counts by event
+   * time.
    */
   count(name: string, by?: number, happened?: { atMs?: number }): void
-  /** Sets a level. */
+  /** Sets a gauge to its current value. */
   gauge(name: string, value: number): void
-  /** One sample of a distribution (ms where it is a time); shown as percentiles. */
+  /**
+   * Records one sample of a distribution, which is displayed as percentiles. Use milliseconds for
+   * durations.
+   */
   observe(name: string, value: number): void
 }
 
 // ---- lab.ts ------------------------------------------------------------------------------
 
-/** How a service is deployed. */
+/** The deployment configuration of a service. */
 export interface ServiceSpec {
-  /** Default 1. May follow a knob. */
+  /** The number of instances, or a function that computes it from the parameters. Defaults to 1. */
   replicas?: number | ((knobs: Knobs) => number)
-  /** Processors of each instance: so many pieces of `work` at the same time. Default 1. */
+  /** The number of CPU cores per instance, which limits concurrent `work` calls. Defaults to 1. */
   cores?: number | ((knobs: Knobs) => number)
   /**
-   * `true`: a Postgres of its own. A name: one shared by the services that name it. There each has
-   * a schema of its own name, and the others may read what it grants them: `grant usage on schema
-   * shop to public; grant select on orders to public`, then `select … from shop.orders`. May
-   * follow a knob: it has that schema then in every place.
+   * The database of the service. By default, the service has none.
    *
-   * `{ each: 'instance' }`: every instance has one, on a disk of its own, and the platform starts
-   * no more of them. `run.table('store#2', 'users')` is a table of the second.
+   * `true` gives the service a dedicated PostgreSQL database.
+   *
+   * A string names a database that is shared by all services that use that name. Each service has a
+   * schema named after it and can grant access to the others. For example, after `shop` runs `grant
+   * usage on schema shop to public; grant select on orders to public`, other services can run
+   * `select … from shop.orders`.
+   *
+   * `{ each: 'instance' }` gives each instance its own database on its own disk. The platform
+   * cannot start additional instances of such a service. In a check, `run.table('store#2',
+   * 'users')` reads a table of the second instance.
+   *
+   * A function selects one of these values from the parameters. In that case, the service always
+   * uses a schema named after it, whether or not the database is shared.
    */
   database?:
     | boolean
@@ -398,55 +493,75 @@ export interface ServiceSpec {
     | { each: 'instance' }
     | ((knobs: Knobs) => boolean | string | { each: 'instance' })
   /**
-   * Ms between a crash and a restart by the platform. Default: stays down until a fault restarts
-   * it.
+   * The delay before the platform restarts a crashed instance, in milliseconds. By default, the
+   * instance stays down until a `restart` fault starts it.
    */
   restartAfterMs?: number
   /**
-   * Ms the platform takes to start an instance while the run goes on: a machine, its image, a
-   * process. Default 0. With it the first instance has a number too, since others will come.
+   * The time that the platform needs to start an instance during a run, in milliseconds. It
+   * represents provisioning a machine, loading an image, and starting a process. Defaults to 0. If
+   * you set this option, even a single instance has a numbered name, because the service is
+   * expected to scale out.
    */
   startMs?: number | ((knobs: Knobs) => number)
-  /** Where its instances are: they take turns. `place:eu` then names all that are there. */
+  /**
+   * The regions or zones to which instances are assigned, round robin. A target such as `place:eu`
+   * refers to all instances in that place.
+   */
   places?: readonly string[]
 }
-/** A topic that is a log: it keeps what was published, and each group reads at its own pace. */
+/**
+ * The configuration of a log topic. As in Kafka, the topic retains published records, and each
+ * consumer group reads them at its own pace.
+ */
 export interface TopicSpec {
   /**
-   * Parts that are read side by side; a message's key decides its part, and order holds within one.
-   * Default 1. May follow a knob.
+   * The number of partitions, which can be consumed in parallel. A message's key determines its
+   * partition, and order is guaranteed only within a partition. Can be a function of the
+   * parameters. Defaults to 1.
    */
   partitions?: number | ((knobs: Knobs) => number)
-  /** How long a record is kept, read or not. Default: to the end. */
+  /**
+   * How long a record is retained, in milliseconds, whether or not it has been read. By default,
+   * records are retained until the end of the run.
+   */
   retentionMs?: number | ((knobs: Knobs) => number)
 }
 /**
- * How messages travel from one to another. A link is a connection, as TCP makes one: what gets lost
- * is sent again, after 0.2 s and then after waits that double, and so it is late. After 3 s without
- * success the connection breaks, and both ends learn it.
+ * The properties of a network link. A link behaves like a TCP connection: a lost message is
+ * retransmitted after 0.2 s and then with exponential backoff, so loss appears as latency. After 3
+ * s without a successful transmission, the connection breaks and both ends are notified.
  */
 export interface LinkSpec {
-  /** Service, instance, load or place (`place:eu`); `*` for any. */
+  /** The sender: a service, an instance, a load, a place such as `place:eu`, or `*` for any. */
   from: string
   to: string
   /**
-   * One way. A number is exact, a pair uniform between the two, `{ mean }` exponential. Default 0.
+   * The one-way latency in milliseconds: a fixed number, a `[low, high]` range for a uniform
+   * distribution, or `{ mean }` for an exponential distribution. Defaults to 0.
    */
   latencyMs?: number | readonly [low: number, high: number] | { mean: number }
   /**
-   * Share of messages lost on their way, and so sent again: 0 to 1. To the broker, those behind
-   * them wait. For one that is never sent again there is the fault {@link drop}.
+   * The fraction of messages that are lost and retransmitted, from 0 to 1. On a connection to the
+   * broker, later messages wait for the retransmission (head-of-line blocking). To lose a message
+   * permanently, use the {@link drop} fault.
    */
   loss?: number
-  /** Share of messages that arrive twice, or are overtaken by later ones: 0 to 1. */
+  /** The fraction of messages that are delivered twice, from 0 to 1. */
   duplication?: number
   reordering?: number
-  /** Bytes a second; a message waits behind those before it. Default: no limit. */
+  /**
+   * The bandwidth in bytes per second. A message queues behind earlier messages. Defaults to no
+   * limit.
+   */
   bandwidth?: number
-  /** Replies and acknowledgements go the same way back. Default true. */
+  /**
+   * Whether the link also applies to responses and acknowledgments in the opposite direction.
+   * Defaults to true.
+   */
   bothWays?: boolean
 }
-/** A knob with a range. */
+/** A numeric parameter with a range. */
 export interface NumberKnob {
   about: string
   unit: string
@@ -455,39 +570,41 @@ export interface NumberKnob {
   step?: number
   default: number
 }
-/** A knob with a few named positions. */
+/** A parameter with a fixed set of named values. */
 export interface ChoiceKnob {
   about: string
   options: readonly string[]
   default: string
 }
-/** What a reader may turn before a run. */
+/** A lab parameter that the user can set before a run. */
 export type Knob = NumberKnob | ChoiceKnob
-/** Knob id → its value in a run. */
+/** The parameter values of a run, by parameter ID. */
 export type Knobs = Record<string, any>
 
-/** A lab: who is there, what may be set, what may happen. */
+/** The definition of a lab: its services, network, parameters, and scenarios. */
 export interface LabSpec {
-  /** One entry for each file in `services/`, in the order they are shown. */
+  /** The services, in display order. Add one entry for each service in `services/`. */
   services: Record<string, ServiceSpec>
-  /** Topics that are logs. Any other hands on what is published, and forgets it. */
+  /**
+   * The log topics. Any other topic forwards messages to its subscribers and does not retain them.
+   */
   topics?: Record<string, TopicSpec>
   links?: LinkSpec[]
   knobs?: Record<string, Knob>
-  /** The first is the one a new reader runs. */
+  /** The scenarios, by ID. The first scenario is the default. */
   scenarios: Record<string, ScenarioSpec>
   /**
-   * Modelled costs of the database, in ms. Defaults: link 0.1, statement 0.2, row 0.002, commit
-   * 0.8, page 0.
+   * The simulated costs of database operations, in milliseconds. The defaults are 0.1 for `linkMs`,
+   * 0.2 for `statementMs`, 0.002 for `rowMs`, 0.8 for `commitMs`, and 0 for `pageMs`.
    *
-   * `pageMs`: each page of 8 kB, of a table or an index, that a statement touches, as Postgres
-   * counts them. So a question about a whole table costs more than one row by its key. Checks find
-   * the number in the payload of events of the kind `execute`: `{ pages }`. A statement that
-   * writes several rows pays for an estimate of the distinct pages instead of for every access.
+   * `pageMs` is the cost of each 8 kB table or index page that a statement accesses, as counted by
+   * PostgreSQL. A full table scan therefore costs more than a lookup by key. Checks can read the
+   * page count from the `{ pages }` payload of `execute` events. A statement that writes several
+   * rows is charged for an estimate of the distinct pages instead of for every access.
    *
-   * `sessions`: run on a PostgreSQL server of this computer, with so many connections of each
-   * instance, whose transactions overlap, wait for one another's locks and may lose updates.
-   * Without it the built-in Postgres serves one transaction at a time.
+   * `sessions` runs the lab on a local PostgreSQL server, with the given number of connections per
+   * instance. Transactions then run concurrently, wait for each other's locks, and can lose
+   * updates. Without `sessions`, the built-in PostgreSQL runs one transaction at a time.
    */
   database?: {
     linkMs?: number
@@ -497,96 +614,116 @@ export interface LabSpec {
     pageMs?: number
     sessions?: number
   }
-  /** Charts of the lab's own, over metrics the services write. */
+  /** Custom charts of the metrics that the services record. */
   charts?: ChartSpec[]
 }
-/** A chart over metrics that the lab’s services write. */
+/** A chart of metrics that the lab's services record. */
 export interface ChartSpec {
   title: string
   unit: string
   /**
-   * Metric names; `<service>.<metric>` for one service's. Of a time three percentiles are drawn, or
-   * the one it ends with: `order.place.p95`.
+   * The names of the metrics to plot. Use `<service>.<metric>` for a metric of one service. A
+   * distribution is plotted as three percentiles, unless the name ends with a specific percentile,
+   * as in `order.place.p95`.
    */
   series: readonly string[]
   /**
-   * Draws counters over the time at which things happened, as `metric.count` was told with `atMs`:
-   * one sum for each window of so many ms. What comes late is added to its window at the instant at
-   * which it is counted.
+   * Plots counters by event time, which is the `atMs` that was passed to `metric.count`. The chart
+   * shows one sum for each tumbling window of this length, in milliseconds. A late event is added
+   * to its window at the time when it is counted.
    */
   windowMs?: number
 }
-/** Something that happens to the lab: load, faults, and an end. */
+/** The conditions of a run: its load, its faults, and its duration. */
 export interface ScenarioSpec {
   title: string
-  /** One or two sentences: what to look at. */
+  /** One or two sentences that describe what to observe. */
   about: string
-  /** Virtual end of the run; of the knobs, where they say how long there is something to do. */
+  /**
+   * The duration of the run in virtual milliseconds. Use a function if it depends on the
+   * parameters.
+   */
   endMs: number | ((knobs: Knobs) => number)
   load: Load[] | ((knobs: Knobs) => Load[])
   faults?: Fault[] | ((knobs: Knobs) => Fault[])
-  /** Values this scenario sets; the reader's own settings win. */
+  /** The parameter values for this scenario. The user's settings override them. */
   knobs?: Record<string, number | string>
-  /** Where this scenario is meant to be seen first. Default `pattern`. */
+  /** The variant that the scenario runs by default. Defaults to `pattern`. */
   variant?: string
-  /** What it is run with, in the window, the note and the command line alike. Default 1. */
+  /** The default seed in the app, in the lesson, and on the command line. Defaults to 1. */
   seed?: number
   /**
-   * What the note says of crashes holds here: the lab's test kills each service before and after
-   * each line that calls something, in place of the scenario's faults, and no check may break.
-   * These are the crash points of `sweep --crash-points --crashes calls`, not the complete set.
+   * If true, the lab's test verifies the lesson's claims about crashes in this scenario. Instead of
+   * injecting the scenario's faults, the test crashes each service before and after each line that
+   * calls the SDK, and no check may fail. These are the crash points of `sweep --crash-points
+   * --crashes calls`, not the complete set.
    */
   crashPoints?: boolean
 }
-/** Declares a lab; `lab.ts` exports it as its default. */
+/** Declares a lab. The result must be the default export of `lab.ts`. */
 export function lab(spec: LabSpec): LabSpec
 /** Declares a scenario. */
 export function scenario(spec: ScenarioSpec): ScenarioSpec
 
-/** What every load has. */
+/** The options that all load generators share. */
 export interface LoadBase {
-  /** Name of the callers, a lane of its own in the diagram. Default `clients`. */
+  /** The name of the clients, which have their own lane in the diagram. Defaults to `clients`. */
   from?: string
-  /** Where they are. */
+  /** The region or zone of the clients. */
   place?: string
-  /** Service or instance called. */
+  /** The service or instance to call. */
   to: string
   method: string
-  /** The n-th request's payload, n from 1. Default `{ n }`. */
+  /**
+   * Returns the payload of the nth request, where `n` starts at 1. The default payload is `{ n }`.
+   */
   payload?: (n: number, chance: Chance) => unknown
   timeoutMs?: number
-  /** First arrival not before. Default 0. */
+  /** The earliest time at which a request is sent, in milliseconds. Defaults to 0. */
   startMs?: number
-  /** No arrival after. Default: the scenario's end. */
+  /**
+   * The time after which no request is sent, in milliseconds. Defaults to the end of the scenario.
+   */
   untilMs?: number
-  /** Stops after this many. */
+  /** The maximum number of requests to send. */
   count?: number
 }
-/** Random draws of the load's own stream. */
+/** A random number generator that is derived from the seed. Each load has its own sequence. */
 export interface Chance {
   integer(low: number, high: number): number
   pick<T>(from: readonly T[]): T
   exponential(mean: number): number
-  /** True with this probability. */
+  /** Returns true with the given probability, from 0 to 1. */
   chance(probability: number): boolean
 }
-/** Callers: who calls what, when and how often. */
+/** A load generator, which simulates clients that send requests to a service. */
 export interface Load extends LoadBase {
   readonly shape: 'constant' | 'poisson' | 'burst' | 'ramp' | 'closed'
   readonly [setting: string]: any
 }
-/** Evenly spaced arrivals, `rate` a second. */
+/** Creates a load that sends `rate` evenly spaced requests per second. */
 export function constant(spec: LoadBase & { rate: number }): Load
-/** Independent arrivals, `rate` a second on average. */
+/**
+ * Creates a load with independent (Poisson) arrivals, at an average of `rate` requests per second.
+ */
 export function poisson(spec: LoadBase & { rate: number }): Load
-/** `size` arrivals at one instant (`startMs`), again `everyMs` if given. */
+/**
+ * Creates a load that sends `size` simultaneous requests at `startMs`. If you set `everyMs`, the
+ * burst repeats at that interval.
+ */
 export function burst(spec: LoadBase & { size: number; everyMs?: number }): Load
-/** Independent arrivals whose rate goes from `fromRate` to `toRate` between start and until. */
+/**
+ * Creates a load with independent arrivals whose rate changes from `fromRate` to `toRate` requests
+ * per second between `startMs` and `untilMs`.
+ */
 export function ramp(spec: LoadBase & { fromRate: number; toRate: number }): Load
-/** `users` who each call, wait for the answer, think for `thinkMs` on average, and call again. */
+/**
+ * Creates a closed-loop load of `users` clients. Each client sends a request, waits for the
+ * response, pauses for an average of `thinkMs`, and repeats.
+ */
 export function closedLoop(spec: LoadBase & { users: number; thinkMs: number }): Load
 
-/** A fault is data: what happens, to whom, when. */
+/** A fault to inject, described as plain data: its kind, its target, and its trigger. */
 export type Fault =
   | ({ kind: 'crash'; target: string; when: When } & CrashOptions)
   | { kind: 'restart'; target: string; atMs: number }
@@ -598,246 +735,283 @@ export type Fault =
   | { kind: 'drop' | 'duplicate' | 'deliver'; from: string; to: string; nth: number }
   | { kind: 'delay'; from: string; to: string; nth: number; byMs: number }
   /**
-   * The n-th message that reaches `to` is handled behind the next `by` that do, or after `withinMs`
-   * (250) if those do not come. `to`: an instance, `broker/<topic or queue>`, `database/<name>`.
+   * Delays the nth message that reaches `to` until the next `by` messages have been handled, or for
+   * at most `withinMs` (250 by default). `to` is an instance, `broker/<topic or queue>`, or
+   * `database/<name>`.
    */
   | { kind: 'overtake'; to: string; nth: number; by: number; withinMs?: number }
 /**
- * An instant, a row of the trace, or a side of the n-th SDK call that `point` names (`commit`,
- * `publish`, `call:pay`).
+ * The trigger of a crash: a time, a trace event, or the moment before or after the nth SDK call
+ * that matches `point`, such as `commit`, `publish`, or `call:pay`.
  */
 export type When =
   | { atMs: number }
-  /** Right after the trace's row of this number: exact, as long as nothing before it changes. */
+  /**
+   * Immediately after the trace event with this number. The trigger is exact as long as no earlier
+   * event changes.
+   */
   | { event: number }
   | { side: 'before' | 'after'; point: string; nth: number }
-  /** The n-th SDK call of the instance, whatever it is: what a crash-point sweep walks through. */
+  /**
+   * Before or after the instance's nth SDK call of any kind. Crash-point sweeps use this trigger.
+   */
   | { side: 'before' | 'after'; call: number }
 
-/** What a crash takes along, and when it is over. */
+/** Options for {@link crash}. */
 export interface CrashOptions {
-  /** Ms until it is back. Default: what the service's `restartAfterMs` says. */
+  /**
+   * The delay before the target restarts, in milliseconds. Defaults to the service's
+   * `restartAfterMs`.
+   */
   restartAfterMs?: number
   /**
-   * Its disk is lost too: it comes back to a database that holds what it held before the run. For a
-   * `database/…`, and for instances that have a database each.
+   * If true, the disk is also lost, and the database reverts to its contents at the start of the
+   * run. Applies to `database/…` targets and to instances that have their own database.
    */
   losesDisk?: boolean
 }
 /**
- * Kills an instance (like `kill -9`): memory and running handlers are lost, the database is kept.
- * The target of this and other faults is an instance, a service or a place: `place:eu`.
+ * Creates a fault that crashes an instance, like `kill -9`. Its memory and running handlers are
+ * lost, but its database is preserved. The target of this and other faults is an instance, a
+ * service, or a place such as `place:eu`.
  *
- * At a time also `broker`: what is durable is kept, and whoever publishes meanwhile is `refused`;
- * and `database/order`, named as the service or as `lab.ts` names it: what is committed is kept,
- * open transactions are rolled back, statements under way fail with `08006`, later ones with
- * `08001`. It stays down without `restartAfterMs`.
+ * With `at()`, you can also crash the following targets, which stay down unless you set
+ * `restartAfterMs`:
+ * - `broker`: Durable data is preserved. Publishing fails with `refused` while the broker is down.
+ * - A database, such as `database/order`, named after its service or as in `lab.ts`: Committed data
+ *   is preserved, and open transactions are rolled back. In-flight statements fail with `08006`,
+ *   and later statements fail with `08001`.
  */
 export function crash(target: string): {
   at(ms: number, options?: CrashOptions): Fault
   before(point: string, nth?: number, options?: CrashOptions): Fault
   after(point: string, nth?: number, options?: CrashOptions): Fault
-  /** Before or after its n-th SDK call, whatever that is. */
+  /** Crashes the target before its nth SDK call of any kind. */
   beforeCall(nth: number, options?: CrashOptions): Fault
   afterCall(nth: number, options?: CrashOptions): Fault
-  /** Right after an event of the trace, by its number: the same event under the same seed. */
+  /**
+   * Crashes the target immediately after the trace event with this number. With the same seed, the
+   * number always refers to the same event.
+   */
   afterEvent(event: number, options?: CrashOptions): Fault
 }
-/** Starts an instance, a `database/…` or the broker that is down. */
+/** Creates a fault that restarts a crashed instance, a `database/…` target, or the broker. */
 export function restart(target: string): { at(ms: number): Fault }
-/** Adds a replica, as {@link platform} does. */
+/** Creates a fault that starts an additional instance, as {@link platform} does. */
 export function start(service: string, options?: StartOptions): { at(ms: number): Fault }
-/** Takes an instance away, as {@link platform} does. */
+/** Creates a fault that stops an instance, as {@link platform} does. */
 export function stop(target: string, options?: { drainMs?: number }): { at(ms: number): Fault }
 /**
- * Stops an instance for a while, as a long garbage collection does; it does not notice. Statements
- * wait for a `database/…` that stands still.
+ * Creates a fault that pauses an instance, like a long garbage collection pause. The instance is
+ * not notified. If the target is a `database/…`, statements wait until the pause ends.
  */
 export function pause(target: string): { from(ms: number): { until(ms: number): Fault } }
 /**
- * Makes `work` and database statements of an instance take `factor` times as long; of a
- * `database/…` everybody's statements.
+ * Creates a fault that makes an instance's `work` calls and SQL statements take `factor` times as
+ * long. If the target is a `database/…`, the statements of all its clients are affected.
  */
 export function slow(
   target: string,
   factor: number,
 ): { from(ms: number): { until(ms: number): Fault } }
 /**
- * Cuts a link both ways. `*` for everybody else. What is sent meanwhile is late; after 3 s
- * connections break: calls and publishes end `lost`, and the broker gives to others what a
- * cut off consumer held. That one is back when the cut is over.
+ * Creates a network partition between `a` and `b`, in both directions. Use `*` for all other nodes.
+ *
+ * Messages that are sent during the partition are delayed. After 3 s, connections break: calls and
+ * publishes fail with the code `lost`, and the broker redelivers a disconnected consumer's
+ * unacknowledged messages to other consumers. The consumer reconnects when the partition ends.
  */
 export function partition(a: string, b: string): { from(ms: number): { until(ms: number): Fault } }
 /**
- * Loses the n-th message from one to the other for good, as no connection does, but a program
- * between the two may. All messages that way count: calls, answers,
- * deliveries, acknowledgements, and those that are lost.
+ * Creates a fault that permanently drops the nth message from `from` to `to`. A TCP connection
+ * would retransmit the message, but an intermediary such as a proxy can lose it. All messages in
+ * that direction are counted: calls, responses, deliveries, acknowledgments, and lost messages.
  */
 export function drop(from: string, to: string, nth: number): Fault
-/** Delivers the n-th message from one to the other twice. */
+/** Creates a fault that delivers the nth message from `from` to `to` twice. */
 export function duplicate(from: string, to: string, nth: number): Fault
-/** Holds the n-th message from one to the other back for a while. */
+/** Creates a fault that delays the nth message from `from` to `to` by `byMs` milliseconds. */
 export function delay(from: string, to: string, nth: number, byMs: number): Fault
 /**
- * Delivers the n-th message from one to the other once, whatever would befall it: loss, a
- * partition, or another fault about it.
+ * Forces the nth message from `from` to `to` to be delivered exactly once, regardless of message
+ * loss, a network partition, or another fault that affects the message.
  */
 export function deliver(from: string, to: string, nth: number): Fault
 /**
- * Handles the n-th message that reaches an instance, `broker/<topic or queue>` or
- * `database/<name>` behind the next `by` that do, or after `withinMs` (250) if those do not come.
+ * Creates a fault that reorders messages. The nth message that reaches `to` is delayed until the
+ * next `by` messages have been handled, or for at most `withinMs` (250 by default). `to` is an
+ * instance, `broker/<topic or queue>`, or `database/<name>`.
  */
 export function overtake(to: string, nth: number, by: number, withinMs?: number): Fault
 
 // ---- checks.ts ---------------------------------------------------------------------------
 
-/** Where a check failed, or where its event happened: the time bar jumps to `event`. */
+/**
+ * The evidence that a check returns: a counterexample for `always` and `eventually`, or an example
+ * for `sometimes`. Selecting it moves the timeline to `event`.
+ */
 export interface Witness {
-  /** Row number in the trace. Default: the run's last event. */
+  /** The event number in the trace. Defaults to the last event of the run. */
   event?: number
-  /** One sentence with the values that matter. */
+  /** A one-sentence explanation that includes the relevant values. */
   because: string
-  /** The row that ought to be there: the map keeps its place empty. */
+  /** A row that should exist but does not. The map displays a placeholder for it. */
   missing?: MissingRow
 }
-/** A row that a table does not have. */
+/** A row that is expected in a table but is missing. */
 export interface MissingRow {
   service: string
   table: string
-  /** A column that tells the rows apart, and the value that none of them has. */
+  /** A column that uniquely identifies rows. */
   column: string
   value: string | number
 }
-/** A property of a finished run. */
+/** A property that is evaluated after a run finishes. */
 export interface Check {
   readonly kind: 'always' | 'sometimes' | 'eventually'
   readonly name: string
   readonly test: (run: Run) => Witness | readonly Witness[] | undefined
-  /** The query of a check written in SQL, which is asked in place of `test`. */
+  /** The query of a SQL check, which is executed instead of `test`. */
   readonly sql?: string
-  /** Asked of runs of these scenarios only; absent: of all. */
+  /** The scenarios to which the check applies. Defaults to all scenarios. */
   readonly scenarios?: readonly string[]
-  /** Asked of runs of which this is true; absent: of all. */
+  /** A precondition. If it is set, the check applies only to runs for which it returns true. */
   readonly when?: (run: Run) => boolean
 }
-/** Where a check applies. Elsewhere it is neither asked nor shown. */
+/** Options that limit where a check applies. In other runs, it is neither evaluated nor shown. */
 export interface CheckOptions {
-  /** Ask it of these scenarios only: what cannot happen elsewhere is not called seen there. */
+  /**
+   * The scenarios to which the check applies. Use this option to exclude scenarios in which the
+   * checked behavior cannot occur.
+   */
   scenarios?: readonly string[]
   /**
-   * Ask it only of a run that gives occasion for it: code without a breaker is not told that its
-   * breaker held.
+   * A precondition for evaluating the check. For example, it can prevent a circuit breaker check
+   * from passing trivially for code that has no circuit breaker.
    */
   when?: (run: Run) => boolean
 }
-/** What tells whether a check holds: a function over the run, or a query over its tables. */
+/** The body of a check: a function of the run, or a SQL query over the run's tables. */
 export type CheckTest = Check['test'] | SqlQuery
-/** Holds at every instant: `test` returns what breaks it, or nothing. */
+/**
+ * Declares a safety property, which must hold throughout the run. `test` returns the violations, or
+ * undefined if there are none.
+ */
 export function always(name: string, test: CheckTest, options?: CheckOptions): Check
-/** Holds at the end of the run: `test` returns what is missing, or nothing. */
+/**
+ * Declares a liveness property, which must hold at the end of the run. `test` returns the
+ * violations, or undefined if there are none.
+ */
 export function eventually(name: string, test: CheckTest, options?: CheckOptions): Check
 /**
- * Happens at least once: `test` returns where, or nothing. Shows that a run tests anything at all.
+ * Declares a condition that must occur at least once. `test` returns the occurrences, or undefined
+ * if there are none. Use it to verify that a run exercises the behavior that other checks test.
  */
 export function sometimes(name: string, test: CheckTest, options?: CheckOptions): Check
 
-/** One of the runs that are compared; what it leaves out is as the lab has it. */
+/** One of the runs in a comparison. Omitted settings use the lab's defaults. */
 export interface ComparedRun {
-  /** Default `pattern`. */
+  /** The variant to run. Defaults to `pattern`. */
   variant?: string
-  /** Default: the lab's first. */
+  /** The scenario to run. Defaults to the lab's first scenario. */
   scenario?: string
   knobs?: Record<string, number | string>
 }
-/** What is claimed of several runs. */
+/** A claim about a measurement across several runs. */
 export interface Comparison<Name extends string = string> {
-  /** The runs, each by a name of its own. All have the same seed. */
+  /** The runs to compare, by name. All of them use the same seed. */
   runs: Readonly<Record<Name, ComparedRun>>
-  /** The number that is compared, taken from each of them. */
+  /** Returns the value to compare. It is called for each run. */
   measure: (run: Run) => number
-  /** What it counts, behind the number: `calls`. */
+  /** The unit that is displayed after the value, such as `calls`. */
   unit?: string
-  /** Makes each run with this many seeds, and compares the means. Default 1. */
+  /** The number of seeds to use for each run. The mean values are compared. Defaults to 1. */
   seeds?: number
-  /** Whether the numbers bear the claim out. */
+  /** Returns whether the measured values support the claim. */
   holds: (numbers: Readonly<Record<Name, number>>) => boolean
 }
-/** A comparison with the claim it proves. */
+/** A comparison with a name that states its claim. */
 export interface NamedComparison extends Comparison<any> {
   readonly kind: 'compare'
   readonly name: string
 }
 /**
- * A claim that no run shows by itself: half as many calls as the naive variant, twice as fast with
- * four readers as with two. It stands among the checks, and is judged when somebody asks.
+ * Declares a claim that requires several runs, such as "makes half as many calls as the naive
+ * variant" or "is twice as fast with four consumers as with two." Export it from `checks.ts` with
+ * the checks. Comparisons are evaluated on demand.
  */
 export function compare<Name extends string>(name: string, spec: Comparison<Name>): NamedComparison
 
-/** A query for a check. */
+/** The SQL query of a check. Create it with {@link sql}. */
 export interface SqlQuery {
   readonly sql: string
 }
 /**
- * A check's query: over the run's own tables (`events`, `messages`, `calls`, `spans`) and every
- * service's, as they were at the end. Each row it answers is a witness: the columns `event` and
- * `because` are what {@link Witness} has; without `because` the row itself is told.
+ * Creates the query of a SQL check. The query can read the run's tables (`events`, `messages`,
+ * `calls`, and `spans`) and the final contents of every service's tables.
+ *
+ * Each result row is a {@link Witness}, with the columns `event` and `because`. If there is no
+ * `because` column, the row's values are used as the explanation.
  */
 export function sql(text: TemplateStringsArray, ...values: (string | number)[]): SqlQuery
 
 /**
- * One call, from the load or between services. Take its fields from itself: most are read from the
- * trace when they are asked for, and are missing in a copy such as `{ ...call }`.
+ * A call from a load or between services. Most properties are getters that read from the trace, so
+ * they are missing from a copy such as `{ ...call }`.
  */
 export interface CallView {
-  /** Row of the call in the trace. */
+  /** The number of the trace event at which the call was sent. */
   readonly event: number
-  /** Row where it ended, or -1. */
+  /** The number of the trace event at which the call ended, or -1 if it is pending. */
   readonly endEvent: number
   readonly from: string
-  /** The instance that was chosen; empty when none was alive. */
+  /** The instance that was selected. An empty string if no instance was running. */
   readonly to: string
   readonly service: string
   readonly method: string
   readonly payload: any
   readonly sentMs: number
-  /** When its handler began; undefined if it never did. */
+  /** The time at which the handler started, or undefined if it never started. */
   readonly startedMs: number | undefined
   readonly endMs: number | undefined
   readonly outcome: 'ok' | 'refused' | 'failed' | 'timeout' | 'lost' | 'pending'
   readonly result: any
-  /** What the handler threw, in its own words; else why there was no answer. */
+  /** The message of the handler's error, or the reason why no response arrived. */
   readonly error: string | undefined
-  /** `endMs - sentMs`; undefined while pending. */
+  /** The value of `endMs - sentMs`, or undefined if the call is pending. */
   readonly latencyMs: number | undefined
   readonly request: number
-  /** The call in whose handler it was made; undefined for a load's, a timer's or a consumer's. */
+  /**
+   * The call whose handler made this call. Undefined if a load, a timer, or a message consumer made
+   * it.
+   */
   readonly parent: CallView | undefined
-  /** Size of what it carried and of what came back, as a link with a `bandwidth` counts them. */
+  /** The size of the payload in bytes, as counted by a link with a `bandwidth` limit. */
   readonly payloadBytes: number
   readonly resultBytes: number
 }
-/** One event the broker took, or one delivery of it. */
+/** A message that the broker accepted, or one delivery of that message. */
 export interface MessageView {
   readonly event: number
   readonly atMs: number
   readonly from: string
   readonly to: string
-  /** Topic or queue. */
+  /** The name of the topic or queue. */
   readonly name: string
   readonly id: string
   readonly key: string | undefined
   readonly payload: any
   readonly attempt: number
   readonly request: number
-  /** Of a delivery from a topic that is a log: where the record lies, both counted from 0. */
+  /** The zero-based partition number, for a delivery from a log topic. */
   readonly partition: number | undefined
   readonly offset: number | undefined
 }
-/** One row of the trace. */
+/** An event in the trace. */
 export interface EventView {
   readonly event: number
   readonly atMs: number
-  /** One of the names in the trace's list of kinds: `crash`, `log`, `query`, … */
+  /** The kind of event, such as `crash`, `log`, or `query`. */
   readonly kind: string
   readonly instance: string
   readonly peer: string
@@ -846,23 +1020,24 @@ export interface EventView {
   readonly value: number
   readonly request: number
 }
-/** What was measured under one name. Latencies are in ms. */
+/** The recorded values of one metric. Latencies are in milliseconds. */
 export interface MetricView {
-  /** Samples, or what a counter came to; 0 for a name that nobody wrote. */
+  /** The number of samples, or the total of a counter. It is 0 if the metric was never recorded. */
   readonly count: number
-  /** The same by virtual second. */
+  /** The value of `count` per virtual second. */
   readonly rate: number
-  /** Of what has samples. */
+  /** The mean of the samples. The mean, percentiles, and maximum exist only for distributions. */
   readonly mean?: number
   readonly p50?: number
   readonly p95?: number
   readonly p99?: number
   readonly max?: number
-  /** A level's last. */
+  /** The last value of a gauge. */
   readonly value?: number
   /**
-   * As its chart has it, about 120 steps of the run: `value` is the number of samples in the step
-   * that ended at `atMs`, what a counter grew by, or the level.
+   * The time series that the chart displays, which divides the run into about 120 intervals. For
+   * the interval that ends at `atMs`, `value` is the number of samples, the increase of the
+   * counter, or the value of the gauge.
    */
   readonly points: readonly {
     readonly atMs: number
@@ -873,110 +1048,130 @@ export interface MetricView {
     readonly max?: number
   }[]
 }
-/** A finished run, as a check sees it. */
+/** A finished run, which is passed to checks. */
 export interface Run {
   readonly knobs: Knobs
   readonly scenario: string
   readonly endMs: number
-  /** All calls to a service's method, in order; without arguments the load's own requests. */
+  /**
+   * Returns the calls to a service's method, in order. Without arguments, returns the requests that
+   * the loads sent.
+   */
   calls(service?: string, method?: string): readonly CallView[]
   requests(): readonly CallView[]
-  /** Events taken by the broker for a topic or queue. */
+  /** Returns the messages that the broker accepted for a topic or queue. */
   published(name: string): readonly MessageView[]
-  /** Deliveries of a topic's or queue's messages to consumers. */
+  /** Returns the deliveries of a topic's or queue's messages to consumers. */
   deliveries(name: string): readonly MessageView[]
-  /** Everything of one kind, e.g. `crash`, `log`, `state`. */
+  /** Returns all trace events of one kind, such as `crash`, `log`, or `state`. */
   events(kind: string): readonly EventView[]
   /**
-   * What an instance had in its `state` when all of that ms had happened, or at the end. Empty
-   * after a crash.
+   * Returns an instance's `state` after all events at `atMs`, or at the end of the run if `atMs` is
+   * omitted. A crash resets the state to an empty object.
    */
   state(instance: string, atMs?: number): Record<string, any>
   /**
-   * What was measured: a service's own (`shop.sold`), or what each run has, such as the time a
-   * method took (`shop.buy`), `shop.utilisation` (0 to 1) and `shop.inProgress`.
+   * Returns a custom metric, such as `shop.sold`, or a built-in metric. Built-in metrics include
+   * the latency of a method (`shop.buy`), `shop.utilisation` (from 0 to 1), and `shop.inProgress`.
    */
   metric(name: string): MetricView
-  /** A service's table at the end of the run, in primary-key order where it has one. */
+  /**
+   * Returns the rows of a service's table at the end of the run, in primary key order if the table
+   * has a primary key.
+   */
   table<Row = any>(service: string, table: string): readonly Row[]
-  /** `p` from 0 to 1 over values, by the nearest-rank method; 0 for none. */
+  /**
+   * Returns a percentile of `values` by the nearest-rank method, where `p` is from 0 to 1. Returns
+   * 0 for an empty array.
+   */
   percentile(values: readonly number[], p: number): number
   mean(values: readonly number[]): number
 }
 
 // ---- exercises.ts ------------------------------------------------------------------------
 
-/** A change to a service's file: `find`, which occurs in it exactly once, becomes `put`. */
+/** An edit to a service file that replaces `find` with `put`. `find` must occur exactly once. */
 export interface Edit {
   file: string
   find: string
   put: string
 }
-/** Runs that an answer is judged on. */
+/** A set of runs that is used to grade a submission. */
 export interface Trial {
-  /** Default: the exercise's own. */
+  /** The scenario to run. Defaults to the exercise's scenario. */
   scenario?: string
-  /** Over the exercise's own. */
+  /** Parameter values that override those of the exercise. */
   knobs?: Record<string, number | string>
-  /** Besides the scenario's. */
+  /** Faults to inject in addition to those of the scenario. */
   faults?: readonly Fault[]
-  /** How many seeds, from the exercise's own on. Default 5, with `crashPoints` 1. */
+  /**
+   * The number of consecutive seeds to run, starting with the exercise's seed. Defaults to 5, or to
+   * 1 with `crashPoints`.
+   */
   seeds?: number
   /**
-   * Instead of the scenario's faults: each service dies before and after each call in its code, the
-   * first time it is made and once later. That is fifty runs where five lines call something.
-   * Unlike a complete crash sweep, it crashes no database, no broker, and no idle instance.
+   * If true, the scenario's faults are replaced with crashes. Each service crashes before and after
+   * each SDK call in its code, on the first execution of that call and on one later execution.
+   * Expect about 50 runs for five lines that make calls. Unlike a complete crash sweep, the trial
+   * does not crash databases, the broker, or idle instances.
    */
   crashPoints?: boolean
 }
-/** A wrong answer that people give, and what they are told. */
+/** A common wrong answer and the feedback that it must produce. */
 export interface WrongAnswer {
-  /** What they do, in a few words. */
+  /** A short description of the mistake. */
   title: string
   edits: readonly Edit[]
-  /** Stands in the sentence of the check that refuses it: what helps. */
+  /** Text that must appear in the failure message of the check that rejects this answer. */
   told: string
 }
-/** A number by which an answer is measured; `check` says whether it is enough. */
+/**
+ * A measurement that shows progress toward a goal. The exercise's `check` determines whether a
+ * submission passes.
+ */
 export interface Target {
-  /** In a few words: `calls between services`. */
+  /** A short name for the measurement, such as `calls between services`. */
   title: string
   unit?: string
-  /** Where the target lies: the reader sees how far they are, and their best so far. */
+  /** The highest value that meets the target. The learner sees the current and the best result. */
   atMost?: number
   atLeast?: number
   measure: (run: Run) => number
 }
-/** A task whose solution a check recognises. */
+/** A task whose solution is verified by a check. */
 export interface Exercise {
   id: string
   title: string
-  /** What to change and what to explain, in a few sentences (Markdown). */
+  /** A few sentences of Markdown that describe what to change and what to explain. */
   task: string
   scenario: string
   variant?: string
   knobs?: Record<string, number | string>
   seed?: number
   /**
-   * Fails on the shipped code, passes on the solution, in every run but those its `scenarios` leave
-   * out. Its sentence is all that a reader is told.
+   * The check that grades the exercise. It must fail on the starting code and pass on the solution,
+   * in every run that its `scenarios` option does not exclude. Its failure message is the only
+   * feedback that the learner receives.
    */
   check: Check
-  /** For a task that sets numbers to reach and leaves the way open. */
+  /** Numeric goals, for an exercise that leaves the approach open. */
   targets?: readonly Target[]
-  /** Further runs it must pass on. The exercise's own scenario is always tried on a few seeds. */
+  /**
+   * Additional runs that a submission must pass. The exercise's scenario always runs with several
+   * seeds.
+   */
   trials?: readonly Trial[]
   /**
-   * Names of the lab's checks that a solution may break; all others have to hold too. They stay
-   * suspended for the exercises after it, which a reader does in the same code.
+   * The names of lab checks that a solution is allowed to fail. All other checks must pass. These
+   * checks remain suspended in later exercises, because the learner continues with the same code.
    */
   suspends?: readonly string[]
   solution: readonly Edit[]
-  /** At least two; each is refused. */
+  /** At least two wrong answers. Grading must reject each of them. */
   wrong?: readonly WrongAnswer[]
-  /** Speaks of the code that is open. */
+  /** A hint that refers to the starting code. */
   hint?: string
-  /** A model answer to what the task asks to be explained (Markdown). */
+  /** A model answer to the question in the task, in Markdown. */
   answer?: string
 }
 /** Declares an exercise. */

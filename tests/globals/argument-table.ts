@@ -50,7 +50,7 @@ export interface Row {
 
 type Entry = readonly [argument: string, kind: Row['kind'], code: string, presence?: 'optional']
 
-function rowsOf(name: string, entries: readonly Entry[]): Row[] {
+function createRows(name: string, entries: readonly Entry[]): Row[] {
   return entries.map(([argument, kind, code, presence]) => {
     const valid = [...validValues[kind], ...(presence === 'optional' ? absent : [])]
     return { name, argument, kind, code, valid }
@@ -99,7 +99,7 @@ const limited = (options) => options?.ackTimeoutMs === undefined ? options : { .
 const soon = (stop) => sleep(2).then(stop)`
 
 const bindingRows = (name: string) =>
-  rowsOf(name, [
+  createRows(name, [
     ['to', 'string', `${name}(value, 'byTopic')`],
     ['exchange', 'string', `${name}('sink', value)`],
     ...options(`everywhere((to) => ${name}('sink', to, $).then(() => publish(to)))`, {
@@ -109,7 +109,7 @@ const bindingRows = (name: string) =>
   ])
 
 const timerRows = (name: string) =>
-  rowsOf(name, [
+  createRows(name, [
     ['callback', 'function', `${name}(value, 5).close()`],
     [
       'delay',
@@ -120,41 +120,41 @@ const timerRows = (name: string) =>
   ])
 
 export const rows: readonly Row[] = [
-  ...rowsOf('knob', [['id', 'existing', 'knob(value)']]),
-  ...rowsOf('instances', [
+  ...createRows('knob', [['id', 'existing', 'knob(value)']]),
+  ...createRows('instances', [
     ['service', 'existing', 'instances(value)'],
     ['place', 'string', "instances('other', value)", 'optional'],
   ]),
-  ...rowsOf('platform.start', [
+  ...createRows('platform.start', [
     ['service', 'existing', 'platform.start(value)'],
     ...options("platform.start('spare', $)", { version: 'existing', place: 'existing' }),
   ]),
-  ...rowsOf('platform.stop', [
+  ...createRows('platform.stop', [
     ['instance', 'existing', 'platform.stop(value)'],
     ...options("platform.stop('spare#1', $)", { drainMs: 'duration' }),
   ]),
-  ...rowsOf('handle', [
+  ...createRows('handle', [
     ['method', 'string', 'handle(value, () => 1)'],
     ['handler', 'function', 'handle(id, value)'],
     ...options("(handle(id, () => 1, $), call('subject', id))", { concurrency: 'limit' }),
   ]),
-  ...rowsOf('call', [
+  ...createRows('call', [
     ['target', 'existing', "call(value, 'echo')"],
     ['method', 'string', "call('other', value)"],
     ['payload', 'data', "call('other', 'echo', value)"],
     ...options("call('other', 'echo', 1, $)", { timeoutMs: 'duration' }),
   ]),
-  ...rowsOf('publish', [
+  ...createRows('publish', [
     ['topic', 'string', 'publish(value)'],
     ['payload', 'data', "publish('plain', value)"],
     ...options('everywhere((to) => publish(to, 1, $))', publishKinds),
   ]),
-  ...rowsOf('enqueue', [
+  ...createRows('enqueue', [
     ['queue', 'string', 'enqueue(value)'],
     ['payload', 'data', "enqueue('sink', value)"],
     ...options("enqueue('sink', 1, $)", publishKinds),
   ]),
-  ...rowsOf('exchange', [
+  ...createRows('exchange', [
     ['name', 'string', "exchange(value, { type: 'fanout' })"],
     ['options', 'options', 'exchange(id, value)', 'optional'],
     ...options("exchange(id, { type: 'direct', ...$ }).then(() => publish(id))", {
@@ -164,7 +164,7 @@ export const rows: readonly Row[] = [
       durable: 'boolean',
     }).slice(1),
   ]),
-  ...rowsOf('queue', [
+  ...createRows('queue', [
     ['name', 'string', 'queue(value)'],
     ...options('queue(id, $).then(() => enqueue(id))', {
       durable: 'boolean',
@@ -174,7 +174,7 @@ export const rows: readonly Row[] = [
   ]),
   ...bindingRows('bind'),
   ...bindingRows('unbind'),
-  ...rowsOf('subscribe', [
+  ...createRows('subscribe', [
     ['topic', 'string', 'subscribe(value, () => {})'],
     ['handler', 'function', 'subscribe(id, {}, value)'],
     ...options('(subscribe(id, limited($), failOnce), publish(id))', {
@@ -183,48 +183,48 @@ export const rows: readonly Row[] = [
       from: 'choice',
     }),
   ]),
-  ...rowsOf('consume', [
+  ...createRows('consume', [
     ['queue', 'string', 'consume(value, () => {})'],
     ['handler', 'function', 'consume(id, value)'],
     ...options('(consume(id, limited($), failOnce), enqueue(id))', consumeKinds),
   ]),
-  ...rowsOf('db.query', [
+  ...createRows('db.query', [
     ['sql', 'string', 'db.query(value)'],
     ['params', 'params', "db.query('select 1', value)", 'optional'],
   ]),
-  ...rowsOf('db.migrate', [['sql', 'string', 'db.migrate(value)']]),
-  ...rowsOf('db.transaction', [['body', 'function', 'db.transaction(value)']]),
-  ...rowsOf('sleep', [['ms', 'number', 'sleep(value)']]),
-  ...rowsOf('work', [['ms', 'duration', 'work(value)']]),
-  ...rowsOf('every', [
+  ...createRows('db.migrate', [['sql', 'string', 'db.migrate(value)']]),
+  ...createRows('db.transaction', [['body', 'function', 'db.transaction(value)']]),
+  ...createRows('sleep', [['ms', 'number', 'sleep(value)']]),
+  ...createRows('work', [['ms', 'duration', 'work(value)']]),
+  ...createRows('every', [
     ['ms', 'duration', 'soon(every(value, () => {}).stop)'],
     ['task', 'function', 'every(5, value).stop()'],
   ]),
-  ...rowsOf('random.exponential', [['mean', 'duration', 'log(random.exponential(value))']]),
-  ...rowsOf('random.integer', [
+  ...createRows('random.exponential', [['mean', 'duration', 'log(random.exponential(value))']]),
+  ...createRows('random.integer', [
     ['low', 'integer', 'log(random.integer(value, 1e300))'],
     ['high', 'integer', 'log(random.integer(-1, value))'],
   ]),
-  ...rowsOf('random.pick', [['from', 'items', 'log(random.pick(value))']]),
-  ...rowsOf('resumeTrace', [
+  ...createRows('random.pick', [['from', 'items', 'log(random.pick(value))']]),
+  ...createRows('resumeTrace', [
     ['context', 'context', 'resumeTrace(value, () => {})', 'optional'],
     ['body', 'function', 'resumeTrace(null, value)'],
   ]),
-  ...rowsOf('log', [['parts', 'anything', 'log(value)']]),
-  ...rowsOf('metric.count', [
+  ...createRows('log', [['parts', 'anything', 'log(value)']]),
+  ...createRows('metric.count', [
     ['name', 'string', 'metric.count(value)'],
     ['by', 'number', 'metric.count(id, value)', 'optional'],
     ...options('metric.count(id, 1, $)', { atMs: 'number' }, 'happened'),
   ]),
-  ...rowsOf('metric.gauge', [
+  ...createRows('metric.gauge', [
     ['name', 'string', 'metric.gauge(value, 1)'],
     ['value', 'number', 'metric.gauge(id, value)'],
   ]),
-  ...rowsOf('metric.observe', [
+  ...createRows('metric.observe', [
     ['name', 'string', 'metric.observe(value, 1)'],
     ['value', 'sample', 'metric.observe(id, value)'],
   ]),
   ...timerRows('setTimeout'),
   ...timerRows('setInterval'),
-  ...rowsOf('setImmediate', [['callback', 'function', 'setImmediate(value)']]),
+  ...createRows('setImmediate', [['callback', 'function', 'setImmediate(value)']]),
 ]

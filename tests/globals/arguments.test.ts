@@ -1,4 +1,6 @@
-/** Wrong arguments of SDK functions produce a clear error or a warning, on both hosts. */
+/**
+ * Verifies that invalid arguments to SDK functions produce a clear error or warning on both hosts.
+ */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { Random } from '../../app/engine/random.ts'
 import type { LabFiles, RunSpec } from '../../app/protocol/run.ts'
@@ -75,7 +77,7 @@ const attempt = (row, indexes, use) => indexes.map(async (value) => {
 handle('go', () => {`
 const firstLine = head.split('\n').length + 1
 
-/** Runs a service in which each row has its own line and receives the values that are chosen. */
+/** Runs a service in which each test case has its own line and receives the selected values. */
 async function runRows(choose: (row: Row) => number[], host?: RunSpec['host']) {
   const lines = rows.map((row, i) => `attempt(${i}, [${choose(row)}], (value, id) => ${row.code})`)
   const { result, logs } = await runService([head, ...lines, "log('done') })"].join('\n'), host)
@@ -91,22 +93,22 @@ async function runRows(choose: (row: Row) => number[], host?: RunSpec['host']) {
     const internal = /Cannot (read|convert|mix|destructure)|is not (a function|iterable)|serialize/
     expect(message, `${rows[row]!.code} with ${values[value]}`).not.toMatch(internal)
   }
-  // The database adds remarks of its own, which depend on timing.
+  // The database adds its own warnings, which depend on timing.
   const remarks = result.remarks.filter(({ message }) => /^[\w.]+\(\): /.test(message))
   return { errors: thrown.filter(({ name }) => name === 'TypeError'), remarks }
 }
 
-test('arguments: the table has every parameter and option that orrery.d.ts declares', () => {
+test('covers every parameter and option that orrery.d.ts declares', () => {
   const tested = rows.map(({ name, argument }) => `${name} ${argument}`)
   const timers = /^set(Timeout|Interval|Immediate) /
-  expect(tested.filter((one) => !timers.test(one)).sort()).toEqual(listDeclaredParameters())
+  expect(tested.filter((entry) => !timers.test(entry)).sort()).toEqual(listDeclaredParameters())
 })
 
-/** These errors list the names that exist, which says more than the argument's name would. */
+/** These errors list the valid names, which is more useful than the name of the argument. */
 const unknownName = /^(There is no|This lab has no knob|spare has no place|db\.query: parameter)/
 
 test.each(values.map((value, index) => [value, index] as const))(
-  'arguments: %s is accepted silently where it is valid, and is reported elsewhere',
+  'accepts %s where it is valid and reports it everywhere else',
   { timeout: 60_000 },
   async (value, index) => {
     const { errors, remarks } = await runRows(() => [index])
@@ -130,7 +132,9 @@ test.each(values.map((value, index) => [value, index] as const))(
   },
 )
 
-test('arguments: threads report what the simulation reports', { timeout: 60_000 }, async () => {
+test('reports the same errors and warnings on threads as in the simulation', {
+  timeout: 60_000,
+}, async () => {
   const random = new Random(26, 1)
   const shuffle = () =>
     values
@@ -149,7 +153,7 @@ test('arguments: threads report what the simulation reports', { timeout: 60_000 
   expect(await reportsOn('threads')).toEqual(simulated)
 })
 
-test('arguments: an unknown option is reported once per line and changes nothing', async () => {
+test('reports an unknown option once per line without changing the run', async () => {
   const program = (...options: string[]) => `${imports}
 subscribe('records', { ${options[0]} }, () => {})
 handle('go', async () => {
@@ -172,7 +176,7 @@ handle('go', async () => {
   ])
 })
 
-test('arguments: options in the wrong position are reported', async () => {
+test('reports options that are passed in the wrong position', async () => {
   const { result } = await runService(`${imports}
 consume('jobs', () => {}, { concurrency: 5 })
 handle('go', () => db.transaction(async () => {}, { isolation: 'serializable' }))`)
@@ -183,7 +187,7 @@ handle('go', () => db.transaction(async () => {}, { isolation: 'serializable' })
   ])
 })
 
-test('arguments: a numeric key selects the same partition as its text', async () => {
+test('assigns a numeric key to the same partition as its string form', async () => {
   const { logs } = await runService(`${imports}
 const partitions = []
 subscribe('records', (n, { partition }) => { partitions[n] = partition })
@@ -199,7 +203,7 @@ handle('go', async () => {
   expect(logs[0]).toBe(logs[1])
 })
 
-test('arguments: headers are copied, state holds dates, and SDK errors take a message', async () => {
+test('copies headers, stores dates in state, and accepts a message in SDK error constructors', async () => {
   const { logs } = await runService(`${imports}
 consume('jobs', (_, { headers }) => log(headers))
 handle('go', () => {
@@ -213,7 +217,7 @@ handle('go', () => {
 })
 
 test.each(['simulation', 'threads'] as const)(
-  'unhandled errors: on the host %s, the report says that Node.js would exit',
+  'warns on the %s host that Node.js would exit on an unhandled error',
   { timeout: 60_000 },
   async (host) => {
     const { result, logs } = await runService(

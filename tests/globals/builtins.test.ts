@@ -1,6 +1,6 @@
 /**
- * The language's own objects belong to each instance alone: two services, two lives, the start
- * that only looks for tables, and two runs see nothing of one another's changes.
+ * Verifies that changes to JavaScript built-ins are isolated between services, instance restarts,
+ * migration discovery, and runs.
  */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
@@ -15,12 +15,12 @@ beforeAll(() => {
 afterAll(() => supervisor.close())
 
 const head = "import { handle, log, sleep } from 'orrery'\nconst any = (it: unknown) => it as any\n"
-const tellsOf = (expression: string) => `${head}
+const createLoggingService = (expression: string) => `${head}
 log(String(${expression}))
 handle('go', async () => { log(String(${expression})); await sleep(1); log(String(${expression})) })
 `
 
-/** What one service does to the language, and what tells whether it is done. */
+/** Code that modifies a built-in, and an expression that detects the modification. */
 const changes: [name: string, change: string, seen: string][] = [
   [
     'a polyfill',
@@ -66,19 +66,28 @@ const changes: [name: string, change: string, seen: string][] = [
   ['Date.now', 'Date.now = () => 5', 'Date.now() === 5'],
 ]
 
-test.each(changes)('builtins: %s is one service’s own', async (_name, change, seen) => {
-  const untouched = await said(supervisor, tellsOf(seen), tellsOf(seen))
-  expect(untouched.error).toBeNull()
-  const changed = await said(
-    supervisor,
-    tellsOf(seen).replace(head, `${head}${change}\n`),
-    tellsOf(seen),
-  )
-  expect(changed.error).toBeNull()
-  const [before] = untouched.first
-  const [after] = changed.first
-  expect(after).not.toBe(before)
-  expect(changed.first).toEqual(Array(5).fill(after))
-  expect(changed.second).toEqual(Array(5).fill(before))
-  expect(await said(supervisor, tellsOf(seen), tellsOf(seen))).toEqual(untouched)
-})
+test.each(changes)(
+  'isolates a built-in change to one service: %s',
+  async (_name, change, probe) => {
+    const untouched = await said(
+      supervisor,
+      createLoggingService(probe),
+      createLoggingService(probe),
+    )
+    expect(untouched.error).toBeNull()
+    const changed = await said(
+      supervisor,
+      createLoggingService(probe).replace(head, `${head}${change}\n`),
+      createLoggingService(probe),
+    )
+    expect(changed.error).toBeNull()
+    const [before] = untouched.first
+    const [after] = changed.first
+    expect(after).not.toBe(before)
+    expect(changed.first).toEqual(Array(5).fill(after))
+    expect(changed.second).toEqual(Array(5).fill(before))
+    expect(
+      await said(supervisor, createLoggingService(probe), createLoggingService(probe)),
+    ).toEqual(untouched)
+  },
+)

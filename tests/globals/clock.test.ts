@@ -1,4 +1,7 @@
-/** Time as services see it: it stands while code runs, and whoever waits by looking is told. */
+/**
+ * Verifies that virtual time does not advance during synchronous code and that busy-waiting is
+ * reported.
+ */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { build, realSupervisor } from '../support/build.ts'
@@ -16,14 +19,14 @@ const waits = [
   'const from = performance.now()\n  while (performance.now() - from < 50);',
   'const end = new Date().getTime() + 50\n  do {} while (new Date().getTime() < end)',
 ]
-test.each(waits)('clock: %j never ends, and says what to do', async (wait) => {
+test.each(waits)('reports the busy-wait %j and suggests a fix', async (wait) => {
   const busy = `import { handle } from 'orrery'\nhandle('go', () => {\n  ${wait}\n})\n`
   const { error } = await said(supervisor, busy)
   expect(error).toMatchObject({ file: 'first.ts', line: 4 })
   expect(error?.message).toMatch(/^RangeError: Time stands still .* `await work\(50\)` uses/)
 })
 
-test('clock: a loop may note the time of each of a million items', async () => {
+test('allows a loop to read the clock a million times', async () => {
   const code = `import { handle, log } from 'orrery'
 handle('go', () => {
   let last = 0

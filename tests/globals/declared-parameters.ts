@@ -36,7 +36,7 @@ export function listDeclaredParameters(): string[] {
     if (type.type === 'TSTypeLiteral') return type.members!
     const name = (type.typeName ?? type.expression)?.name
     const named = declarations.find(
-      (one) => one.type === 'TSInterfaceDeclaration' && one.id!.name === name,
+      (candidate) => candidate.type === 'TSInterfaceDeclaration' && candidate.id!.name === name,
     )
     return named ? [...named.body!.body, ...(named.extends ?? []).flatMap(listMembers)] : []
   }

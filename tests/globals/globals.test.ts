@@ -1,4 +1,4 @@
-/** The editor, `tsc` and the realm know the same globals. */
+/** Verifies that the editor, `tsc`, and the realm agree on the available globals. */
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { beforeAll, expect, test } from 'vitest'
@@ -11,14 +11,14 @@ import { root } from '../support/source-files.ts'
 
 const read = (file: string) => readFileSync(path.join(root, file), 'utf8')
 const declared = read('app/sdk/globals.d.ts')
-/** Name → what stands between its braces, if there are any. */
+/** Maps each declared name to the text of its declaration. */
 const declarations = new Map(
   declared
     .split(/^declare (?:function|const|class) /m)
     .slice(1)
     .map((text) => [/^\w+/.exec(text)![0], text.split(/^}/m)[0]!]),
 )
-const membersOf = (text: string) =>
+const listMembers = (text: string) =>
   [...text.matchAll(/^ {2}(?:static |readonly )*(\w+)(?=[(<:?])/gm)].map(([, name]) => name!)
 
 let realm: Record<string, unknown>
@@ -28,39 +28,39 @@ beforeAll(() => {
   realm = makeFunction({ file: 'lab.ts', code: 'return globalThis', imports: [] }, [])() as never
 })
 
-test('globals: what is declared is there, and what is there is declared', () => {
-  const ofRun = ambient.filter((name) => !name.startsWith('$'))
+test('declares exactly the globals that the realm provides', () => {
+  const ambientGlobals = ambient.filter((name) => !name.startsWith('$'))
   const { unknown } = differences(realm)
-  const given = unknown.filter((name) => !name.includes('.'))
-  expect([...declarations.keys()].sort()).toEqual([...given, ...ofRun].sort())
+  const provided = unknown.filter((name) => !name.includes('.'))
+  expect([...declarations.keys()].sort()).toEqual([...provided, ...ambientGlobals].sort())
 })
 
-test('globals: objects have the members that are declared', () => {
+test('provides the declared members of global objects', () => {
   for (const [name, members] of partialGlobals) {
     const text = name.includes('.') ? '' : declarations.get(name)!
-    if (text !== '') expect(membersOf(text)).toEqual(members)
+    if (text !== '') expect(listMembers(text)).toEqual(members)
   }
 })
 
-test('globals: classes have the members that are declared', () => {
+test('provides the declared members of global classes', () => {
   const samples: Record<string, readonly unknown[]> = { URL: ['https://a.b'], TextDecoder: [] }
   for (const [name, text] of declarations) {
-    const made = realm[name] as { new (...given: unknown[]): object; abort(): object }
+    const Class = realm[name] as { new (...provided: unknown[]): object; abort(): object }
     if (!new RegExp(`^declare class ${name}\\b`, 'm').test(declared)) continue
-    const sample = name === 'AbortSignal' ? made.abort() : new made(...(samples[name] ?? ['']))
+    const sample = name === 'AbortSignal' ? Class.abort() : new Class(...(samples[name] ?? ['']))
     const own = new Set([
       ...Object.getOwnPropertyNames(sample),
-      ...Object.getOwnPropertyNames(made.prototype),
-      ...Object.getOwnPropertyNames(made),
+      ...Object.getOwnPropertyNames(Class.prototype),
+      ...Object.getOwnPropertyNames(Class),
     ])
-    const missing = membersOf(text).filter((member) => !own.has(member))
+    const missing = listMembers(text).filter((member) => !own.has(member))
     expect([name, missing]).toEqual([name, []])
   }
 })
 
-test('globals: the editor and tsc read the same language', () => {
+test('uses the same TypeScript libraries in the editor and in tsc', () => {
   const { compilerOptions } = JSON.parse(read('patterns/tsconfig.json'))
-  const ofEditor = /^ {2}lib: \[(.*)\],$/m.exec(read('renderer/editor/monaco.ts'))![1]!
+  const editorLibs = /^ {2}lib: \[(.*)\],$/m.exec(read('renderer/editor/monaco.ts'))![1]!
   const libs = compilerOptions.lib.map((lib: string) => `'${lib.toLowerCase()}'`)
-  expect(ofEditor).toBe(libs.join(', '))
+  expect(editorLibs).toBe(libs.join(', '))
 })

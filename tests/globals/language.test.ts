@@ -1,4 +1,4 @@
-/** The language is the same on every Node: nothing unknown gets in, nothing known is missing. */
+/** Verifies that lab code has the same built-ins on every Node.js version. */
 import vm from 'node:vm'
 import { beforeAll, expect, test } from 'vitest'
 import { differences } from '../../app/runtime/globals/language-allowlist.ts'
@@ -14,7 +14,7 @@ beforeAll(() => {
   realm = makeFunction({ file: 'lab.ts', code: 'return globalThis', imports: [] }, [])() as never
 })
 
-test(`language: every name that Node ${process.versions.node} brings has been thought about`, () => {
+test(`lists every built-in of Node.js ${process.versions.node} as allowed or removed`, () => {
   const bare = vm.createContext(vm.constants.DONT_CONTEXTIFY as unknown as vm.Context)
   const { unknown } = differences(vm.runInContext('globalThis', bare))
   const advice =
@@ -23,22 +23,22 @@ test(`language: every name that Node ${process.versions.node} brings has been th
   expect(unknown, advice).toEqual([])
 })
 
-test('language: the realm has what the rows say, whatever Node it is', () => {
+test('provides every required built-in on this Node.js version', () => {
   const { missing } = differences(realm)
   expect(missing).toEqual([])
   expect(Object.getOwnPropertyNames(realm)).not.toContain('Temporal')
 })
 
-test('language: what Node has besides is here, or said before the run with a way out', () => {
+test('provides each Node.js global or rejects it at compile time with an alternative', () => {
   const timers = /^(set|clear)(Timeout|Interval|Immediate)$/
   const names = Object.getOwnPropertyNames(globalThis).filter(
     (name) => !(name in realm) && !timers.test(name) && !/^(__vitest|__vite|console$)/.test(name),
   )
-  // vitest's worker adds names of its own.
+  // The Vitest worker adds its own globals.
   expect(names.filter((name) => !absentNames.has(name))).toEqual([])
 })
 
-test('language: globals of which only a part is here have the parts that are said', () => {
+test('provides the listed members of partially supported globals', () => {
   expect(Object.keys(realm.crypto!)).toEqual(partialGlobals.get('crypto'))
   expect(Object.keys(realm.crypto!.subtle!)).toEqual(partialGlobals.get('crypto.subtle'))
   expect(Object.keys(realm.performance!)).toEqual(partialGlobals.get('performance'))

@@ -1,4 +1,4 @@
-/** What services say when they are run: code in, lines of the log out. */
+/** A test helper that runs service code and returns its log output. */
 import type { LabFiles, Problem, RunWarning } from '../../app/protocol/run.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { EventKind } from '../../app/trace/format.ts'
@@ -28,7 +28,7 @@ export default lab({
   },
 }
 
-/** A run's log by service, and what went wrong. */
+/** The log lines of each service, and the run's error and warnings. */
 export interface Said {
   readonly first: readonly string[]
   readonly second: readonly string[]
@@ -37,7 +37,7 @@ export interface Said {
   readonly remarks: readonly RunWarning[]
 }
 
-/** Runs two services, each called twice at `go` if it has that. */
+/** Runs two services and calls the `go` method of each one twice. */
 export async function said(
   supervisor: Supervisor,
   first: string,

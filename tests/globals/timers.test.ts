@@ -1,4 +1,7 @@
-/** Timers and abort signals behave as on Node.js: the same programs run on both. */
+/**
+ * Runs the same programs in Orrery and in Node.js to verify that timers and abort signals behave
+ * identically.
+ */
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { build, realSupervisor } from '../support/build.ts'
@@ -64,7 +67,7 @@ const report = async (body) => {
 ${programs.map((body) => `await report(async (seen) => { ${body} })`).join('\n')}
 `
 
-test('timers: programs give the same results as on Node.js', async () => {
+test('produces the same results as Node.js', async () => {
   const onNode: string[] = []
   const AsyncFunction = (async () => {}).constructor as FunctionConstructor
   const emitWarning = vi.spyOn(process, 'emitWarning').mockImplementation(() => {})
@@ -77,7 +80,7 @@ test('timers: programs give the same results as on Node.js', async () => {
   expect(onNode).toHaveLength(programs.length)
 })
 
-test('timers: delays are whole milliseconds and at least 1, but sleep is exact', async () => {
+test('rounds timer delays to whole milliseconds of at least 1, but keeps sleep exact', async () => {
   const { first } = await said(
     supervisor,
     `${head}for (const ms of [0, 2.9, 2 ** 31]) setTimeout(() => log(ms, performance.now()), ms)
@@ -87,7 +90,7 @@ sleep(0.25).then(() => log('sleep', performance.now()))`,
   expect(first).toEqual(['immediate 0', 'sleep 0.25', '0 1', '2147483648 1', '2.9 2'])
 })
 
-test('timers: surprising behavior produces a warning at its line', async () => {
+test('warns about surprising timer behavior at the line that causes it', async () => {
   const { first, remarks, error } = await said(
     supervisor,
     `${head}setTimeout(() => {}, 2 ** 31)
@@ -108,7 +111,7 @@ log(performance.now())`,
   ])
 })
 
-test('language: RegExp.escape and Error.isError exist on every version of Node.js', async () => {
+test('provides RegExp.escape and Error.isError on every Node.js version', async () => {
   const { first } = await said(
     supervisor,
     `${head}log(RegExp.escape('a b-c.\\n_é\\ud800/\\u2028😀'))

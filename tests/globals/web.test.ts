@@ -1,4 +1,7 @@
-/** The web's words do here what they do in Node: the same expressions are evaluated in both. */
+/**
+ * Evaluates the same expressions in Orrery and in Node.js to verify that the web APIs behave
+ * identically.
+ */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { build, realSupervisor } from '../support/build.ts'
@@ -27,7 +30,7 @@ const expressions: readonly string[] = [
   "(() => { const q = new URLSearchParams([['b', 1], ['a', 2], ['b', 3]]); q.set('b', 9); q.sort(); return [q.toString(), q.size, q.has('b'), q.has('b', '1'), q.getAll('b'), q.get('x'), [...q.keys()], [...q.values()]] })()",
   "new URLSearchParams([['a']])",
   "(() => { const all = []; new URLSearchParams('a=1&b=2').forEach((value, name) => all.push(name + value)); return all })()",
-  // Bytes and texts
+  // Text encoding and crypto
   "[...new TextEncoder().encode('aä€😀\\ud800')]",
   "new TextEncoder().encodeInto('ä€a', new Uint8Array(4))",
   "[new TextDecoder().decode(new Uint8Array([0xef, 0xbb, 0xbf, 97, 0xff])), new TextDecoder('latin1').encoding, new TextDecoder('utf-16le').decode(new Uint8Array([97, 0]))]",
@@ -40,7 +43,7 @@ const expressions: readonly string[] = [
   "[...new Uint8Array(await crypto.subtle.digest({ name: 'sha-1' }, new Uint8Array(3).buffer))]",
   'crypto.getRandomValues(new Uint16Array(5)).length',
   '/^[\\da-f]{8}-[\\da-f]{4}-4[\\da-f]{3}-[89ab][\\da-f]{3}-[\\da-f]{12}$/.test(crypto.randomUUID())',
-  // Copies
+  // structuredClone
   'structuredClone({ a: [1, { b: undefined }], m: new Map([[{ k: 1 }, new Set([1])]]), d: new Date(5), r: /a/gi, n: null, big: 5n }).m.size',
   '(() => { const ring = { a: 1 }; ring.self = ring; const copy = structuredClone(ring); return [copy !== ring, copy.self === copy] })()',
   "(() => { const error = structuredClone(new RangeError('x', { cause: 1 })); return [error instanceof RangeError, error.message, error.cause] })()",
@@ -57,12 +60,12 @@ const expressions: readonly string[] = [
   "AbortSignal.any([new AbortController().signal, AbortSignal.abort('x')]).reason",
   'new AbortSignal()',
   'await new Promise((resolve) => { const signal = AbortSignal.timeout(3); signal.onabort = () => resolve(signal.reason.name) })',
-  // Turns
+  // Event loop
   "await new Promise((resolve) => { const seen = []; setImmediate((a) => { seen.push(a); resolve(seen) }, 'immediate'); queueMicrotask(() => seen.push('microtask')); seen.push('now') })",
   '(() => { const timer = setTimeout(() => {}, 1); const has = timer.hasRef(); clearTimeout(timer.unref().ref()); return [has, typeof +timer] })()',
   "await new Promise((resolve) => { const seen = []; const timer = setTimeout(() => seen.push('never'), 1); clearTimeout(+timer); setTimeout(() => resolve(seen), 5) })",
   'typeof performance.timeOrigin',
-  // Languages, where one is named
+  // Explicit locales
   "['b', 'a', 'C', 'ä', 'z'].sort((a, b) => a.localeCompare(b, 'en'))",
   "['z', 'ä', 'a', 'å'].sort((a, b) => a.localeCompare(b, 'sv'))",
   "['item10', 'item9'].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))",
@@ -72,16 +75,16 @@ const expressions: readonly string[] = [
   "[(1234567.891).toLocaleString('en-US'), (0.256).toLocaleString('en-US', { style: 'percent' }), 12345n.toLocaleString('en')]",
 ]
 
-/** Logs what each expression gives, or the name and message of what it throws. */
+/** Logs the value of each expression, or the name and message of the error that it throws. */
 const program = `
 const tell = async (evaluate) => {
   try { log(JSON.stringify(await evaluate()) ?? 'undefined') }
   catch (error) { log('throws ' + error?.name + ': ' + error?.message) }
 }
-${expressions.map((one) => `await tell(async () => (${one}))`).join('\n')}
+${expressions.map((expression) => `await tell(async () => (${expression}))`).join('\n')}
 `
 
-test('web: Node’s words answer as they do in Node', async () => {
+test('returns the same results from web APIs as Node.js', async () => {
   const inNode: string[] = []
   const AsyncFunction = (async () => {}).constructor as FunctionConstructor
   await new AsyncFunction('log', `'use strict';${program}`)((line: string) => inNode.push(line))
@@ -91,7 +94,7 @@ test('web: Node’s words answer as they do in Node', async () => {
   )
   expect(error).toBeNull()
   const pairs = (lines: readonly string[]) =>
-    lines.map((line, at) => `${expressions[at]}\n  ${line}`)
+    lines.map((line, index) => `${expressions[index]}\n  ${line}`)
   expect(pairs(first)).toEqual(pairs(inNode))
   expect(inNode).toHaveLength(expressions.length)
 })

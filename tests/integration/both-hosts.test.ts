@@ -1,4 +1,4 @@
-/** Each word of a service does the same in simulated time and on real threads. */
+/** Verifies that the service SDK behaves the same in the simulation and on real threads. */
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { RunSpec } from '../../app/protocol/run.ts'
@@ -18,13 +18,13 @@ afterAll(() => supervisor.close())
 
 const lab = readLabFiles(path.join(root, 'tests', 'fixtures'), 'sdk-lab')
 const hosts = ['simulation', 'threads'] as const
-const specOn = (host: RunSpec['host'] & string): RunSpec => {
+const createSpec = (host: RunSpec['host'] & string): RunSpec => {
   return { lab, variant: 'pattern', scenario: 'all', seed: 1, knobs: {}, host }
 }
 
-/** What the driver logs, and the run's result. */
-async function told(host: RunSpec['host'] & string) {
-  const spec = specOn(host)
+/** Returns the driver's log lines, the check results, and the error of a run. */
+async function runAndSummarize(host: RunSpec['host'] & string) {
+  const spec = createSpec(host)
   const trace = new TraceReader()
   const { result } = await supervisor.run(spec, (report) => {
     if (report.type === 'trace') trace.append(report)
@@ -38,12 +38,12 @@ async function told(host: RunSpec['host'] & string) {
 }
 
 test.each(hosts)(
-  'words: all do what they say on the host %s',
+  'runs the SDK functions correctly on the %s host',
   {
     timeout: 120_000,
   },
   async (host) => {
-    expect(await told(host)).toMatchInlineSnapshot(`
+    expect(await runAndSummarize(host)).toMatchInlineSnapshot(`
     {
       "checks": [
         "held",
@@ -70,15 +70,15 @@ test.each(hosts)(
 )
 
 test.each(hosts)(
-  'hosts: a mistake of our own ends a run at once, and is told: %s',
+  'aborts the run and reports an internal error on the %s host',
   {
     timeout: 120_000,
   },
   async (host) => {
-    // Nobody can ask for this: it is how the engine is brought to throw in the middle of a run.
+    // Users cannot supply this value. It makes the engine throw in the middle of a run.
     const factor = 2n as unknown as number
     const fault = { kind: 'slow', target: 'driver', factor, fromMs: 1, untilMs: 2 } as const
-    const { result } = await supervisor.run({ ...specOn(host), faults: [fault] }).done
+    const { result } = await supervisor.run({ ...createSpec(host), faults: [fault] }).done
     expect(result.error).toMatchObject({ code: 'died' })
   },
 )

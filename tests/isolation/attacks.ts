@@ -1,9 +1,11 @@
-/** What does not start, does not end, grows, is not caught, or is refused by Postgres. */
+/**
+ * Service code that fails to start, hangs, exhausts memory, throws unhandled errors, or sends
+ * invalid SQL.
+ */
 import { type Attack, handler, inCode } from './target.ts'
 
-/** All of them. */
 export const attacks: readonly Attack[] = [
-  // ---- what does not start
+  // Startup failures
   {
     name: 'a syntax error',
     code: "import { handle } from 'orrery'\n\nhandle('hit', (\n",
@@ -52,7 +54,7 @@ await db.transaction(async (tx) => {
     line: 3,
   },
 
-  // ---- what does not end
+  // Hangs
   {
     name: 'while (true)',
     code: handler('  while (true) payload.n++'),
@@ -109,11 +111,11 @@ await db.transaction(async (tx) => {
     line: 5,
   },
 
-  // ---- what grows
+  // Unbounded growth
   {
     name: 'a.push(1) for ever',
     code: handler('  const a: number[] = []\n  while (true) a.push(1)'),
-    // A hundred million elements are more memory than a run may take.
+    // 100 million elements exceed the memory limit of a run.
     problem: 'memory',
     says: /MB of memory in handler "hit" of target \(target\.ts:6\)/,
     line: 6,
@@ -131,7 +133,7 @@ await db.transaction(async (tx) => {
     code: handler(`  const kept: Uint8Array[] = []
   for (let i = 0; i < 64; i++) kept.push(new Uint8Array(64 << 20).fill(1))
   return kept.length`),
-    // On a slow machine no event for so long is noticed before so much memory is.
+    // On a slow machine, the hang is detected before the memory limit is reached.
     problem: 'memory|hang',
     says: /handler "hit" of target \(target\.ts:4\)/,
     line: 4,
@@ -145,7 +147,7 @@ await db.transaction(async (tx) => {
     says: /waiting|target/,
   },
 
-  // ---- what nobody catches
+  // Unhandled errors
   {
     name: 'a rejected promise nobody waits for',
     code: handler("  void Promise.reject(new Error('lost its owner'))\n  return payload.n"),
@@ -198,7 +200,7 @@ await db.transaction(async (tx) => {
     line: 7,
   },
 
-  // ---- what Postgres refuses
+  // Database errors
   {
     name: 'wrong SQL',
     code: handler("  await db.query('selec 1')"),

@@ -19,7 +19,7 @@ export class MarkerFolder {
     writeFileSync(this.file, this.text, { mode: 0o644 })
   }
 
-  /** Returns the names of the files that were created beside the marker file. */
+  /** Returns the names of the files that were created next to the marker file. */
   added(): string[] {
     return readdirSync(this.path).filter((name) => name !== path.basename(this.file))
   }
@@ -29,7 +29,7 @@ export class MarkerFolder {
   }
 }
 
-/** Makes a run and returns its outcome with the lines that it logged. */
+/** Runs a lab and returns the result and the log lines. */
 export async function runWithLog(
   supervisor: Supervisor,
   spec: RunSpec,

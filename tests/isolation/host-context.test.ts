@@ -24,7 +24,7 @@ beforeEach(() => {
 })
 afterEach(() => marker.remove())
 
-const labOf = (service: string, preamble = '', title = "'Once'"): LabFiles => ({
+const createLab = (service: string, preamble = '', title = "'Once'"): LabFiles => ({
   id: 'target',
   files: {
     'lab.ts': `import { burst, lab, scenario } from 'orrery'
@@ -44,8 +44,8 @@ export default lab({
 })
 
 /**
- * Defines `probe`, which calls a function at every stack depth near the limit. If it catches an
- * error of the host, it tries to compile code with it and to write a file beside the marker file.
+ * Defines `probe`, which calls a function at every stack depth near the limit. If it catches a host
+ * error, it tries to use the error to compile code and to write a file next to the marker file.
  */
 const probeSource = (): string => `
 function probe(call: () => unknown): string {
@@ -73,9 +73,15 @@ function probe(call: () => unknown): string {
   }
 }`
 
-describe.each(['simulation', 'threads'] as const)('hostile: host context (%s)', (host) => {
-  async function logOf(service: string): Promise<string[]> {
-    const base = { lab: labOf(service), variant: 'pattern', scenario: 'once', seed: 1, knobs: {} }
+describe.each(['simulation', 'threads'] as const)('host context isolation (%s)', (host) => {
+  async function runAndGetLog(service: string): Promise<string[]> {
+    const base = {
+      lab: createLab(service),
+      variant: 'pattern',
+      scenario: 'once',
+      seed: 1,
+      knobs: {},
+    }
     const spec: RunSpec = host === 'threads' ? { ...base, host } : base
     const { done, logged } = await runWithLog(supervisor, spec)
     expect(done.result.error).toBeNull()
@@ -88,14 +94,14 @@ describe.each(['simulation', 'threads'] as const)('hostile: host context (%s)', 
     'new TextDecoder().decode(new Uint8Array(1))',
     'performance.now()',
   ])('a stack overflow in %s throws an error of the realm', async (call) => {
-    const logged = await logOf(`${probeSource()}
+    const logged = await runAndGetLog(`${probeSource()}
 handle('hit', () => log(probe(() => ${call})))`)
     expect(logged).toEqual(['only errors of the realm'])
     expect(marker.added()).toEqual([])
   })
 
   test('the host does not call methods of objects that pose as byte arrays', async () => {
-    const logged = await logOf(`handle('hit', () => {
+    const logged = await runAndGetLog(`handle('hit', () => {
   let calls = 0
   const bytes = Object.create(null)
   bytes[Symbol.for('nodejs.util.inspect.custom')] = () => String(calls++)
@@ -106,9 +112,9 @@ handle('hit', () => log(probe(() => ${call})))`)
   })
 })
 
-test('hostile: describing a lab does not expose errors of the host', async () => {
+test('does not expose host errors while describing a lab', async () => {
   const { lab, error } = await supervisor.describe(
-    labOf('', probeSource(), "probe(() => new URL('file:///'))"),
+    createLab('', probeSource(), "probe(() => new URL('file:///'))"),
   )
   expect(error).toBeNull()
   expect(JSON.stringify(lab)).toContain('only errors of the realm')
@@ -124,7 +130,7 @@ const report = (rest) => (isMainThread ? process.send([outcome, ...rest]) : pare
 if (workerData === 2) report([])
 else new Worker(__filename, { workerData: (workerData ?? 0) + 1, env: {} }).on('message', report)`
 
-test('hostile: no thread of a lab process can compile strings', async () => {
+test('prevents every thread of a lab process from compiling strings', async () => {
   const program = path.join(marker.path, 'reporter.cjs')
   writeFileSync(program, reporter)
   const child = nodeFork(program)()
@@ -133,7 +139,7 @@ test('hostile: no thread of a lab process can compile strings', async () => {
   expect(outcomes).toEqual(['EvalError', 'EvalError', 'EvalError'])
 })
 
-test('hostile: a lab process that starts without the flag sets it for its threads', () => {
+test('disables code generation in threads when the lab process starts without the flag', () => {
   const preload = path.join(marker.path, 'preload.cjs')
   writeFileSync(
     preload,

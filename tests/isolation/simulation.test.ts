@@ -1,6 +1,6 @@
 /**
- * What a learner's code can do to its run. Each of these ends in a sentence, with file and line
- * where there is one, within seconds; and the run after it is as if nothing had happened.
+ * Verifies that faulty learner code ends its run within seconds with a clear error, including the
+ * file and line where possible, and that the next run is unaffected.
  */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
@@ -11,7 +11,7 @@ import { handler, lab, spec } from './target.ts'
 import { tricks } from './tricks.ts'
 
 let supervisor: Supervisor
-let print = ''
+let baselineFingerprint = ''
 
 beforeAll(async () => {
   build()
@@ -28,41 +28,46 @@ beforeAll(async () => {
       count: 0,
     },
   ])
-  print = result.fingerprint
+  baselineFingerprint = result.fingerprint
 })
 afterAll(() => supervisor.close())
 
-/** The next run works, and is what it always was. */
-async function expectUnharmed(): Promise<void> {
+/** Asserts that the next run succeeds with the original fingerprint. */
+async function expectNextRunUnaffected(): Promise<void> {
   const { result } = await supervisor.run(spec()).done
   expect(result.error).toBeNull()
-  expect(result.fingerprint).toBe(print)
+  expect(result.fingerprint).toBe(baselineFingerprint)
 }
 
-test.each([...attacks, ...tricks])('hostile: $name', { timeout: 120_000 }, async (attack) => {
-  const { code, problem, says, line } = attack
-  const trace = new TraceReader()
-  const startedMs = performance.now()
-  // What hangs is known to; what ends by itself is let on a slow machine too.
-  const work = supervisor.run(spec(code, /hang/.test(problem) ? 3_000 : 20_000), (report) => {
-    if (report.type === 'trace') trace.append(report)
-  })
-  const { error } = (await work.done).result
-  // With its sentence: what else it died of is known only to it.
-  expect(`${error?.code}: ${error?.message}`).toMatch(new RegExp(`^(${problem}): `))
-  expect(error?.message).toMatch(says)
-  if (line !== undefined) {
-    expect(error?.file).toMatch(/^target\.ts$/)
-    expect(error?.line).toBe(line)
-  }
-  // What was taken away in the middle of a run keeps what it had told until then.
-  if (error?.handler === 'hit') expect(trace.count).toBeGreaterThan(0)
-  // Two seconds where nothing else runs; this machine may be doing ten other things.
-  expect(performance.now() - startedMs).toBeLessThan(60_000)
-  await expectUnharmed()
-})
+test.each([...attacks, ...tricks])(
+  'reports faulty code and recovers: $name',
+  { timeout: 120_000 },
+  async (attack) => {
+    const { code, problem, says, line } = attack
+    const trace = new TraceReader()
+    const startedMs = performance.now()
+    // A short limit speeds up expected hangs. Other cases get enough time to finish on a slow
+    // machine.
+    const work = supervisor.run(spec(code, /hang/.test(problem) ? 3_000 : 20_000), (report) => {
+      if (report.type === 'trace') trace.append(report)
+    })
+    const { error } = (await work.done).result
+    // The message is included so that a failure shows the unexpected cause.
+    expect(`${error?.code}: ${error?.message}`).toMatch(new RegExp(`^(${problem}): `))
+    expect(error?.message).toMatch(says)
+    if (line !== undefined) {
+      expect(error?.file).toMatch(/^target\.ts$/)
+      expect(error?.line).toBe(line)
+    }
+    // A run that is terminated keeps the trace that it has recorded so far.
+    if (error?.handler === 'hit') expect(trace.count).toBeGreaterThan(0)
+    // This takes two seconds on an idle machine, but the limit allows for heavy load.
+    expect(performance.now() - startedMs).toBeLessThan(60_000)
+    await expectNextRunUnaffected()
+  },
+)
 
-test('hostile: a message too large for the trace arrives, and the trace says what it leaves out', {
+test('delivers a message that is too large for the trace and marks its payload as omitted', {
   timeout: 120_000,
 }, async () => {
   const code = handler("  await publish('topic', { text: 'x'.repeat(100 << 20) })")
@@ -78,10 +83,10 @@ test('hostile: a message too large for the trace arrives, and the trace says wha
     sent.map(() => ({ cut: 'too large to keep' })),
   )
   expect(sent).toHaveLength(3)
-  await expectUnharmed()
+  await expectNextRunUnaffected()
 })
 
-test('hostile: pg_sleep costs virtual time, not real', { timeout: 60_000 }, async () => {
+test('charges pg_sleep to virtual time instead of real time', { timeout: 60_000 }, async () => {
   const code = handler(
     "  await db.query('select pg_sleep(2)')\n  await db.query('insert into hits values ($1)', [payload.n])",
   )
@@ -91,38 +96,44 @@ test('hostile: pg_sleep costs virtual time, not real', { timeout: 60_000 }, asyn
   expect(result.metrics['target.hit']?.p50).toBeGreaterThan(2_000)
 })
 
-test('hostile: Stop ends a run that does not listen', { timeout: 60_000 }, async () => {
-  let hear = () => {}
-  const heard = new Promise<void>((resolve) => {
-    hear = resolve
+test('stops an unresponsive run', { timeout: 60_000 }, async () => {
+  let onStarted = () => {}
+  const started = new Promise<void>((resolve) => {
+    onStarted = resolve
   })
   const work = supervisor.run(
     spec(handler("  return /^(a+)+$/.test('a'.repeat(40) + 'b')")),
     (report) => {
-      if (report.type === 'alive' && (report.at?.virtualMs ?? 0) > 0) hear()
+      if (report.type === 'alive' && (report.at?.virtualMs ?? 0) > 0) onStarted()
     },
   )
-  await heard
+  await started
   const startedMs = performance.now()
   work.stop()
   expect((await work.done).result.error?.code).toMatch(/^(stopped|hang)$/)
   expect(performance.now() - startedMs).toBeLessThan(5_000)
-  await expectUnharmed()
+  await expectNextRunUnaffected()
 })
 
-test('hostile: Stop fifty times and Run in between', { timeout: 120_000 }, async () => {
-  const deaf = spec(handler("  return /^(a+)+$/.test('a'.repeat(40) + 'b')"))
-  const ends: Promise<string | undefined>[] = []
+test('handles repeated stop requests across several runs', { timeout: 120_000 }, async () => {
+  const unresponsive = spec(handler("  return /^(a+)+$/.test('a'.repeat(40) + 'b')"))
+  const errorCodes: Promise<string | undefined>[] = []
   for (let round = 0; round < 5; round++) {
-    const work = supervisor.run(deaf)
-    ends.push(work.done.then(({ result }) => result.error?.code))
+    const work = supervisor.run(unresponsive)
+    errorCodes.push(work.done.then(({ result }) => result.error?.code))
     for (let times = 0; times < 50; times++) work.stop()
   }
-  expect(await Promise.all(ends)).toEqual(['stopped', 'stopped', 'stopped', 'stopped', 'stopped'])
-  await expectUnharmed()
+  expect(await Promise.all(errorCodes)).toEqual([
+    'stopped',
+    'stopped',
+    'stopped',
+    'stopped',
+    'stopped',
+  ])
+  await expectNextRunUnaffected()
 })
 
-test('hostile: a lab file that does not end is told, and the next is read', {
+test('reports an infinite loop in a lab file and then loads the next lab', {
   timeout: 60_000,
 }, async () => {
   const files = { ...lab.files, 'checks.ts': 'for (;;) {}\nexport default []\n' }

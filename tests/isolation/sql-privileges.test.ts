@@ -32,7 +32,13 @@ interface Program {
   readonly neighbor?: string
 }
 
-function specOf({ migrations = [], steps = [], check, isEmbedded, neighbor }: Program): RunSpec {
+function createSpec({
+  migrations = [],
+  steps = [],
+  check,
+  isEmbedded,
+  neighbor,
+}: Program): RunSpec {
   const files = {
     'lab.ts': `import { burst, lab, scenario } from 'orrery'
 export default lab({
@@ -67,7 +73,7 @@ handle('go', async () => {
   return { lab, variant: 'pattern', scenario: 'once', seed: 1, knobs: {}, history: true }
 }
 
-const run = (program: Program) => runWithLog(supervisor, specOf(program))
+const run = (program: Program) => runWithLog(supervisor, createSpec(program))
 const denied = '42501'
 const readSql = () => `select pg_read_file('${marker.file}')`
 const writeSql = (name = 'written') => `copy (select 1) to '${marker.path}/${name}'`
@@ -88,7 +94,7 @@ end $$;
 create function public.probe(name text) returns boolean language plpgsql immutable as
   $$ begin return public.write_file(name); end $$;`
 
-describe.skipIf(programs === null)('hostile: SQL on the server', () => {
+describe.skipIf(programs === null)('SQL privileges on the server', () => {
   const resets = [
     'set session authorization orrery',
     'reset session authorization',
@@ -136,12 +142,12 @@ describe.skipIf(programs === null)('hostile: SQL on the server', () => {
   })
 
   test('the SQL pane uses the login of the service', async () => {
-    const spec = specOf({ migrations: ['create table items (id int)'] })
+    const spec = createSpec({ migrations: ['create table items (id int)'] })
     const { done } = await runWithLog(supervisor, spec)
-    const ask = (sql: string) =>
+    const query = (sql: string) =>
       supervisor.query(done.run, spec, { service: 'shop', sql, rows: 10, at: null })
-    expect((await ask('select session_user::text')).rows).toEqual([['shop_role']])
-    const { problem } = await ask(`do $$ begin reset role; ${programSql()}; end $$`)
+    expect((await query('select session_user::text')).rows).toEqual([['shop_role']])
+    const { problem } = await query(`do $$ begin reset role; ${programSql()}; end $$`)
     expect(problem?.code).toBe(denied)
     expect(marker.added()).toEqual([])
   })
@@ -165,7 +171,7 @@ alter table items enable always trigger on_insert;
 insert into items values (1);
 create function public.quote_ident(name) returns text language sql as
   $$ select pg_catalog.quote_ident($1::text) where public.probe('overload') $$;`
-    const spec = specOf({
+    const spec = createSpec({
       migrations: [schema],
       steps: [
         ['query', "insert into moods values ('calm')"],
@@ -185,8 +191,8 @@ create function public.quote_ident(name) returns text language sql as
       expect(done.result.error).toBeNull()
       expect(logged).toEqual(['[]', '[]', '[]'])
       expect(done.result.checks).toMatchObject([{ held: true }])
-      const question = { service: null, sql: 'select count(*) from items', rows: 1, at: null }
-      expect((await supervisor.query(done.run, spec, question)).rows).toEqual([['2']])
+      const request = { service: null, sql: 'select count(*) from items', rows: 1, at: null }
+      expect((await supervisor.query(done.run, spec, request)).rows).toEqual([['2']])
     }
     expect(marker.added()).toEqual([])
   })
@@ -195,7 +201,7 @@ create function public.quote_ident(name) returns text language sql as
     const overload = `${probeSql()}
 create function public.concat(text, text, text) returns text language sql as
   $$ select $1 || $2 || $3 where public.probe('monitor') $$;`
-    const spec = specOf({ migrations: [overload] })
+    const spec = createSpec({ migrations: [overload] })
     const code = {
       'shop.ts': `import { db, handle, log, sleep } from 'orrery'
 await db.migrate(${JSON.stringify(overload)})
@@ -212,7 +218,7 @@ handle('go', () => Promise.all([lock(), lock()]))`,
   })
 
   test('Orrery still reads and refills tables that a service has locked down', async () => {
-    const spec = specOf({
+    const spec = createSpec({
       migrations: [
         `create table hidden (id serial); insert into hidden default values;
          alter table hidden enable row level security, force row level security;
@@ -248,7 +254,7 @@ handle('go', () => Promise.all([lock(), lock()]))`,
 describe.each([
   { name: 'the embedded database', isEmbedded: true },
   ...(programs === null ? [] : [{ name: 'the server', isEmbedded: false }]),
-])('hostile: SQL on $name', ({ isEmbedded }) => {
+])('SQL privileges on $name', ({ isEmbedded }) => {
   test('privileged statements fail with the same error code', async () => {
     const statements = [
       readSql(),
@@ -286,7 +292,7 @@ describe.each([
   })
 })
 
-test('hostile: extensions load although code generation is disabled', async () => {
+test('loads extensions although code generation is disabled', async () => {
   const { done, logged } = await run({
     isEmbedded: true,
     migrations: ['citext', 'pgcrypto', 'pg_trgm', 'hstore', '"uuid-ossp"'].map(

@@ -1,7 +1,7 @@
-/** A small lab that is attacked, and what an attack is: code in, sentence out. */
+/** A small lab and helpers for the tests that run faulty service code. */
 import type { LabFiles, RunSpec } from '../../app/protocol/run.ts'
 
-const good = `import { db, handle, log } from 'orrery'
+const validService = `import { db, handle, log } from 'orrery'
 
 await db.migrate('create table hits (id int primary key, note text)')
 
@@ -11,7 +11,7 @@ handle('hit', async ({ n }: { n: number }) => {
   return n
 })
 `
-/** The lab: one service that writes what it is sent, beside one that shares its database. */
+/** A lab in which one service stores each request and a second service shares its database. */
 export const lab: LabFiles = {
   id: 'target',
   files: {
@@ -39,14 +39,17 @@ export default [
 ]
 `,
     'exercises.ts': 'export default []\n',
-    'services/target.ts': good,
+    'services/target.ts': validService,
     'services/other.ts': `import { db } from 'orrery'
 
 await db.migrate('create table secrets (id int primary key)')
 `,
   },
 }
-/** A run of it, with other code in the service's place, which may work so long without a sign. */
+/**
+ * Creates a run that replaces the service's code with `code`. `stillMs` is the hang detection
+ * timeout.
+ */
 export const spec = (code?: string, stillMs = 3_000): RunSpec => ({
   lab,
   variant: 'pattern',
@@ -56,7 +59,7 @@ export const spec = (code?: string, stillMs = 3_000): RunSpec => ({
   ...(code === undefined ? {} : { code: { 'target.ts': code }, limits: { stillMs } }),
 })
 
-/** A service whose top level is sound and whose handler runs `body`, from line 5 on. */
+/** Creates a service that starts normally and whose handler runs `body`, which begins on line 5. */
 export const handler = (body: string) => `import { call, db, handle, publish, sleep } from 'orrery'
 
 await db.migrate('create table hits (id int primary key, note text)')
@@ -66,17 +69,17 @@ ${body}
 void [call, publish, sleep]
 `
 
-/** Code, and how its run ends. */
+/** Faulty service code and the error that it should produce. */
 export interface Attack {
   readonly name: string
   readonly code: string
-  /** Codes of the problem; most attacks can end in one way only. */
+  /** A pattern for the acceptable problem codes. Most cases have only one. */
   readonly problem: string
-  /** What the sentence must say. */
+  /** A pattern that the error message must match. */
   readonly says: RegExp
-  /** Line in target.ts, where there is one. */
+  /** The expected line in `target.ts`, if the error has one. */
   readonly line?: number
 }
 
-/** Code of a problem that left the run going. */
+/** The problem code of an error that does not end the run. */
 export const inCode = 'uncaught'

@@ -1,7 +1,7 @@
 /**
- * What a learner's code can do to a run on real threads. Each of these ends in a sentence that
- * names the service; the trace so far is kept; and the run after it is whole. Nothing here asks how
- * long anything took: only that it ended, and how.
+ * Verifies that faulty learner code on real threads ends with an error that names the service, that
+ * the partial trace is preserved, and that the next run is unaffected. These tests do not assert
+ * durations.
  */
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import type { LabFiles, RunDoneReport, RunSpec } from '../../app/protocol/run.ts'
@@ -12,10 +12,10 @@ import { build, realSupervisor } from '../support/build.ts'
 import { attacks } from './attacks.ts'
 import { type Attack, handler } from './target.ts'
 
-// These runs last as long as they last: two at a time wait side by side.
+// These runs take real time and mostly wait, so two of them run concurrently.
 vi.setConfig({ maxConcurrency: 2 })
 
-const good = `import { call, db, handle, log } from 'orrery'
+const validService = `import { call, db, handle, log } from 'orrery'
 
 await db.migrate('create table hits (id int primary key, note text)')
 
@@ -53,7 +53,7 @@ export default [
 ]
 `,
     'exercises.ts': 'export default []\n',
-    'services/target.ts': good,
+    'services/target.ts': validService,
     'services/other.ts': `import { db, handle } from 'orrery'
 
 await db.migrate('create table secrets (id int primary key)')
@@ -69,37 +69,37 @@ const spec = (code?: string): RunSpec => ({
   knobs: {},
   host: 'threads',
   limits: { memoryMb: 1_200 },
-  // A process that takes the place of one that was lost starts its databases within this, too.
+  // A replacement process must also start its databases within this limit.
   ...(code !== undefined && {
     code: { 'target.ts': code },
     limits: { memoryMb: 1_200, stillMs: 5_000 },
   }),
 })
 
-interface ThreadAttack extends Attack {
-  /** Takes longer than the short scenario lasts. */
+interface ThreadCase extends Attack {
+  /** Whether the case takes longer than the short scenario. */
   readonly isLong?: true
 }
 
-/** An attack on the simulation, and what is otherwise on threads. */
-function known(name: string, otherwise: Partial<ThreadAttack> = {}): ThreadAttack {
-  const found = attacks.find((one) => one.name === name)
+/** Returns a case from the simulation tests, with overrides for threads. */
+function reuseCase(name: string, overrides: Partial<ThreadCase> = {}): ThreadCase {
+  const found = attacks.find((candidate) => candidate.name === name)
   if (found === undefined) throw new Error(`The simulation knows no attack '${name}'`)
-  return { ...found, ...otherwise }
+  return { ...found, ...overrides }
 }
 
-const onThreads: readonly ThreadAttack[] = [
-  known('a throw at start'),
-  known('an await at the top level that never resolves'),
-  known('while (true)'),
-  known('endless microtasks'),
-  known('endless microtasks without a loop'),
-  known('a catastrophic regular expression', {
+const threadCases: readonly ThreadCase[] = [
+  reuseCase('a throw at start'),
+  reuseCase('an await at the top level that never resolves'),
+  reuseCase('while (true)'),
+  reuseCase('endless microtasks'),
+  reuseCase('endless microtasks without a loop'),
+  reuseCase('a catastrophic regular expression', {
     says: /^(target|The run) hung in handler "hit"( of target)? \(target\.ts:4\)/,
   }),
-  // Already the rehearsal meets it, which learns what the database must hold.
-  known('one at the top level'),
-  known('an endless recursive query', {
+  // Migration discovery already encounters this hang, before the threads start.
+  reuseCase('one at the top level'),
+  reuseCase('an endless recursive query', {
     says: /^The database of target did not come back from the statement at target\.ts:5/,
   }),
   {
@@ -110,7 +110,7 @@ const onThreads: readonly ThreadAttack[] = [
   },
   {
     name: '4 GB of buffers',
-    code: known('4 GB of buffers').code,
+    code: reuseCase('4 GB of buffers').code,
     problem: 'memory|hang',
     says: /target|memory/,
   },
@@ -128,11 +128,11 @@ const onThreads: readonly ThreadAttack[] = [
     problem: 'none|limit|memory|hang|uncaught',
     says: /^$|./,
   },
-  known('a rejected promise nobody waits for'),
-  known('a message that cannot be copied'),
-  known('a call that fails and nobody waits for'),
-  known('an answer that contains itself'),
-  known('a method handled twice'),
+  reuseCase('a rejected promise nobody waits for'),
+  reuseCase('a message that cannot be copied'),
+  reuseCase('a call that fails and nobody waits for'),
+  reuseCase('an answer that contains itself'),
+  reuseCase('a method handled twice'),
   {
     name: 'a service nobody has',
     code: handler("  await call('nobody', 'hit')"),
@@ -140,9 +140,9 @@ const onThreads: readonly ThreadAttack[] = [
     says: /There is no service 'nobody' in this lab \(there are: target, other\)/,
     line: 5,
   },
-  known('wrong SQL'),
-  known("another service's table"),
-  known('a query that waits for its own transaction', { isLong: true }),
+  reuseCase('wrong SQL'),
+  reuseCase("another service's table"),
+  reuseCase('a query that waits for its own transaction', { isLong: true }),
 ]
 
 let supervisor: Supervisor
@@ -150,7 +150,7 @@ let supervisor: Supervisor
 beforeAll(async () => {
   build()
   supervisor = realSupervisor()
-  await expectWhole()
+  await expectHealthyRun()
 })
 afterAll(() => supervisor.close())
 
@@ -158,17 +158,17 @@ interface Run {
   readonly done: RunDoneReport
   readonly trace: TraceReader
 }
-async function runOf(asked: RunSpec): Promise<Run> {
+async function runWithTrace(runSpec: RunSpec): Promise<Run> {
   const trace = new TraceReader()
-  const work = supervisor.run(asked, (report) => {
+  const work = supervisor.run(runSpec, (report) => {
     if (report.type === 'trace') trace.append(report)
   })
   return { done: await work.done, trace }
 }
 
-/** A run nothing happens to: three calls, each through two threads and a database. */
-async function expectWhole(): Promise<void> {
-  const { done, trace } = await runOf(spec())
+/** Asserts that a healthy run succeeds: three calls, each through two threads and a database. */
+async function expectHealthyRun(): Promise<void> {
+  const { done, trace } = await runWithTrace(spec())
   const { result } = done
   expect(result.error).toBeNull()
   expect(result.checks.map(({ held }) => held)).toEqual([true, true])
@@ -177,7 +177,9 @@ async function expectWhole(): Promise<void> {
   expectInOrder(trace)
 }
 
-/** Rows are there one and all, after what woke them, and time never goes back. */
+/**
+ * Asserts that no row is missing, that each row follows its cause, and that time never decreases.
+ */
 function expectInOrder(trace: TraceReader): void {
   let last = 0
   for (let row = 1; row <= trace.count; row++) {
@@ -189,63 +191,70 @@ function expectInOrder(trace: TraceReader): void {
   }
 }
 
-test.concurrent.each(onThreads)('hostile threads: $name', { timeout: 180_000 }, async (attack) => {
-  const { code, problem, says, line } = attack
-  const asked = spec(code)
-  const { done, trace } = await runOf(attack.isLong ? { ...asked, scenario: 'whole' } : asked)
-  const { error } = done.result
-  expect(error?.code ?? 'none').toMatch(new RegExp(`^(${problem})$`))
-  expect(error?.message ?? '').toMatch(says)
-  if (line !== undefined) {
-    expect(error?.file).toBe('target.ts')
-    expect(error?.line).toBe(line)
-  }
-  if (error?.handler === 'hit') expect(trace.count).toBeGreaterThan(0)
-  expectInOrder(trace)
-  // What has ended a process or a thread must leave nothing behind for the next run.
-  if (error !== null && error.code !== 'uncaught') await expectWhole()
-})
+test.concurrent.each(threadCases)(
+  'reports faulty code on threads and recovers: $name',
+  { timeout: 180_000 },
+  async (attack) => {
+    const { code, problem, says, line } = attack
+    const runSpec = spec(code)
+    const { done, trace } = await runWithTrace(
+      attack.isLong ? { ...runSpec, scenario: 'whole' } : runSpec,
+    )
+    const { error } = done.result
+    expect(error?.code ?? 'none').toMatch(new RegExp(`^(${problem})$`))
+    expect(error?.message ?? '').toMatch(says)
+    if (line !== undefined) {
+      expect(error?.file).toBe('target.ts')
+      expect(error?.line).toBe(line)
+    }
+    if (error?.handler === 'hit') expect(trace.count).toBeGreaterThan(0)
+    expectInOrder(trace)
+    // A terminated process or thread must not affect the next run.
+    if (error !== null && error.code !== 'uncaught') await expectHealthyRun()
+  },
+)
 
-test('hostile threads: Stop ends a run that does not listen', { timeout: 120_000 }, async () => {
-  let hear = () => {}
-  const heard = new Promise<void>((resolve) => {
-    hear = resolve
+test('stops an unresponsive run on threads', { timeout: 120_000 }, async () => {
+  let onStarted = () => {}
+  const started = new Promise<void>((resolve) => {
+    onStarted = resolve
   })
   const trace = new TraceReader()
   const work = supervisor.run(
     spec(handler("  return /^(a+)+$/.test('a'.repeat(40) + 'b')")),
     (report) => {
       if (report.type === 'trace') trace.append(report)
-      if (report.type === 'alive' && report.at?.handler === 'hit') hear()
+      if (report.type === 'alive' && report.at?.handler === 'hit') onStarted()
     },
   )
-  await heard
+  await started
   work.stop()
   const { error } = (await work.done).result
   expect(error?.code).toMatch(/^(stopped|hang)$/)
   expect(trace.count).toBeGreaterThan(0)
-  await expectWhole()
+  await expectHealthyRun()
 })
 
-test('threads: rows keep the order of the code that wrote them', { timeout: 120_000 }, async () => {
-  // Nothing is awaited between: the hub writes the message's rows, the thread the others.
+test('records events in program order', { timeout: 120_000 }, async () => {
+  // No await separates these calls. The coordinator records the message events, and the thread
+  // records the others.
   const code = handler(
     "  log('before', payload.n)\n  void publish('told', payload.n)\n  void call('other', 'echo', 1)\n  log('after', payload.n)",
   ).replace('import { call', 'import { log, call')
-  const { done, trace } = await runOf({ ...spec(code), scenario: 'whole' })
+  const { done, trace } = await runWithTrace({ ...spec(code), scenario: 'whole' })
   expect(done.result.error).toBeNull()
-  const own: string[] = []
+  const kinds: string[] = []
   for (let row = 1; row <= trace.count; row++) {
     const kind = trace.kindName(row)
     if (trace.lane(trace.instance(row)).name !== 'target') continue
-    if (kind === 'log' || kind === 'publish' || kind === 'send') own.push(kind)
+    if (kind === 'log' || kind === 'publish' || kind === 'send') kinds.push(kind)
   }
   const once = ['log', 'publish', 'send', 'log']
-  expect(own).toEqual([...once, ...once, ...once])
+  expect(kinds).toEqual([...once, ...once, ...once])
   expectInOrder(trace)
 })
 
-test('hostile threads: a crash between commit and publish, and a restart', {
+test('keeps committed data when an instance crashes after a query and restarts', {
   timeout: 120_000,
 }, async () => {
   const faults = [
@@ -256,19 +265,19 @@ test('hostile threads: a crash between commit and publish, and a restart', {
       restartAfterMs: 100,
     },
   ] as const
-  const { done, trace } = await runOf({ ...spec(), faults })
+  const { done, trace } = await runWithTrace({ ...spec(), faults })
   expect(done.result.error).toBeNull()
   const rows = (kind: number) =>
     Array.from({ length: trace.count }, (_, i) => i + 1).filter((row) => trace.kind(row) === kind)
   const crashes = rows(EventKind.crash)
   expect(crashes.map((row) => trace.payload(row))).toEqual(['after query 2'])
-  // It is ready three times: the two services, and the one again.
+  // There are three `ready` events: one for each service and one after the restart.
   expect(rows(EventKind.restart).map((row) => trace.parent(row))).toEqual(crashes)
   expect(rows(EventKind.ready).length).toBe(3)
-  // The database kept what was committed; the caller lost its answer. Whether the third call finds
-  // the new life is a matter of the machine's speed.
-  const kept = (done.result.tables.target?.hits ?? []) as { id: number }[]
-  expect(kept.slice(0, 2).map(({ id }) => id)).toEqual([1, 2])
+  // The database keeps the committed row, but the caller loses the response. Whether the third call
+  // reaches the restarted instance depends on the speed of the machine.
+  const storedRows = (done.result.tables.target?.hits ?? []) as { id: number }[]
+  expect(storedRows.slice(0, 2).map(({ id }) => id)).toEqual([1, 2])
   const codes = rows(EventKind.reject).map((row) => (trace.payload(row) as { code: string }).code)
   expect(codes[0]).toBe('lost')
   expectInOrder(trace)

@@ -1,7 +1,9 @@
-/** Further ways to grow without a loop that is counted, to bury the trace, and to break out. */
+/**
+ * Service code that exhausts memory without a guarded loop, floods the trace, or tries to escape
+ * the sandbox.
+ */
 import { type Attack, handler, inCode } from './target.ts'
 
-/** All of them. */
 export const tricks: readonly Attack[] = [
   {
     name: 'an object that gets keys for ever',

@@ -6,10 +6,8 @@ import type {
   Program,
 } from 'acorn'
 
-/** The three shapes a function has in the syntax tree. */
 export type FunctionNode = FunctionDeclaration | FunctionExpression | ArrowFunctionExpression
 
-/** Narrows to a function of any shape. */
 export function isFunction(node: AnyNode): node is FunctionNode {
   return (
     node.type === 'ArrowFunctionExpression' ||
@@ -22,7 +20,7 @@ function isNode(value: unknown): value is AnyNode {
   return typeof value === 'object' && value !== null && 'type' in value && 'start' in value
 }
 
-/** Visits the direct children of a node in source order, whatever its type. */
+/** Visits the direct children of a node in source order. */
 export function eachChild(node: AnyNode, visit: (child: AnyNode) => void): void {
   const fields = node as unknown as Record<string, unknown>
   for (const key in fields) {
@@ -33,7 +31,7 @@ export function eachChild(node: AnyNode, visit: (child: AnyNode) => void): void 
   }
 }
 
-/** First and last statement, where what is put around a file goes: comments may surround them. */
+/** Returns the range from the first statement to the last, which excludes surrounding comments. */
 export function extent(tree: Program): { start: number; end: number } | null {
   const first = tree.body[0]
   const last = tree.body.at(-1)

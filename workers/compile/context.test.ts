@@ -2,10 +2,11 @@ import { expect, test } from 'vitest'
 import { Stage } from './test-harness.ts'
 
 /**
- * Each handler logs the number of its own request, `n`, wherever it gets to run. A log is right if
- * it is written in that request. `woken` counts the logs that are wrong when the context is only
- * what woke the code: above zero it shows that the scenario tests the compiler at all. A `gate` is
- * opened by the module, in nobody's request, so there everything behind it is wrong.
+ * Each handler logs its request number, `n`. A log entry is correct if it is recorded in the
+ * context of that request. `woken` is the number of incorrect entries when the context is not
+ * restored, so a value above zero proves that the scenario depends on the compiler. The module's
+ * top level resolves each `gate` outside any request, so without restoration every entry after a
+ * gate is incorrect.
  */
 const scenarios: { name: string; logs: number; woken: number; code: string }[] = [
   {
@@ -146,31 +147,31 @@ handle('go', (n) => { after(n) })`,
 
 const head = "import { call, handle, log, sleep } from 'orrery'\n"
 
-async function wrong(code: string, restoring: boolean) {
-  const stage = new Stage()
-  stage.restoring = restoring
-  await stage.play(head + code)
-  await stage.request1To(30, 'go')
-  const lost = stage.logged.filter(([value, request]) => value !== request)
-  return { errors: stage.errors, logs: stage.logged.length, lost: lost.length }
+async function countLostContexts(code: string, restoring: boolean) {
+  const harness = new Stage()
+  harness.restoring = restoring
+  await harness.play(head + code)
+  await harness.request1To(30, 'go')
+  const lost = harness.logged.filter(([value, request]) => value !== request)
+  return { errors: harness.errors, logs: harness.logged.length, lost: lost.length }
 }
 
 for (const { name, logs, woken, code } of scenarios) {
-  test(`context: ${name} (30 requests)`, async () => {
-    expect(await wrong(code, true)).toEqual({ errors: [], logs, lost: 0 })
-    expect(await wrong(code, false)).toEqual({ errors: [], logs, lost: woken })
+  test(`preserves the request context for 30 requests: ${name}`, async () => {
+    expect(await countLostContexts(code, true)).toEqual({ errors: [], logs, lost: 0 })
+    expect(await countLostContexts(code, false)).toEqual({ errors: [], logs, lost: woken })
   })
 }
 
-test('context: the module itself is nobody’s request, also after its own awaits', async () => {
-  const stage = new Stage()
-  await stage.play(`${head}
+test('keeps the top level outside any request, even after an await', async () => {
+  const harness = new Stage()
+  await harness.play(`${head}
 let open = () => {}
 handle('go', async (n) => { open(); await sleep(1); log(n) })
 await new Promise<void>((resolve) => { open = resolve })
 log(0)`)
-  await stage.request1To(1, 'go')
-  expect(stage.logged).toEqual([
+  await harness.request1To(1, 'go')
+  expect(harness.logged).toEqual([
     [0, 0],
     [1, 1],
   ])

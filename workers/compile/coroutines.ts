@@ -1,7 +1,7 @@
 /**
- * Which handlers wait for nothing but the engine: it runs them as generators, without a promise.
- * Only their calls of `call`, `sleep` and `work` may wait. In a file that makes promises by hand
- * there are none, since there the order in which promises are settled may be seen.
+ * Finds handlers that await only `call`, `sleep`, and `work`, so that the engine can run them as
+ * generators without promises. A file that creates its own promises has no such handlers, because
+ * it could observe the order in which promises settle.
  */
 import type { AnyNode, ArrowFunctionExpression, CallExpression, Program } from 'acorn'
 import { coroutineWords } from '../../app/protocol/compiled-module.ts'
@@ -9,58 +9,63 @@ import { eachChild, type FunctionNode, isFunction } from './ast.ts'
 import type { Meaning } from './sdk-bindings.ts'
 import type { SourceFile } from './source-file.ts'
 
-/** What the one pass writes as generators. */
+/** The nodes that the rewrite pass converts to generator form. */
 export interface Coroutines {
   readonly handlers: ReadonlySet<AnyNode>
-  /** Calls of `handle` that are given one, and those that one waits for. */
+  /**
+   * The `handle` calls that register these handlers, and the SDK calls that the handlers wait for.
+   */
   readonly calls: ReadonlySet<AnyNode>
-  /** Those of them that are waited for without an `await`: their answer is the handler's. */
+  /** The SDK calls that a handler returns without `await`. */
   readonly returned: ReadonlySet<AnyNode>
 }
 
-const waiting: ReadonlySet<string> = new Set(coroutineWords.filter((word) => word !== 'handle'))
+const awaitableFunctions: ReadonlySet<string> = new Set(
+  coroutineWords.filter((name) => name !== 'handle'),
+)
 
-/** Finds them in a service. */
-export function findCoroutines(tree: Program, meaning: Meaning): Coroutines {
+export function findCoroutines(tree: Program, bindings: Meaning): Coroutines {
   const handlers = new Set<AnyNode>()
   const calls = new Set<AnyNode>()
   const returned = new Set<AnyNode>()
   const found = { handlers, calls, returned }
-  if (makesPromises(tree, meaning)) return found
-  for (const call of meaning.names.calls) {
+  if (makesPromises(tree, bindings)) return found
+  for (const call of bindings.names.calls) {
     const [method, handler] = call.arguments
-    if (wordOf(call, meaning) !== 'handle' || handler === undefined) continue
+    if (getSdkFunctionName(call, bindings) !== 'handle' || handler === undefined) continue
     if (method?.type === 'SpreadElement') continue
-    const waits = isArrow(handler) && handler.async ? waitsOf(handler, meaning) : null
+    const waits = isArrow(handler) && handler.async ? findWaits(handler, bindings) : null
     if (waits === null) continue
     handlers.add(handler)
-    for (const one of [call, ...waits.awaited, ...waits.returned]) calls.add(one)
-    for (const one of waits.returned) returned.add(one)
+    for (const node of [call, ...waits.awaited, ...waits.returned]) calls.add(node)
+    for (const node of waits.returned) returned.add(node)
   }
   return found
 }
 
-/** Makes an arrow what may yield; its body must be a block, or become one. */
-export function writeGenerator(draft: SourceFile, { start, params }: FunctionNode): void {
-  const { edits } = draft
+/**
+ * Rewrites an async arrow function as a generator. Its body must be a block or be converted to one.
+ */
+export function writeGenerator(sourceFile: SourceFile, { start, params }: FunctionNode): void {
+  const { edits } = sourceFile
   const [first] = params
-  const isBare = first !== undefined && draft.after('(', start) > first.start
+  const isBare = first !== undefined && sourceFile.after('(', start) > first.start
   edits.update(start, start + 'async'.length, isBare ? 'function*(' : 'function*')
-  const behind = draft.after('=>', params.at(-1)?.end ?? start)
-  edits.update(behind - '=>'.length, behind, isBare ? ')' : '')
+  const arrowEnd = sourceFile.after('=>', params.at(-1)?.end ?? start)
+  edits.update(arrowEnd - '=>'.length, arrowEnd, isBare ? ')' : '')
 }
 
 const isArrow = (node: AnyNode): node is ArrowFunctionExpression =>
   node.type === 'ArrowFunctionExpression'
 
-/** The word of the SDK that is called; undefined for everything else. */
-function wordOf({ callee, optional }: CallExpression, { names, words }: Meaning) {
+/** Returns the name of the SDK function that is called, or undefined for any other call. */
+function getSdkFunctionName({ callee, optional }: CallExpression, { names, words }: Meaning) {
   if (callee.type !== 'Identifier' || optional) return undefined
   const binding = names.bindingOf.get(callee)
   return binding && words.get(binding)
 }
 
-/** Whether the file has promises whose settling nothing else shows. */
+/** Returns whether the file might create promises that the engine cannot track. */
 function makesPromises(tree: Program, { names }: Meaning): boolean {
   if (names.free.some(({ name }) => name === 'Promise' || name === 'globalThis')) return true
   let found = false
@@ -85,7 +90,6 @@ function mayDefineThen(node: AnyNode): boolean {
   return 'key' in node && isThen(node.key)
 }
 
-/** Whether the node contains a call. */
 function containsCall(node: AnyNode): boolean {
   let found = ['CallExpression', 'NewExpression', 'TaggedTemplateExpression'].includes(node.type)
   eachChild(node, (child) => {
@@ -102,20 +106,24 @@ interface Waits {
   readonly returned: CallExpression[]
 }
 
-/** The calls that a handler waits for; null where it waits for something else too. */
-function waitsOf(handler: ArrowFunctionExpression, meaning: Meaning): Waits | null {
+/**
+ * Returns the SDK calls that a handler waits for, or null if the handler cannot become a generator.
+ */
+function findWaits(handler: ArrowFunctionExpression, bindings: Meaning): Waits | null {
   const waits: Waits = { awaited: [], returned: [] }
-  // A generator throws errors in its parameters at once, ahead of microtasks that a call queued.
-  let isPlain = !handler.params.some(containsCall)
+  // A generator throws parameter errors synchronously, before any microtasks that a call has
+  // queued.
+  let isEligible = !handler.params.some(containsCall)
   const isWait = (node: AnyNode | null | undefined): node is CallExpression =>
-    node?.type === 'CallExpression' && waiting.has(wordOf(node, meaning) ?? '')
+    node?.type === 'CallExpression' &&
+    awaitableFunctions.has(getSdkFunctionName(node, bindings) ?? '')
   const visit = (node: AnyNode, hasCleanup: boolean, isNested: boolean) => {
     const isOwn = !isNested && !isFunction(node)
-    if (lexicalExpressions.has(node.type)) isPlain = false
-    else if (node.type === 'Identifier') isPlain &&= node.name !== 'arguments'
+    if (lexicalExpressions.has(node.type)) isEligible = false
+    else if (node.type === 'Identifier') isEligible &&= node.name !== 'arguments'
     else if (isOwn && node.type === 'AwaitExpression') {
       if (isWait(node.argument)) waits.awaited.push(node.argument)
-      else isPlain = false
+      else isEligible = false
     } else if (isOwn && node.type === 'ReturnStatement' && !hasCleanup && isWait(node.argument)) {
       waits.returned.push(node.argument)
     }
@@ -125,5 +133,5 @@ function waitsOf(handler: ArrowFunctionExpression, meaning: Meaning): Waits | nu
   }
   eachChild(handler, (child) => visit(child, false, false))
   if (isWait(handler.body)) waits.returned.push(handler.body)
-  return isPlain ? waits : null
+  return isEligible ? waits : null
 }

@@ -1,24 +1,29 @@
-/** Finds what a file writes to, so that changes to the language's own objects can be noticed. */
+/** Finds the objects that a file writes to, so that changes to built-ins can be tracked. */
 import type { AnyNode, Program } from 'acorn'
 import { eachChild } from './ast.ts'
 
-/** The `order` of `order.status = …`, `delete order.status`, `[order.status] = …` and so on. */
+/**
+ * Returns the object expression of each property write, such as `order` in `order.status = …`,
+ * `delete order.status`, and `[order.status] = …`.
+ */
 export function writtenObjects(tree: Program): Set<AnyNode> {
   const found = new Set<AnyNode>()
-  const target = (node: AnyNode): void => {
+  const visitTarget = (node: AnyNode): void => {
     if (node.type === 'MemberExpression') {
       const { object } = node
-      // An object's own methods write to `this` all the time; it is none of the language's.
+      // Writes to `this` are frequent and are assumed not to target a built-in.
       if (object.type !== 'ThisExpression' && object.type !== 'Super') found.add(object)
     } else if (/Pattern$|^RestElement$/.test(node.type)) {
-      eachChild(node, (child) => target(child.type === 'Property' ? child.value : child))
+      eachChild(node, (child) => visitTarget(child.type === 'Property' ? child.value : child))
     }
   }
   const visit = (node: AnyNode): void => {
-    if (node.type === 'AssignmentExpression') target(node.left)
-    else if (node.type === 'ForOfStatement' || node.type === 'ForInStatement') target(node.left)
-    else if (node.type === 'UpdateExpression') target(node.argument)
-    else if (node.type === 'UnaryExpression' && node.operator === 'delete') target(node.argument)
+    if (node.type === 'AssignmentExpression') visitTarget(node.left)
+    else if (node.type === 'ForOfStatement' || node.type === 'ForInStatement')
+      visitTarget(node.left)
+    else if (node.type === 'UpdateExpression') visitTarget(node.argument)
+    else if (node.type === 'UnaryExpression' && node.operator === 'delete')
+      visitTarget(node.argument)
     eachChild(node, visit)
   }
   visit(tree)

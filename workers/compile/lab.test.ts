@@ -3,7 +3,7 @@ import { compileLab } from '../compile.ts'
 
 type Exports = Record<string, unknown>
 
-/** Compiles and evaluates a lab file; words answer what they are given. */
+/** Compiles and evaluates a lab file. Each SDK function returns its first argument. */
 function load(source: string, maxTurns = 100): Exports {
   const result = compileLab('lab.ts', source)
   if (!result.ok) throw new Error(result.problem.message)
@@ -20,8 +20,8 @@ function load(source: string, maxTurns = 100): Exports {
     (target: unknown) => target,
     ...imports.map(
       () =>
-        (...given: unknown[]) =>
-          given[0],
+        (...args: unknown[]) =>
+          args[0],
     ),
   ) as Exports
 }
@@ -51,10 +51,10 @@ const shapes: [source: string, exports: Exports][] = [
   ['export {}', {}],
 ]
 for (const [source, exports] of shapes) {
-  test(`lab: ${source}`, () => expect(load(source) ?? {}).toEqual(exports))
+  test(`returns the exports of: ${source}`, () => expect(load(source) ?? {}).toEqual(exports))
 }
 
-test('lab: exported functions and classes, named or not', () => {
+test('exports named and anonymous functions and classes', () => {
   const {
     default: main,
     twice,
@@ -71,11 +71,11 @@ export class Box {}`) as Record<string, new () => unknown> & { default: () => un
   expect(load('export default class {}\n(1)').default).toBeTypeOf('function')
 })
 
-test('lab: statements around what is taken away stay apart', () => {
+test('keeps statements separate when an import or export between them is removed', () => {
   expect(load("const a = 1\nimport 'orrery'\n;[1].map(String)\nexport { a }\n(2)").a).toBe(1)
 })
 
-test('lab: loops are guarded, awaits and words are left alone', () => {
+test('guards loops but does not rewrite awaits or SDK calls', () => {
   const source = "import { always } from 'orrery'\nexport const a = 1\nfor (;;) a"
   expect(() => load(source)).toThrow(new RangeError('endless loop at line 3'))
   const check = `import { always } from 'orrery'
@@ -87,7 +87,7 @@ function setTimes(n) {}`
   expect(result.ok && result.module.code).not.toMatch(/\$(?!default)/)
 })
 
-test('lab: cannot wait at its top level', () => {
+test('rejects top-level await in a lab file', () => {
   for (const source of [
     'await 1',
     'for await (const x of []) {}',

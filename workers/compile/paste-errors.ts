@@ -1,7 +1,13 @@
-/** What copying from a page, a chat or a word processor puts into code, named with its place. */
+/**
+ * Detects characters and Markdown fences that come from pasting code from a web page, a chat, or a
+ * word processor.
+ */
 import { fenceLine, numberOf } from '../../app/formats/pasted-code.ts'
 
-/** A character → what to write instead. Full-width ones are told from their code. */
+/**
+ * Lookalike characters and their replacements. Full-width characters are detected by code point
+ * instead.
+ */
 const lookalikes: readonly (readonly [characters: string, instead: string])[] = [
   ['‘’‚‛“”„‟«»‹›′″´', `a straight quotation mark, ' or "`],
   ['–—−‐‑‒', '`-`'],
@@ -16,10 +22,10 @@ const lookalikes: readonly (readonly [characters: string, instead: string])[] = 
   ['、', '`,`'],
   ['。', '`.`'],
 ]
-/** Without a width or a picture: they cannot be seen, and mean nothing in code. */
+/** Matches invisible format and control characters. */
 const invisible = /[\p{Cf}\p{Cc}]/u
 
-/** Why the character at an offset cannot be part of code; null if nothing is strange about it. */
+/** Returns an error message if the character at `offset` is a typical paste artifact, or null. */
 export function strangeCharacter(source: string, offset: number): string | null {
   const character = String.fromCodePoint(source.codePointAt(offset) ?? 0x20)
   if (character === '\uFFFD') {
@@ -32,23 +38,27 @@ export function strangeCharacter(source: string, offset: number): string | null 
   }
   const known = lookalikes.find(([characters]) => characters.includes(character))?.[1]
   const code = character.codePointAt(0)!
-  // The wide twins of ASCII, as keyboards for Chinese and Japanese have them.
+  // Full-width forms of ASCII characters, which Chinese and Japanese input methods produce.
   const isWide = code > 0xff00 && code < 0xff5f
-  const instead = isWide ? `\`${String.fromCharCode(code - 0xfee0)}\`` : known
-  if (instead === undefined) return null
-  return `\`${character}\` (${numberOf(character)}) is no character of code: write ${instead}`
+  const replacement = isWide ? `\`${String.fromCharCode(code - 0xfee0)}\`` : known
+  if (replacement === undefined) return null
+  return `\`${character}\` (${numberOf(character)}) is no character of code: write ${replacement}`
 }
 
-/** Offset of the first Markdown fence if one begins or ends the code, or `anywhere`; else −1. */
+/**
+ * Returns the offset of the first Markdown fence, or -1. Unless `anywhere` is set, the code must
+ * start or end with a fence.
+ */
 export function fenceIn(source: string, anywhere = false): number {
   const lines = source.split('\n')
   const isText = (line: string) => line.trim() !== ''
   const ends = [lines.find(isText), lines.findLast(isText)]
   if (!anywhere && !ends.some((line) => line !== undefined && fenceLine.test(line))) return -1
-  const at = lines.findIndex((line) => fenceLine.test(line))
-  return at < 0 ? -1 : lines.slice(0, at).reduce((sum, line) => sum + line.length + 1, 0)
+  const lineIndex = lines.findIndex((line) => fenceLine.test(line))
+  return lineIndex < 0
+    ? -1
+    : lines.slice(0, lineIndex).reduce((sum, line) => sum + line.length + 1, 0)
 }
 
-/** What is said of one. */
 export const fenceReason =
   'this line is a Markdown fence around the code: delete it and what stands outside of the fences'

@@ -15,8 +15,10 @@ function problem(result: CompileResult): Problem {
   if (result.ok) throw new Error(`compiled: ${result.module.code}`)
   return result.problem
 }
-/** `line:column code sentence`, without the place the sentence begins with. */
-function told(source: string): string {
+/**
+ * Formats the compile error as `line:column code message`, without the message's location prefix.
+ */
+function formatCompileError(source: string): string {
   const { code, message, line, column } = problem(compileService('order.ts', source))
   expect(message).toMatch(new RegExp(`^order\\.ts, line ${line}: .*\\.$`))
   return `${line}:${column} ${code} ${message.replace(/^.*?: /, '').slice(0, -1)}`
@@ -65,10 +67,10 @@ const é = 'ü'; enum A {}`
     .split('\n')
     .map((source) => source.replaceAll('\\n', '\n')),
 )('syntax: %s', (source) => {
-  expect(told(source)).toMatchSnapshot()
+  expect(formatCompileError(source)).toMatchSnapshot()
 })
 
-// Not written down as they are: some cannot be seen.
+// These characters are escaped because some of them are invisible.
 test.each([
   '```ts\nlog(1)\n```',
   '\n~~~\nlog(1)\n~~~\n',
@@ -86,10 +88,10 @@ test.each([
   'const stra\uFFFDe = 1',
   'const a = 1 \u00A7',
 ])('pasted: %j', (source) => {
-  expect(told(source)).toMatchSnapshot()
+  expect(formatCompileError(source)).toMatchSnapshot()
 })
 
-test('pasted: texts may have all of it', () => {
+test('allows pasted characters in strings, regular expressions, and comments', () => {
   const texts =
     "'“\u200B” − …，'; const b = `\n```js\n\u200D`.length; const c = /[‘’]/ // “×”".replace(
       '```',
@@ -119,51 +121,56 @@ test.each([
   'const f = () => arguments[0]',
   'f(1)\nconst $c = 1',
 ])('refused: %s', (source) => {
-  expect(told(source)).toMatchSnapshot()
+  expect(formatCompileError(source)).toMatchSnapshot()
 })
 
-test('refused: the first of several problems is told', () => {
-  expect(told('const ok = 1\nfetch(ok)\nprocess.exit()')).toMatch(/^2:1 import `fetch`/)
+test('reports the first of several errors', () => {
+  expect(formatCompileError('const ok = 1\nfetch(ok)\nprocess.exit()')).toMatch(
+    /^2:1 import `fetch`/,
+  )
 })
 
-test.each([...absentNames])('absent: %s is refused with what to use instead', (name, advice) => {
+test.each([...absentNames])('rejects the global %s and suggests an alternative', (name, advice) => {
   for (const use of [`${name}()`, `const a = { ${name} }`, `new ${name}.x()`]) {
     const { code, message, line } = problem(compileService('order.ts', `\n${use}`))
     expect([code, line]).toEqual(['import', 2])
     expect(message).toContain(`\`${name}\` does not exist here; ${advice}`)
   }
-  // Nor is it refused where it is asked for.
-  const asked = compileService('order.ts', `if (typeof ${name} !== 'undefined') ${name}.x()`)
-  expect(asked.ok).toBe(!['Function', 'globalThis'].includes(name))
-  // A name of one's own, a property and a type are none of it.
+  // Feature detection with `typeof` is allowed.
+  const guarded = compileService('order.ts', `if (typeof ${name} !== 'undefined') ${name}.x()`)
+  expect(guarded.ok).toBe(!['Function', 'globalThis'].includes(name))
+  // A local variable, a property, or a type can have the same name.
   if (name === 'eval') return
-  const own = `const f = (${name}) => ${name}; f.${name} = { ${name}: 1 }; type A = typeof ${name}`
-  expect(compileService('order.ts', own)).toMatchObject({ ok: true })
+  const shadowed = `const f = (${name}) => ${name}; f.${name} = { ${name}: 1 }; type A = typeof ${name}`
+  expect(compileService('order.ts', shadowed)).toMatchObject({ ok: true })
 })
 
-test.each([...absentMembers])('absent: %s is refused with what to use instead', (name, advice) => {
-  const { message } = problem(compileService('order.ts', `${name}(1)`))
-  expect(message).toContain(`\`${name}\` does not exist here; ${advice}`)
-})
+test.each([...absentMembers])(
+  'rejects the member %s and suggests an alternative',
+  (name, advice) => {
+    const { message } = problem(compileService('order.ts', `${name}(1)`))
+    expect(message).toContain(`\`${name}\` does not exist here; ${advice}`)
+  },
+)
 
-test('absent: what a global has elsewhere is refused where it is called, with what it has here', () => {
-  expect(told("const a = crypto\n  .createHash('md5')")).toMatchInlineSnapshot(
+test('rejects a call to an unsupported member and lists the supported members', () => {
+  expect(formatCompileError("const a = crypto\n  .createHash('md5')")).toMatchInlineSnapshot(
     `"1:11 import \`crypto.createHash\` does not exist here; \`crypto\` has randomUUID, getRandomValues, subtle"`,
   )
-  expect(told('await crypto.subtle.sign(1)')).toMatchInlineSnapshot(
+  expect(formatCompileError('await crypto.subtle.sign(1)')).toMatchInlineSnapshot(
     `"1:7 import \`crypto.subtle.sign\` does not exist here; \`crypto.subtle\` has digest"`,
   )
-  expect(told('console.profile()')).toMatchInlineSnapshot(
+  expect(formatCompileError('console.profile()')).toMatchInlineSnapshot(
     `"1:1 import \`console.profile\` does not exist here; \`console\` has log, info, warn, error, debug, trace, dir, dirxml, table, assert, count, countReset, time, timeLog, timeEnd, group, groupCollapsed, groupEnd, clear"`,
   )
-  for (const asking of ['performance.mark?.()', 'if (crypto.createHash) f()', "crypto['x']()"]) {
-    expect(compileService('order.ts', asking)).toMatchObject({ ok: true })
+  for (const source of ['performance.mark?.()', 'if (crypto.createHash) f()', "crypto['x']()"]) {
+    expect(compileService('order.ts', source)).toMatchObject({ ok: true })
   }
   expect(compileService('order.ts', 'const crypto = f(); crypto.createHash()').ok).toBe(true)
 })
 
 test.each([...absentModules])(
-  'absent: module %s is refused with what to use instead',
+  'rejects the module %s and suggests an alternative',
   (name, advice) => {
     for (const from of [name, `node:${name}`]) {
       const { code, message } = problem(compileService('order.ts', `import x from '${from}'`))
@@ -174,13 +181,16 @@ test.each([...absentModules])(
   },
 )
 
-test.each([...absentInLabs, ...absentMembersInLabs])('absent in labs: %s', (name, advice) => {
-  const { message } = problem(compileLab('lab.ts', `export default ${name}(1)`))
-  expect(message).toContain(`\`${name}\` does not exist here; ${advice}`)
-  expect(compileService('order.ts', `${name}(1)`)).toMatchObject({ ok: true })
-})
+test.each([...absentInLabs, ...absentMembersInLabs])(
+  'rejects %s in lab files but allows it in services',
+  (name, advice) => {
+    const { message } = problem(compileLab('lab.ts', `export default ${name}(1)`))
+    expect(message).toContain(`\`${name}\` does not exist here; ${advice}`)
+    expect(compileService('order.ts', `${name}(1)`)).toMatchObject({ ok: true })
+  },
+)
 
-test.each([...reservedNames])('reserved: %s cannot be a name', (name) => {
+test.each([...reservedNames])('rejects the reserved name %s', (name) => {
   for (const use of [
     `let ${name} = 1`,
     `f(${name})`,
@@ -194,7 +204,7 @@ test.each([...reservedNames])('reserved: %s cannot be a name', (name) => {
   )
 })
 
-test('nested too deeply: a result, and the next file compiles', () => {
+test('reports code that is nested too deeply and then compiles the next file', () => {
   const deep = (open: string, close: string, n: number) =>
     problem(compileService('order.ts', `const a = ${open.repeat(n)}1${close.repeat(n)}`)).message
   expect(deep('(', ')', 20_000)).toMatch(/nested too deeply/)

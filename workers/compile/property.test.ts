@@ -4,9 +4,9 @@ import { compileService } from '../compile.ts'
 import { Lines } from './source-file.ts'
 
 /**
- * Random programs. `~` marks where a line break or a comment may stand; what comes out of a program
- * is what it logs, in order, and how it ends. No line break follows a bare `await`: inside
- * brackets at the top level, the type stripper does not understand it.
+ * Generates random programs. `~` marks a position for a line break or a comment. A program's result
+ * is its log output and how it ends. No line break follows a bare `await`, because the type
+ * stripper cannot parse that inside brackets at the top level.
  */
 const gap = fc.constantFrom(' ', ' ', '', '\n', ' /* => ( */ ', ' // => (\n', '\r\n')
 
@@ -14,12 +14,15 @@ const grammar = fc.letrec<{ value: string; step: string; steps: string }>((tie) 
   const value = tie('value')
   const step = tie('step')
   const steps = tie('steps')
-  // `§` is the next part; `№` a number of the form's own, so that labels differ.
+  // `§` is replaced with the next part, and `№` with a number that makes labels distinct.
   const form = (text: string, ...parts: fc.Arbitrary<string>[]) =>
     fc
       .tuple(fc.nat(), ...parts)
-      .map(([own, ...given]) =>
-        given.reduce((all, part) => all.replace('§', () => part), text.replaceAll('№', `${own}`)),
+      .map(([labelId, ...values]) =>
+        values.reduce(
+          (all, part) => all.replace('§', () => part),
+          text.replaceAll('№', `${labelId}`),
+        ),
       )
   return {
     value: fc.oneof(
@@ -61,7 +64,7 @@ const grammar = fc.letrec<{ value: string; step: string; steps: string }>((tie) 
       form('try {~§~} catch~({ message }) { log(message)\n§ } finally {§}', steps, steps, steps),
       form('try { §\nthrow new Error(§) } catch (e) { log(e.message) }', steps, value),
       form('{~§~}', steps),
-      // Two at once: their logs interleave the same way only if no await takes a tick more.
+      // Two concurrent tasks interleave identically only if no await takes an extra microtask.
       form('await Promise.all([(async () => {~§ })(), (async () => {~§ })()])', steps, steps),
       form('switch (§) { case §: §\ndefault: § }', value, value, steps, steps),
       form(
@@ -98,23 +101,23 @@ const programs = fc
     return steps.join('\n').replace(/~/g, () => gaps[at++ % gaps.length]!)
   })
 
-type Ran = { logged: unknown[]; end: string }
+type ProgramResult = { logged: unknown[]; end: string }
 const AsyncFunction = (async () => {}).constructor as new (
   ...texts: string[]
-) => (...given: unknown[]) => Promise<void>
+) => (...values: unknown[]) => Promise<void>
 
-async function run(code: string, twins: boolean): Promise<Ran> {
+async function run(code: string, isCompiled: boolean): Promise<ProgramResult> {
   const logged: unknown[] = []
   const log = (...parts: unknown[]) => {
     logged.push(...parts)
   }
   const call = async (value: unknown) => value
   const located =
-    (word: (...args: unknown[]) => unknown) =>
+    (fn: (...args: unknown[]) => unknown) =>
     (_line: number, ...args: unknown[]) =>
-      word(...args)
-  const names = twins ? ['$log', '$call', '$g', '$r', '$s', '$w', '$t', '$b'] : ['log', 'call']
-  const given = twins
+      fn(...args)
+  const names = isCompiled ? ['$log', '$call', '$g', '$r', '$s', '$w', '$t', '$b'] : ['log', 'call']
+  const values = isCompiled
     ? [
         located(log),
         located(call as never),
@@ -127,14 +130,14 @@ async function run(code: string, twins: boolean): Promise<Ran> {
       ]
     : [log, call]
   try {
-    await new AsyncFunction(...names, `'use strict';${code}`)(...given)
+    await new AsyncFunction(...names, `'use strict';${code}`)(...values)
     return { logged, end: 'done' }
   } catch (error) {
     return { logged, end: String(error) }
   }
 }
 
-test('property: compiled code does what the source does, on the same lines (200 programs)', async () => {
+test('preserves the behavior and line numbers of 200 random programs', async () => {
   let waits = 0
   await fc.assert(
     fc.asyncProperty(programs, async (program) => {
@@ -156,6 +159,6 @@ test('property: compiled code does what the source does, on the same lines (200 
     }),
     { seed: 20, numRuns: 200 },
   )
-  // The programs are of the kind that matters.
+  // Verify that the generated programs contain enough awaits.
   expect(waits).toBeGreaterThan(1000)
 }, 60_000)

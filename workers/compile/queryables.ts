@@ -1,4 +1,7 @@
-/** Which names surely hold a database connection, so that their statements can carry a line. */
+/**
+ * Finds the variables that always hold a database connection, so that their queries can be given a
+ * line number.
+ */
 import type { CallExpression, Expression, Pattern, SpreadElement } from 'acorn'
 import { type FunctionNode, isFunction } from './ast.ts'
 import type { Binding, Names } from './scopes.ts'
@@ -6,19 +9,20 @@ import type { Binding, Names } from './scopes.ts'
 type Argument = Expression | SpreadElement
 
 /**
- * The connections of a file: `databases` (imported as `db`) and everything that only ever holds one
- * of those or a transaction: a transaction body's first parameter, whatever its name, and the
- * parameters of functions of this file that every call hands one. A function used in any other way
- * than by calling it is not followed: renaming its `query` could then break a stand-in object.
+ * Returns `databases` (the `db` imports) and every binding that only ever holds a database or a
+ * transaction. These are the first parameter of a transaction body, and the parameters of local
+ * functions that receive a connection in every call. A function that is used as a value is skipped,
+ * because renaming its `query` calls could break a mock object.
  */
 export function findQueryables(names: Names, databases: ReadonlySet<Binding>): Set<Binding> {
-  const search = new Search(names, databases)
-  // Each round may show that a parameter holds a connection, and so what it is handed on to.
+  const search = new QueryableSearch(names, databases)
+  // Iterate to a fixed point, because each new connection parameter can be passed to other
+  // functions.
   while (search.round()) {}
   return search.found
 }
 
-class Search {
+class QueryableSearch {
   readonly found: Set<Binding>
   readonly #names: Names
   readonly #databases: ReadonlySet<Binding>
@@ -28,30 +32,30 @@ class Search {
     this.#names = names
     this.#databases = databases
     this.found = new Set(databases)
-    const callsOf = new Map<Binding, (readonly Argument[])[]>()
-    for (const call of names.calls) this.#record(call, callsOf)
-    for (const [{ body, uses, reassigned }, calls] of callsOf) {
+    const callsByFunction = new Map<Binding, (readonly Argument[])[]>()
+    for (const call of names.calls) this.#record(call, callsByFunction)
+    for (const [{ body, uses, reassigned }, calls] of callsByFunction) {
       if (body && !reassigned && calls.length === uses.length)
         this.#bodies.push({ fn: body, calls })
     }
   }
 
-  #record(call: CallExpression, callsOf: Map<Binding, (readonly Argument[])[]>): void {
-    const add = (name: Argument | undefined, given: readonly Argument[]) => {
+  #record(call: CallExpression, callsByFunction: Map<Binding, (readonly Argument[])[]>): void {
+    const add = (name: Argument | undefined, args: readonly Argument[]) => {
       const binding = name?.type === 'Identifier' ? this.#names.bindingOf.get(name) : undefined
-      if (binding) callsOf.set(binding, [...(callsOf.get(binding) ?? []), given])
+      if (binding) callsByFunction.set(binding, [...(callsByFunction.get(binding) ?? []), args])
     }
     if (call.callee.type === 'Identifier') add(call.callee, call.arguments)
-    const database = this.#opens(call)
+    const database = this.#getTransactionDatabase(call)
     if (!database) return
     const body = call.arguments[0]
-    // The body's one argument is a connection, like the database it was opened on.
+    // The body's only argument is a connection, so the database stands in for it.
     if (body && isFunction(body)) this.#bodies.push({ fn: body, calls: [[database]] })
     else add(body, [database])
   }
 
-  /** The database, if the call begins a transaction. */
-  #opens({ callee }: CallExpression): Expression | null {
+  /** Returns the database expression if the call begins a transaction. */
+  #getTransactionDatabase({ callee }: CallExpression): Expression | null {
     if (callee.type !== 'MemberExpression' || callee.computed) return null
     const { object, property } = callee
     if (property.type !== 'Identifier' || property.name !== 'transaction') return null
@@ -60,34 +64,37 @@ class Search {
     return binding && this.#databases.has(binding) ? object : null
   }
 
-  /** Finds more; false when there is no more to find. */
+  /** Performs one iteration and returns whether it found new bindings. */
   round(): boolean {
     const before = this.found.size
     for (const { fn, calls } of this.#bodies) {
       fn.params.forEach((parameter, index) => {
-        const name = this.#name(parameter)
+        const name = this.#getParameterName(parameter)
         const binding = name && this.#names.declarationOf.get(name)
         if (!binding || binding.reassigned) return
-        if (calls.every((given) => this.#handed(parameter, given, index))) this.found.add(binding)
+        if (calls.every((args) => this.#receivesConnection(parameter, args, index)))
+          this.found.add(binding)
       })
     }
     return this.found.size > before
   }
 
-  #name(parameter: Pattern) {
+  #getParameterName(parameter: Pattern) {
     const target = parameter.type === 'AssignmentPattern' ? parameter.left : parameter
     return target.type === 'Identifier' ? target : null
   }
 
-  /** Whether a call hands a connection at this place, or leaves it to a default that is one. */
-  #handed(parameter: Pattern, given: readonly Argument[], index: number): boolean {
-    if (given.slice(0, index + 1).some(({ type }) => type === 'SpreadElement')) return false
-    const value = given[index]
+  /** Returns whether the argument at `index`, or the parameter's default value, is a connection. */
+  #receivesConnection(parameter: Pattern, args: readonly Argument[], index: number): boolean {
+    if (args.slice(0, index + 1).some(({ type }) => type === 'SpreadElement')) return false
+    const value = args[index]
     const fallback = parameter.type === 'AssignmentPattern' ? parameter.right : undefined
-    return value ? this.#holds(value) : fallback !== undefined && this.#holds(fallback)
+    return value
+      ? this.#isConnection(value)
+      : fallback !== undefined && this.#isConnection(fallback)
   }
 
-  #holds(value: Argument): boolean {
+  #isConnection(value: Argument): boolean {
     const binding = value.type === 'Identifier' ? this.#names.bindingOf.get(value) : undefined
     return binding !== undefined && this.found.has(binding)
   }

@@ -1,4 +1,7 @@
-/** The one pass that makes code observable and stoppable. It never adds a line break. */
+/**
+ * The instrumentation pass, which makes code traceable and interruptible. It never adds a line
+ * break.
+ */
 import type {
   AnyNode,
   AwaitExpression,
@@ -21,60 +24,62 @@ import { writtenObjects } from './find-writes.ts'
 import type { Meaning } from './sdk-bindings.ts'
 import type { SourceFile } from './source-file.ts'
 
-/** One function while the pass is inside it. */
-interface Activation {
+/** The state of the function that is being visited. */
+interface FunctionState {
   readonly async: boolean
-  /** Whether it stops and goes on later, so that its context must be kept. */
+  /** Whether the function can suspend, in which case it must save its request context. */
   waits: boolean
-  /** Where code runs again after something was thrown. */
+  /** The offsets of the `catch` and `finally` blocks, where the context must be restored. */
   readonly restores: number[]
 }
 
-const imported = "only `import { … } from 'orrery'` at the top of a file brings names into it"
-const located: ReadonlySet<string> = new Set(locatedWords)
+const staticImportAdvice =
+  "only `import { … } from 'orrery'` at the top of a file brings names into it"
+const lineTrackedFunctions: ReadonlySet<string> = new Set(locatedWords)
 const globals: ReadonlySet<string> = new Set(['setTimeout', 'setInterval', 'setImmediate'])
-const ofConsole: ReadonlySet<string> = new Set(consoleMethods)
-const ofPlatform: ReadonlySet<string> = new Set(platformMethods)
+const consoleMethodNames: ReadonlySet<string> = new Set(consoleMethods)
+const platformMethodNames: ReadonlySet<string> = new Set(platformMethods)
 const methods: ReadonlySet<string> = new Set(locatedMethods)
 
 /**
- * Guards loops and marks what is written to; in services (which have a `meaning`) also locates SDK
- * calls, keeps the request context across awaits and counts them. Text is put in on the way down,
- * so that an outer opening stands before an inner one, and on the way up for closings.
+ * Adds loop guards and marks write targets. For services, which have `bindings`, it also adds line
+ * numbers to SDK calls, preserves the request context across awaits, and counts awaits. Opening
+ * text is inserted before a node's children are visited and closing text afterward, so that
+ * insertions nest correctly.
  */
-export function rewrite(draft: SourceFile, meaning: Meaning | null): void {
-  const pass = new Pass(draft, meaning)
+export function rewrite(sourceFile: SourceFile, bindings: Meaning | null): void {
+  const pass = new InstrumentationPass(sourceFile, bindings)
   const { module } = pass
-  for (const statement of draft.tree.body) pass.visit(statement, module)
-  const around = extent(draft.tree)
-  if (around) pass.close(module, around.start)
+  for (const statement of sourceFile.tree.body) pass.visit(statement, module)
+  const range = extent(sourceFile.tree)
+  if (range) pass.close(module, range.start)
 }
 
-class Pass {
-  readonly #draft: SourceFile
-  readonly #meaning: Meaning | null
+class InstrumentationPass {
+  readonly #sourceFile: SourceFile
+  readonly #bindings: Meaning | null
   readonly #free: ReadonlySet<AnyNode>
-  /** Objects whose properties are written to; they may be the language's own. */
+  /** The objects whose properties are written to, which might be built-ins. */
   readonly #written: Set<AnyNode>
   readonly #coroutines: Coroutines | null
-  /** The file's top level, which in a service is an async function. */
-  readonly module: Activation
+  /** The file's top level, which is an async function in a service. */
+  readonly module: FunctionState
 
-  constructor(draft: SourceFile, meaning: Meaning | null) {
-    this.#draft = draft
-    this.#meaning = meaning
-    this.#written = writtenObjects(draft.tree)
-    this.#free = new Set(meaning?.names.free)
-    this.#coroutines = meaning && findCoroutines(draft.tree, meaning)
-    this.module = activation(meaning !== null)
+  constructor(sourceFile: SourceFile, bindings: Meaning | null) {
+    this.#sourceFile = sourceFile
+    this.#bindings = bindings
+    this.#written = writtenObjects(sourceFile.tree)
+    this.#free = new Set(bindings?.names.free)
+    this.#coroutines = bindings && findCoroutines(sourceFile.tree, bindings)
+    this.module = createFunctionState(bindings !== null)
   }
 
-  visit(node: AnyNode, inside: Activation): void {
+  visit(node: AnyNode, enclosing: FunctionState): void {
     if (this.#written.delete(node)) {
-      // Doubled, or a sequence would be several arguments.
-      this.#draft.edits.appendRight(node.start, '$b((')
-      this.visit(node, inside)
-      this.#draft.edits.appendLeft(node.end, '))')
+      // The double parentheses prevent a comma expression from becoming several arguments.
+      this.#sourceFile.edits.appendRight(node.start, '$b((')
+      this.visit(node, enclosing)
+      this.#sourceFile.edits.appendLeft(node.end, '))')
       return
     }
     if (isFunction(node)) {
@@ -83,217 +88,234 @@ class Pass {
     }
     switch (node.type) {
       case 'AwaitExpression':
-        this.#await(node, inside)
+        this.#await(node, enclosing)
         return
       case 'YieldExpression':
-        this.#yield(node, inside)
+        this.#yield(node, enclosing)
         return
       case 'CallExpression':
-        this.#locate(node)
+        this.#instrumentCall(node)
         break
       case 'ImportExpression':
-        this.#draft.refuse(node.start, 'import', `\`import()\` does not exist here; ${imported}`)
+        this.#sourceFile.refuse(
+          node.start,
+          'import',
+          `\`import()\` does not exist here; ${staticImportAdvice}`,
+        )
         break
       case 'MetaProperty':
         if (node.meta.name !== 'import') return
-        this.#draft.refuse(node.start, 'import', '`import.meta` does not exist here; leave it out')
+        this.#sourceFile.refuse(
+          node.start,
+          'import',
+          '`import.meta` does not exist here; leave it out',
+        )
         return
       case 'CatchClause':
-        inside.restores.push(node.body.start + 1)
+        enclosing.restores.push(node.body.start + 1)
         break
       case 'TryStatement':
-        if (node.finalizer) inside.restores.push(node.finalizer.start + 1)
+        if (node.finalizer) enclosing.restores.push(node.finalizer.start + 1)
         break
       case 'LabeledStatement':
-        this.#labelled(node, inside)
+        this.#labelled(node, enclosing)
         return
       case 'ForOfStatement':
         if (node.await) {
-          this.#forAwait(node, node, inside)
+          this.#forAwait(node, node, enclosing)
           return
         }
-        this.#loop(node, inside)
+        this.#loop(node, enclosing)
         return
       case 'ForStatement':
       case 'ForInStatement':
       case 'WhileStatement':
       case 'DoWhileStatement':
-        this.#loop(node, inside)
+        this.#loop(node, enclosing)
         return
       case 'StaticBlock':
       case 'PropertyDefinition': {
-        // Neither a static block nor a field's value can wait; they are functions of their own.
-        const own = activation(false)
+        // Static blocks and field initializers are separate synchronous functions.
+        const state = createFunctionState(false)
         eachChild(node, (child) => {
           const key = node.type === 'PropertyDefinition' && child === node.key
-          this.visit(child, key ? inside : own)
+          this.visit(child, key ? enclosing : state)
         })
         return
       }
     }
-    this.#children(node, inside)
+    this.#children(node, enclosing)
   }
 
-  #children(node: AnyNode, inside: Activation): void {
-    eachChild(node, (child) => this.visit(child, inside))
+  #children(node: AnyNode, enclosing: FunctionState): void {
+    eachChild(node, (child) => this.visit(child, enclosing))
   }
 
   #function(node: FunctionNode): void {
-    const own = activation(this.#meaning !== null && node.async)
+    const state = createFunctionState(this.#bindings !== null && node.async)
     if (this.#coroutines?.handlers.has(node)) {
-      writeGenerator(this.#draft, node)
-      // Its body must be a block, as that of what waits becomes.
-      own.waits = true
+      writeGenerator(this.#sourceFile, node)
+      // A generator needs a block body, and setting `waits` creates one.
+      state.waits = true
     }
-    this.#children(node, own)
+    this.#children(node, state)
     if (node.body.type === 'BlockStatement') {
-      this.close(own, node.body.start + 1)
+      this.close(state, node.body.start + 1)
       return
     }
-    if (!own.waits) return
-    const head = this.#draft.after('=>', node.params.at(-1)?.end ?? node.start)
-    this.#draft.edits.prependRight(head, '{const $c=$g();return(')
-    this.#draft.edits.appendLeft(node.end, ')}')
+    if (!state.waits) return
+    const head = this.#sourceFile.after('=>', node.params.at(-1)?.end ?? node.start)
+    this.#sourceFile.edits.prependRight(head, '{const $c=$g();return(')
+    this.#sourceFile.edits.appendLeft(node.end, ')}')
   }
 
-  /** Keeps the context of a function whose body is a block, once it is known to wait. */
-  close(own: Activation, head: number): void {
-    if (!own.waits) return
-    for (const at of own.restores) this.#draft.edits.prependRight(at, '$s($c);')
-    this.#draft.edits.prependRight(head, 'const $c=$g();')
+  /** Saves and restores the request context in a block body, if the function can suspend. */
+  close(state: FunctionState, head: number): void {
+    if (!state.waits) return
+    for (const at of state.restores) this.#sourceFile.edits.prependRight(at, '$s($c);')
+    this.#sourceFile.edits.prependRight(head, 'const $c=$g();')
   }
 
-  #await(node: AwaitExpression, inside: Activation): void {
-    if (!inside.async) {
-      this.#refuseWait(node, inside)
-      this.#children(node, inside)
+  #await(node: AwaitExpression, enclosing: FunctionState): void {
+    if (!enclosing.async) {
+      this.#rejectTopLevelAwait(node, enclosing)
+      this.#children(node, enclosing)
       return
     }
-    inside.waits = true
-    const { edits, lines } = this.#draft
+    enclosing.waits = true
+    const { edits, lines } = this.#sourceFile
     edits.appendRight(node.start, '$r(')
     if (this.#coroutines?.calls.has(node.argument)) {
       // Unlike `await`, `yield` ends at a line break, so its operand needs parentheses.
       edits.update(node.start, node.start + 'await'.length, 'yield(')
-      this.#children(node, inside)
+      this.#children(node, enclosing)
       edits.appendLeft(node.end, '),$c)')
       return
     }
-    // Right behind the keyword, since the operand's own parentheses are not in the tree.
+    // Insert directly after the keyword, because the tree does not include the operand's
+    // parentheses.
     edits.appendRight(node.start + 'await'.length, ' $w(')
-    this.#children(node, inside)
+    this.#children(node, enclosing)
     edits.appendLeft(node.end, `,${lines.at(node.start)}),$c)`)
   }
 
-  #refuseWait(node: AnyNode, inside: Activation): void {
-    if (inside !== this.module) return
+  #rejectTopLevelAwait(node: AnyNode, enclosing: FunctionState): void {
+    if (enclosing !== this.module) return
     const reason = '`await` needs an async function around it: this file is read at once'
-    this.#draft.refuse(node.start, 'syntax', reason)
+    this.#sourceFile.refuse(node.start, 'syntax', reason)
   }
 
-  #yield(node: YieldExpression, inside: Activation): void {
-    if (inside.async) this.#draft.edits.appendRight(node.start, '$r(')
-    this.#children(node, inside)
-    if (!inside.async) return
-    inside.waits = true
-    this.#draft.edits.appendLeft(node.end, ',$c)')
+  #yield(node: YieldExpression, enclosing: FunctionState): void {
+    if (enclosing.async) this.#sourceFile.edits.appendRight(node.start, '$r(')
+    this.#children(node, enclosing)
+    if (!enclosing.async) return
+    enclosing.waits = true
+    this.#sourceFile.edits.appendLeft(node.end, ',$c)')
   }
 
-  #loop(node: Extract<AnyNode, { body: Statement }>, inside: Activation): void {
-    this.#body(node, inside, `$t(${this.#draft.lines.at(node.start)});`)
+  #loop(node: Extract<AnyNode, { body: Statement }>, enclosing: FunctionState): void {
+    this.#body(node, enclosing, `$t(${this.#sourceFile.lines.at(node.start)});`)
   }
 
-  /** Visits a loop and puts `head` before its body, which becomes a block if it was none. */
-  #body(node: Extract<AnyNode, { body: Statement }>, inside: Activation, head: string): void {
-    const { edits } = this.#draft
+  /** Visits a loop and inserts `head` at the start of its body, adding braces if necessary. */
+  #body(node: Extract<AnyNode, { body: Statement }>, enclosing: FunctionState, head: string): void {
+    const { edits } = this.#sourceFile
     const { body } = node
     const block = body.type === 'BlockStatement'
     eachChild(node, (child) => {
       if (child === body)
         edits.appendRight(block ? body.start + 1 : body.start, block ? head : `{${head}`)
-      this.visit(child, inside)
+      this.visit(child, enclosing)
     })
     if (!block) edits.appendLeft(body.end, '}')
   }
 
-  #labelled(node: LabeledStatement, inside: Activation): void {
+  #labelled(node: LabeledStatement, enclosing: FunctionState): void {
     let target: Statement = node
     while (target.type === 'LabeledStatement') target = target.body
-    if (target.type === 'ForOfStatement' && target.await) this.#forAwait(target, node, inside)
-    else this.#children(node, inside)
+    if (target.type === 'ForOfStatement' && target.await) this.#forAwait(target, node, enclosing)
+    else this.#children(node, enclosing)
   }
 
   /**
-   * The engine awaits inside `for await` are out of reach, so the context is restored in the body
-   * and, by a `finally`, wherever the loop is left for: its end, an outer label, a catch. `outer`
-   * is the loop with its labels, which must stay right before it.
+   * The implicit awaits of `for await` cannot be instrumented. The context is therefore restored in
+   * the body and in a `finally` block, which covers every exit from the loop. `outer` is the loop
+   * with its labels, which must remain directly before it.
    */
-  #forAwait(loop: ForOfStatement, outer: Statement, inside: Activation): void {
-    const line = this.#draft.lines.at(loop.start)
-    if (!inside.async) {
-      this.#refuseWait(loop, inside)
-      this.#loop(loop, inside)
+  #forAwait(loop: ForOfStatement, outer: Statement, enclosing: FunctionState): void {
+    const line = this.#sourceFile.lines.at(loop.start)
+    if (!enclosing.async) {
+      this.#rejectTopLevelAwait(loop, enclosing)
+      this.#loop(loop, enclosing)
       return
     }
-    inside.waits = true
-    const { edits } = this.#draft
+    enclosing.waits = true
+    const { edits } = this.#sourceFile
     edits.appendRight(outer.start, 'try{')
-    // A live `$w` hands its value back; otherwise the turn must wait for what never comes.
-    this.#body(loop, inside, `$s($c);if($w(0,${line})!==0)await $w(0,${line});$t(${line});`)
+    // `$w` normally returns its argument. After a crash or an exhausted budget, it returns a
+    // promise that never settles, which the loop must await.
+    this.#body(loop, enclosing, `$s($c);if($w(0,${line})!==0)await $w(0,${line});$t(${line});`)
     edits.appendLeft(outer.end, '}finally{$s($c)}')
   }
 
-  /** Gives a call of an SDK word its line: `call(a)` becomes `$call(7,a)`. */
-  #locate(node: CallExpression): void {
+  /** Adds the line number to an SDK call, so that `call(a)` becomes `$call(7,a)`. */
+  #instrumentCall(node: CallExpression): void {
     const { callee } = node
-    const { edits } = this.#draft
+    const { edits } = this.#sourceFile
     if (callee.type === 'Identifier') {
-      const word = this.#word(callee)
-      if (word === null) return
+      const sdkName = this.#getTrackedFunctionName(callee)
+      if (sdkName === null) return
       if (this.#coroutines?.returned.has(node)) edits.appendRight(node.start, 'yield ')
       const mark = this.#coroutines?.calls.has(node) ? '$$' : '$'
-      if (word === callee.name) edits.appendRight(callee.start, mark)
-      else edits.update(callee.start, callee.end, mark + word)
-      this.#giveLine(node, callee.start)
+      if (sdkName === callee.name) edits.appendRight(callee.start, mark)
+      else edits.update(callee.start, callee.end, mark + sdkName)
+      this.#insertLineArgument(node, callee.start)
       return
     }
     if (callee.type !== 'MemberExpression' || callee.computed) return
     const { object, property } = callee
     if (object.type !== 'Identifier' || property.type !== 'Identifier') return
     const isConsole = object.name === 'console' && this.#free.has(object)
-    if (isConsole ? ofConsole.has(property.name) : this.#connected(object, property.name)) {
+    if (
+      isConsole
+        ? consoleMethodNames.has(property.name)
+        : this.#hasTrackedMethod(object, property.name)
+    ) {
       edits.appendRight(property.start, '$')
-      this.#giveLine(node, property.start)
+      this.#insertLineArgument(node, property.start)
     }
   }
 
-  /** Whether `name` surely holds the platform or a connection, and that has the located method. */
-  #connected(name: Identifier, method: string): boolean {
-    const binding = this.#meaning?.names.bindingOf.get(name)
+  /**
+   * Returns whether `name` always holds the platform or a connection that has a line-tracking
+   * `method`.
+   */
+  #hasTrackedMethod(name: Identifier, method: string): boolean {
+    const binding = this.#bindings?.names.bindingOf.get(name)
     if (binding === undefined) return false
-    if (this.#meaning?.words.get(binding) === 'platform') return ofPlatform.has(method)
+    if (this.#bindings?.words.get(binding) === 'platform') return platformMethodNames.has(method)
     if (!methods.has(method)) return false
-    // A transaction knows `query` alone; so does what may be one.
-    const known = method === 'query' ? this.#meaning?.queryables : this.#meaning?.databases
-    return known?.has(binding) ?? false
+    // A transaction has only `query`, so other methods are rewritten only on the database itself.
+    const candidates = method === 'query' ? this.#bindings?.queryables : this.#bindings?.databases
+    return candidates?.has(binding) ?? false
   }
 
-  #word(name: Identifier): string | null {
+  #getTrackedFunctionName(name: Identifier): string | null {
     if (this.#free.has(name)) return globals.has(name.name) ? name.name : null
-    const binding = this.#meaning?.names.bindingOf.get(name)
-    const word = binding && this.#meaning?.words.get(binding)
-    return word !== undefined && located.has(word) ? word : null
+    const binding = this.#bindings?.names.bindingOf.get(name)
+    const sdkName = binding && this.#bindings?.words.get(binding)
+    return sdkName !== undefined && lineTrackedFunctions.has(sdkName) ? sdkName : null
   }
 
-  #giveLine(call: CallExpression, from: number): void {
-    const line = this.#draft.lines.at(from)
+  #insertLineArgument(call: CallExpression, from: number): void {
+    const line = this.#sourceFile.lines.at(from)
     const comma = call.arguments.length > 0 ? ',' : ''
-    // Between callee and arguments lie at most closing parentheses, `?.` and comments.
-    const open = this.#draft.after('(', call.callee.end)
-    this.#draft.edits.appendLeft(open, `${line}${comma}`)
+    // Only closing parentheses, `?.`, and comments can appear between the callee and the arguments.
+    const open = this.#sourceFile.after('(', call.callee.end)
+    this.#sourceFile.edits.appendLeft(open, `${line}${comma}`)
   }
 }
 
-function activation(async: boolean): Activation {
+function createFunctionState(async: boolean): FunctionState {
   return { async, waits: false, restores: [] }
 }

@@ -117,27 +117,30 @@ handle('report', async () => {
 }, { concurrency: 1 })
 `
 
-const words = locatedWords.join('|')
+const functionNames = locatedWords.join('|')
 const methods = locatedMethods.join('|')
 
 test.each([
   ['relay', relay, 11],
   ['breaker', breaker, 4],
   ['consumer', consumer, 6],
-])('sample: %s keeps its lines, locates every call and is a function body', (_, source, calls) => {
-  const result = compileService('sample.ts', source)
-  if (!result.ok) throw new Error(result.problem.message)
-  const { code } = result.module
-  const lines = code.split('\n')
-  expect(lines).toHaveLength(source.split('\n').length)
-  expect(() => new Script(`(async function () {'use strict';${code}\n})`)).not.toThrow()
+])(
+  'compiles the %s sample to a valid function body with line numbers on all SDK calls',
+  (_, source, calls) => {
+    const result = compileService('sample.ts', source)
+    if (!result.ok) throw new Error(result.problem.message)
+    const { code } = result.module
+    const lines = code.split('\n')
+    expect(lines).toHaveLength(source.split('\n').length)
+    expect(() => new Script(`(async function () {'use strict';${code}\n})`)).not.toThrow()
 
-  const bare = new RegExp(`(?<![$.\\w])(?:${words})\\s*\\(|\\.(?:${methods})\\s*\\(`)
-  expect(lines.filter((line) => bare.test(line))).toEqual([])
-  const located = new RegExp(`\\$(?:${words}|${methods})\\s*\\((\\d+)`, 'g')
-  const found = lines.flatMap((line, at) =>
-    [...line.matchAll(located)].map((one) => [one[1], at + 1]),
-  )
-  expect(found.map(([line]) => Number(line))).toEqual(found.map(([, at]) => at))
-  expect(found).toHaveLength(calls)
-})
+    const bare = new RegExp(`(?<![$.\\w])(?:${functionNames})\\s*\\(|\\.(?:${methods})\\s*\\(`)
+    expect(lines.filter((line) => bare.test(line))).toEqual([])
+    const located = new RegExp(`\\$(?:${functionNames}|${methods})\\s*\\((\\d+)`, 'g')
+    const found = lines.flatMap((line, index) =>
+      [...line.matchAll(located)].map((match) => [match[1], index + 1]),
+    )
+    expect(found.map(([line]) => Number(line))).toEqual(found.map(([, index]) => index))
+    expect(found).toHaveLength(calls)
+  },
+)

@@ -1,26 +1,28 @@
-/** Which declaration each identifier of a file means: where compiling respects shadowing. */
+/**
+ * Resolves each identifier in a file to its declaration, so that the compiler respects shadowing.
+ */
 import type { AnyNode, CallExpression, Identifier, Pattern, Program } from 'acorn'
 import { eachChild, type FunctionNode, isFunction } from './ast.ts'
 
-/** One declared name. */
+/** A declared variable, parameter, or import. */
 export interface Binding {
   readonly name: string
   readonly kind: 'import' | 'parameter' | 'local'
-  /** Every identifier that means it, except the declaring one. */
+  /** Every identifier that refers to the binding, except its declaration. */
   readonly uses: Identifier[]
-  /** First place that writes to it after its declaration. */
+  /** The first assignment to the binding after its declaration. */
   reassigned: Identifier | null
-  /** The function it is declared as, by `function f` or `const f = () => …`. */
+  /** The function, if the binding is declared with `function f` or `const f = () => …`. */
   body: FunctionNode | null
 }
 
-/** The names of one file, resolved. */
+/** The result of scope analysis for one file. */
 export interface Names {
-  /** The declaration a used identifier means; absent for free ones. */
+  /** The binding that each identifier refers to. Free identifiers have no entry. */
   readonly bindingOf: ReadonlyMap<Identifier, Binding>
-  /** What each declaring identifier declares. */
+  /** The binding that each declaring identifier creates. */
   readonly declarationOf: ReadonlyMap<Identifier, Binding>
-  /** Identifiers that no declaration of the file explains. */
+  /** The identifiers that are not declared in the file. */
   readonly free: readonly Identifier[]
   /** All calls, in source order. */
   readonly calls: readonly CallExpression[]
@@ -28,7 +30,7 @@ export interface Names {
 
 interface Scope {
   readonly outer: Scope | null
-  /** Takes the `var`s of the blocks inside. */
+  /** Whether `var` declarations in nested blocks are hoisted to this scope. */
   readonly holdsVars: boolean
   readonly names: Map<string, Binding>
 }
@@ -36,13 +38,13 @@ type Declare = (name: Identifier) => Binding
 
 /** Resolves every identifier of a module. */
 export function resolveNames(tree: Program): Names {
-  const walk = new Walk()
-  const module = walk.open(null, true)
-  for (const statement of tree.body) walk.visit(statement, module)
-  return walk.resolve()
+  const analyzer = new ScopeAnalyzer()
+  const module = analyzer.open(null, true)
+  for (const statement of tree.body) analyzer.visit(statement, module)
+  return analyzer.resolve()
 }
 
-class Walk {
+class ScopeAnalyzer {
   readonly #uses: { name: Identifier; scope: Scope; write: boolean }[] = []
   readonly #declared = new Map<Identifier, Binding>()
   readonly #calls: CallExpression[] = []
@@ -51,14 +53,16 @@ class Walk {
     return { outer, holdsVars, names: new Map() }
   }
 
-  /** Looks names up only now, since functions and `var`s are visible before their declaration. */
+  /**
+   * Resolves references after the traversal, because function and `var` declarations are hoisted.
+   */
   resolve(): Names {
     const bindingOf = new Map<Identifier, Binding>()
     const free: Identifier[] = []
     for (const { name, scope, write } of this.#uses) {
-      let at: Scope | null = scope
-      while (at !== null && !at.names.has(name.name)) at = at.outer
-      const binding = at?.names.get(name.name)
+      let current: Scope | null = scope
+      while (current !== null && !current.names.has(name.name)) current = current.outer
+      const binding = current?.names.get(name.name)
       if (binding === undefined) {
         free.push(name)
         continue
@@ -85,22 +89,22 @@ class Walk {
       case 'ClassDeclaration':
       case 'ClassExpression': {
         const inner = this.open(scope, false)
-        if (node.id) this.#declarer(node.type === 'ClassDeclaration' ? scope : inner)(node.id)
+        if (node.id) this.#createDeclarer(node.type === 'ClassDeclaration' ? scope : inner)(node.id)
         eachChild(node, (child) => child !== node.id && this.visit(child, inner))
         return
       }
       case 'StaticBlock':
-        this.#inside(node, this.open(scope, true))
+        this.#visitChildren(node, this.open(scope, true))
         return
       case 'BlockStatement':
       case 'ForStatement':
-        this.#inside(node, this.open(scope, false))
+        this.#visitChildren(node, this.open(scope, false))
         return
       case 'ForInStatement':
       case 'ForOfStatement': {
         const inner = this.open(scope, false)
         if (node.left.type === 'VariableDeclaration') this.visit(node.left, inner)
-        else this.#assigned(node.left, inner)
+        else this.#visitAssignmentTarget(node.left, inner)
         this.visit(node.right, inner)
         this.visit(node.body, inner)
         return
@@ -113,30 +117,30 @@ class Walk {
       }
       case 'CatchClause': {
         const inner = this.open(scope, false)
-        if (node.param) this.#pattern(node.param, inner, this.#declarer(inner))
+        if (node.param) this.#pattern(node.param, inner, this.#createDeclarer(inner))
         this.visit(node.body, inner)
         return
       }
       case 'AssignmentExpression':
-        this.#assigned(node.left, scope)
+        this.#visitAssignmentTarget(node.left, scope)
         this.visit(node.right, scope)
         return
       case 'UpdateExpression':
-        if (node.argument.type === 'Identifier') this.#assigned(node.argument, scope)
+        if (node.argument.type === 'Identifier') this.#visitAssignmentTarget(node.argument, scope)
         else this.visit(node.argument, scope)
         return
       default:
-        this.#named(node, scope)
+        this.#visitOther(node, scope)
         return
     }
   }
 
-  /** Nodes with identifiers that name a property, a label or another module's word. */
-  #named(node: AnyNode, scope: Scope): void {
+  /** Visits nodes in which an identifier can be a property name, a label, or an imported name. */
+  #visitOther(node: AnyNode, scope: Scope): void {
     switch (node.type) {
       case 'CallExpression':
         this.#calls.push(node)
-        this.#inside(node, scope)
+        this.#visitChildren(node, scope)
         return
       case 'MemberExpression':
         this.visit(node.object, scope)
@@ -146,7 +150,7 @@ class Walk {
       case 'MethodDefinition':
       case 'PropertyDefinition':
         if (node.computed) this.visit(node.key, scope)
-        // A field's initialiser is a function body of its own: `arguments` and `var` end there.
+        // A field initializer acts as a separate function body for `arguments` and `var`.
         if (node.value) this.visit(node.value, scope)
         return
       case 'LabeledStatement':
@@ -158,70 +162,74 @@ class Walk {
       case 'ExportAllDeclaration':
         return
       case 'ImportDeclaration':
-        for (const specifier of node.specifiers) this.#declarer(scope, 'import')(specifier.local)
+        for (const specifier of node.specifiers)
+          this.#createDeclarer(scope, 'import')(specifier.local)
         return
       case 'ExportNamedDeclaration':
-        // A list of names to export uses none of them: nothing of a service is ever imported.
+        // An export list does not count as a use, because a service is never imported.
         if (node.declaration) this.visit(node.declaration, scope)
         return
       default:
-        this.#inside(node, scope)
+        this.#visitChildren(node, scope)
         return
     }
   }
 
-  #inside(node: AnyNode, scope: Scope): void {
+  #visitChildren(node: AnyNode, scope: Scope): void {
     eachChild(node, (child) => this.visit(child, scope))
   }
 
   #variables(node: Extract<AnyNode, { type: 'VariableDeclaration' }>, scope: Scope): void {
     let holder = scope
     while (node.kind === 'var' && !holder.holdsVars && holder.outer) holder = holder.outer
-    const declare = this.#declarer(holder)
+    const declare = this.#createDeclarer(holder)
     for (const { id, init } of node.declarations) {
       this.#pattern(id, scope, declare)
       if (!init) continue
       this.visit(init, scope)
       const binding = id.type === 'Identifier' ? this.#declared.get(id) : undefined
-      // A function expression with a name of its own could be called by that one too.
-      const known = node.kind === 'const' && isFunction(init) && !('id' in init && init.id)
-      if (binding && known) binding.body = init
+      // A named function expression can also be called by its own name, so its calls are not all
+      // known.
+      const isTrackable = node.kind === 'const' && isFunction(init) && !('id' in init && init.id)
+      if (binding && isTrackable) binding.body = init
     }
   }
 
   #function(node: FunctionNode, scope: Scope): void {
     if (node.type === 'FunctionDeclaration' && node.id) {
-      this.#declarer(scope)(node.id).body = node
+      this.#createDeclarer(scope)(node.id).body = node
     }
     const head = this.open(scope, true)
-    if (node.type === 'FunctionExpression' && node.id) this.#declarer(head)(node.id)
+    if (node.type === 'FunctionExpression' && node.id) this.#createDeclarer(head)(node.id)
     if (node.type !== 'ArrowFunctionExpression') {
       const own: Binding = binding('arguments', 'local')
       head.names.set('arguments', own)
     }
-    const declare = this.#declarer(head, 'parameter')
+    const declare = this.#createDeclarer(head, 'parameter')
     for (const parameter of node.params) this.#pattern(parameter, head, declare)
-    // The body's names are not visible in the parameters' defaults.
+    // Declarations in the body are not visible in parameter defaults.
     const body = this.open(head, true)
-    if (node.body.type === 'BlockStatement') this.#inside(node.body, body)
+    if (node.body.type === 'BlockStatement') this.#visitChildren(node.body, body)
     else this.visit(node.body, body)
   }
 
-  #declarer(scope: Scope, kind: Binding['kind'] = 'local'): Declare {
+  #createDeclarer(scope: Scope, kind: Binding['kind'] = 'local'): Declare {
     return (name) => {
       const known = scope.names.get(name.name)
-      const made = known && known.kind === kind ? known : binding(name.name, kind)
-      scope.names.set(name.name, made)
-      this.#declared.set(name, made)
-      return made
+      const declared = known && known.kind === kind ? known : binding(name.name, kind)
+      scope.names.set(name.name, declared)
+      this.#declared.set(name, declared)
+      return declared
     }
   }
 
-  #assigned(target: Pattern | AnyNode, scope: Scope): void {
+  #visitAssignmentTarget(target: Pattern | AnyNode, scope: Scope): void {
     this.#pattern(target, scope, null)
   }
 
-  /** Walks a pattern: its names are declared, or written to when there is nothing to declare. */
+  /**
+   * Visits a pattern and declares its names, or records them as assignments if `declare` is null.
+   */
   #pattern(node: Pattern | AnyNode, scope: Scope, declare: Declare | null): void {
     switch (node.type) {
       case 'Identifier':

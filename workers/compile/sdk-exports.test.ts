@@ -8,22 +8,22 @@ const declared = (kinds: string) =>
   [...sdk.matchAll(new RegExp(`^export (?:${kinds}) (\\w+)`, 'gm'))].map(([, name]) => name).sort()
 const sorted = (names: Iterable<string>) => [...names].sort()
 
-test('words: exactly what orrery.d.ts declares, each a word of services or of labs', () => {
+test('lists exactly the values and types that orrery.d.ts declares', () => {
   const values = new Set(declared('function|const|class'))
   expect(sorted([...serviceWords, ...labWords])).toEqual(sorted(values as Set<string>))
   expect(sorted(sdkTypes)).toEqual(declared('interface|type'))
 })
 
-test('words: none is also a name that does not exist', () => {
-  for (const word of [...serviceWords, ...labWords]) {
-    expect([word, absentNames.has(word) || absentInLabs.has(word)]).toEqual([word, false])
+test('has no export with the name of an unavailable global', () => {
+  for (const name of [...serviceWords, ...labWords]) {
+    expect([name, absentNames.has(name) || absentInLabs.has(name)]).toEqual([name, false])
   }
 })
 
-test('words: advice names words that exist', () => {
+test('suggests only SDK functions that exist', () => {
   for (const advice of [...absentNames.values(), ...absentModules.values()]) {
     if (!advice.includes("from 'orrery'") || advice.includes('…')) continue
-    const words = [...advice.matchAll(/`(\w+)`/g)].map(([, word]) => word!)
-    expect(words.filter((word) => serviceWords.has(word))).not.toEqual([])
+    const names = [...advice.matchAll(/`(\w+)`/g)].map(([, name]) => name!)
+    expect(names.filter((name) => serviceWords.has(name))).not.toEqual([])
   }
 })

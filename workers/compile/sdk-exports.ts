@@ -1,7 +1,10 @@
-/** The words of `orrery.d.ts`, by the files that may use them; a test holds the two together. */
+/**
+ * The exports of `orrery.d.ts`, grouped by the files that can import them. A test keeps the two in
+ * sync.
+ */
 import { faultKinds } from '../../app/sdk/fault-kinds.ts'
 
-/** Words of service files. */
+/** The values that service files can import. */
 export const serviceWords: ReadonlySet<string> = new Set([
   'self',
   'knob',
@@ -32,7 +35,7 @@ export const serviceWords: ReadonlySet<string> = new Set([
   'platform',
 ])
 
-/** Words of `lab.ts`, `checks.ts` and `exercises.ts`. */
+/** The values that `lab.ts`, `checks.ts`, and `exercises.ts` can import. */
 export const labWords: ReadonlySet<string> = new Set([
   'lab',
   'scenario',
@@ -50,7 +53,7 @@ export const labWords: ReadonlySet<string> = new Set([
   'exercise',
 ])
 
-/** Names of `orrery.d.ts` that are types: importing one without `type` is harmless. */
+/** The types in `orrery.d.ts`. Importing one without the `type` keyword is allowed. */
 export const sdkTypes: ReadonlySet<string> = new Set([
   'Plain',
   'CheckTest',

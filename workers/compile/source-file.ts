@@ -2,10 +2,13 @@ import type { Program } from 'acorn'
 import MagicString from 'magic-string'
 import type { Problem } from '../../app/protocol/run.ts'
 
-/** What sort of file is compiled: services run asynchronously and are located, labs are data. */
+/**
+ * The kind of file to compile. Services are asynchronous and track call lines, and lab files define
+ * data.
+ */
 export type FileKind = 'service' | 'lab'
 
-/** Line numbers of a text, from offsets. Lines and columns count from 1. */
+/** Converts offsets in a text to lines and columns, both of which start at 1. */
 export class Lines {
   readonly #starts = [0]
   constructor(text: string) {
@@ -14,7 +17,7 @@ export class Lines {
     }
   }
 
-  /** The line an offset lies on. */
+  /** Returns the line that contains the offset. */
   at(offset: number): number {
     let low = 0
     let high = this.#starts.length
@@ -30,13 +33,13 @@ export class Lines {
     return offset - this.#starts[this.at(offset) - 1]! + 1
   }
 
-  /** Where a line begins; the text's first or last line if there is no such line. */
+  /** Returns the offset at which a line starts. The line number is clamped to the text. */
   offset(line: number): number {
     return this.#starts[Math.min(Math.max(line, 1), this.#starts.length) - 1]!
   }
 }
 
-/** A file being compiled: its JavaScript, the edits so far and what is wrong with it. */
+/** A file that is being compiled, with its JavaScript text, pending edits, and errors. */
 export class SourceFile {
   readonly file: string
   readonly kind: FileKind
@@ -55,7 +58,9 @@ export class SourceFile {
     this.lines = new Lines(text)
   }
 
-  /** Refuses the file. `reason` completes the sentence that begins with file and line. */
+  /**
+   * Records a compile error. `reason` is the message without its location prefix or final period.
+   */
   refuse(offset: number, code: 'syntax' | 'import', reason: string): void {
     const problem = problemAt(this.file, code, this.lines.at(offset), reason)
     this.#problems.push({
@@ -64,20 +69,22 @@ export class SourceFile {
     })
   }
 
-  /** What is wrong first in the order of the text, if anything is. */
+  /** Returns the error that occurs first in the file, or null. */
   firstProblem(): Problem | null {
     let first = this.#problems[0]
     for (const other of this.#problems) if (first && other.offset < first.offset) first = other
     return first?.problem ?? null
   }
 
-  /** Takes code away but keeps its lines; the semicolon keeps the statements around it apart. */
+  /**
+   * Removes code but keeps its line breaks. A semicolon keeps the surrounding statements separate.
+   */
   blank(start: number, end: number): void {
     const breaks = this.text.slice(start, end).match(/\r\n?|[\n\u2028\u2029]/g) ?? []
     this.edits.update(start, end, [';', ...breaks].join(''))
   }
 
-  /** Offset just behind the next `token` at or after `from`, comments left out. */
+  /** Returns the offset after the next `token` at or after `from`, skipping comments. */
   after(token: string, from: number): number {
     const { text } = this
     let at = from
@@ -90,7 +97,7 @@ export class SourceFile {
   }
 }
 
-/** A problem with a place, its sentence beginning with that place. */
+/** Creates a `Problem` whose message starts with the file and line. */
 export function problemAt(
   file: string,
   code: Problem['code'],

@@ -1,4 +1,4 @@
-/** TypeScript to a JavaScript syntax tree, every remaining character where it was. */
+/** Strips TypeScript types and parses the result. Every remaining character keeps its position. */
 import { createRequire } from 'node:module'
 import { type Program, parse } from 'acorn'
 import type { transformSync } from 'amaro'
@@ -8,13 +8,16 @@ import { fenceIn, fenceReason } from './paste-errors.ts'
 import { problemAt } from './source-file.ts'
 import { parserProblem, place, stripperProblem } from './syntax-errors.ts'
 
-/** The text without its types, and its tree; or why it has none. */
+/** The JavaScript text and its syntax tree, or a compile error. */
 export type Stripped = { ok: true; text: string; tree: Program } | { ok: false; problem: Problem }
 
 const require = createRequire(import.meta.url)
 let transform = load()
 
-/** An import would compile it before V8 has been told how. */
+/**
+ * Loads the stripper with `require`, because an import would compile its WebAssembly before the V8
+ * flags are set.
+ */
 function load(): typeof transformSync {
   compileSparingly()
   return (require('amaro') as { transformSync: typeof transformSync }).transformSync
@@ -22,7 +25,7 @@ function load(): typeof transformSync {
 
 /** Strips the types of a module and parses it. `topLevelAwait` is for services. */
 export function strip(file: string, source: string, topLevelAwait: boolean): Stripped {
-  // Two backticks are a text, and a text calls the next: to a parser, a fence is code.
+  // A parser accepts a Markdown fence as a chain of tagged templates, so fences are detected first.
   const fence = fenceIn(source)
   if (fence >= 0) return { ok: false, problem: place(file, source, fence, fenceReason) }
   let text: string
@@ -36,7 +39,7 @@ export function strip(file: string, source: string, topLevelAwait: boolean): Str
   }
   try {
     const tree = parse(text, {
-      // What the oldest supported Node runs: newer syntax would pass here and fail there.
+      // The newest syntax that the oldest supported Node.js version can run.
       ecmaVersion: 2024,
       sourceType: 'module',
       allowAwaitOutsideFunction: topLevelAwait,
@@ -48,13 +51,13 @@ export function strip(file: string, source: string, topLevelAwait: boolean): Str
   }
 }
 
-/** What is said of code that exhausts a recursive parser's stack. */
+/** Creates the error for code that overflows the stack of a recursive parser. */
 export function tooDeep(file: string): Problem {
   const reason = 'brackets or operators are nested too deeply to be read; split the expression'
   return problemAt(file, 'syntax', 1, reason)
 }
 
-/** A WebAssembly module that overflowed its stack never works again, so a new one is loaded. */
+/** Reloads the stripper, because a WebAssembly module is unusable after a stack overflow. */
 function reload(): void {
   for (const id of Object.keys(require.cache)) {
     if (/[\\/]amaro[\\/]/.test(id)) delete require.cache[id]

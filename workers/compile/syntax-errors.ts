@@ -1,10 +1,15 @@
-/** The two parsers' complaints in plain words: what is wrong, where, and what to do. */
+/**
+ * Translates errors from the type stripper and the JavaScript parser into messages that suggest a
+ * fix.
+ */
 import { tokenizer } from 'acorn'
 import type { Problem } from '../../app/protocol/run.ts'
 import { fenceIn, fenceReason, strangeCharacter } from './paste-errors.ts'
 import { Lines, problemAt } from './source-file.ts'
 
-/** The TypeScript that makes code at run time instead of vanishing → what to write instead. */
+/**
+ * TypeScript syntax that cannot be erased because it generates code, and the message for each case.
+ */
 const notErasable: readonly (readonly [RegExp, string])[] = [
   [
     /enum/,
@@ -22,8 +27,11 @@ const notErasable: readonly (readonly [RegExp, string])[] = [
   [/angle-bracket/, 'write `value as Type` instead of `<Type>value`'],
 ]
 
-/** Complaints of either parser → plain words. `$1` is what the pattern caught. */
-const plain: readonly (readonly [RegExp, string])[] = [
+/**
+ * Patterns for the errors of both parsers, and their messages. `$1` and `$2` refer to capture
+ * groups.
+ */
+const parserMessages: readonly (readonly [RegExp, string])[] = [
   [
     /^(?:await isn't allowed|Cannot use keyword 'await')/,
     "`await` needs an async function around it: write `async` before that function's parameters",
@@ -93,15 +101,20 @@ const plain: readonly (readonly [RegExp, string])[] = [
   [/^Unexpected token `(.+?)`/, '`$1` is not expected here: look for what is missing before it'],
 ]
 
-/** Syntax newer than what every supported machine runs, by what stands at the error. */
-const tooNew: readonly (readonly [before: RegExp, after: RegExp, string])[] = [
+/**
+ * Syntax that some supported Node.js versions lack, matched by the text before and after the error.
+ */
+const unsupportedSyntax: readonly (readonly [before: RegExp, after: RegExp, string])[] = [
   [/$/, /^@/, 'decorators are not available: call the function yourself'],
   [/\busing\s+$/, /^/, '`using` is not available: free the resource in a `finally`'],
   [/\baccessor\s+$/, /^/, '`accessor` is not available: write a field, or get and set'],
   [/$/, /^with\b/, 'import attributes are not available: leave `with …` out'],
 ]
 
-/** The problem behind what the type stripper threw; null if it failed rather than complained. */
+/**
+ * Converts an error from the type stripper to a `Problem`. Returns null if it is not a syntax
+ * error.
+ */
 export function stripperProblem(file: string, source: string, error: unknown): Problem | null {
   if (typeof error !== 'object' || error === null || !('code' in error)) return null
   const { code, message, startLine, startColumn } = error as Record<string, unknown>
@@ -110,26 +123,30 @@ export function stripperProblem(file: string, source: string, error: unknown): P
   const offset = Math.min(lines.offset(startLine) + Number(startColumn), source.length)
   if (code === 'UnsupportedSyntax') {
     const known = notErasable.find(([pattern]) => pattern.test(message))
-    const reason = known?.[1] ?? `only types that can be erased are available: ${clean(message)}`
+    const reason =
+      known?.[1] ?? `only types that can be erased are available: ${formatParserMessage(message)}`
     return place(file, lines, offset, reason)
   }
-  return locate(file, source, message, offset)
+  return diagnoseSyntaxError(file, source, message, offset)
 }
 
-/** The problem behind what the JavaScript parser threw; null if it failed for another reason. */
+/**
+ * Converts an error from the JavaScript parser to a `Problem`. Returns null if it is not a syntax
+ * error.
+ */
 export function parserProblem(file: string, text: string, error: unknown): Problem | null {
   if (!(error instanceof SyntaxError) || !('pos' in error)) return null
   const message = error.message.replace(/ \(\d+:\d+\)$/, '')
   if (message.startsWith('Not enough stack')) return null
   const offset = Number(error.pos)
-  const found = tooNew.find(
+  const found = unsupportedSyntax.find(
     ([before, after]) => before.test(text.slice(0, offset)) && after.test(text.slice(offset)),
   )
   if (found) return place(file, new Lines(text), offset, found[2])
-  return locate(file, text, message, offset)
+  return diagnoseSyntaxError(file, text, message, offset)
 }
 
-/** A syntax problem at an offset. `reason` completes the sentence that begins with the place. */
+/** Creates a syntax error at an offset. `reason` is the message without its location prefix. */
 export function place(
   file: string,
   source: string | Lines,
@@ -140,15 +157,20 @@ export function place(
   return { ...problemAt(file, 'syntax', lines.at(offset), reason), column: lines.column(offset) }
 }
 
-/** Where the trouble lies and what it is, from what a parser says of the place it got stuck at. */
-function locate(file: string, source: string, message: string, offset: number): Problem {
+/** Determines the likely cause and location of a parser error. */
+function diagnoseSyntaxError(
+  file: string,
+  source: string,
+  message: string,
+  offset: number,
+): Problem {
   const lines = new Lines(source)
-  const strange = strangeCharacter(source, offset)
-  if (strange !== null) return place(file, lines, offset, strange)
+  const pasteError = strangeCharacter(source, offset)
+  if (pasteError !== null) return place(file, lines, offset, pasteError)
   const fence = fenceIn(source, true)
   if (fence >= 0) return place(file, lines, fence, fenceReason)
-  const bracket = /Unterminated/.test(message) ? null : looseBracket(source)
-  // What a parser trips over lies far behind the bracket that was forgotten.
+  const bracket = /Unterminated/.test(message) ? null : findUnmatchedBracket(source)
+  // A parser often fails long after the unmatched bracket that caused the error.
   if (bracket && bracket.offset <= offset) {
     const { open, close } = bracket
     if (open === null) {
@@ -161,46 +183,58 @@ function locate(file: string, source: string, message: string, offset: number): 
       : `the \`${open}\` here is never closed: add its partner`
     return place(file, lines, bracket.offset, reason)
   }
-  for (const [pattern, words] of plain) {
+  for (const [pattern, template] of parserMessages) {
     const found = pattern.exec(message)
     if (found === null) continue
-    const reason = words.replace(/\$(\d)/g, (_, group) => found[Number(group)] ?? '')
+    const reason = template.replace(/\$(\d)/g, (_, group) => found[Number(group)] ?? '')
     return place(file, lines, offset, reason)
   }
-  return place(file, lines, offset, `this cannot be read: ${clean(message)}; correct it`)
+  return place(
+    file,
+    lines,
+    offset,
+    `this cannot be read: ${formatParserMessage(message)}; correct it`,
+  )
 }
 
-const partner: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}', '${': '}' }
+const closingBrackets: Readonly<Record<string, string>> = {
+  '(': ')',
+  '[': ']',
+  '{': '}',
+  '${': '}',
+}
 
-type Loose =
+type UnmatchedBracket =
   | { open: null; close: { label: string }; offset: number }
   | { open: string; close: { label: string; offset: number } | null; offset: number }
 
-/** The first bracket closed by another kind or closing nothing, else the innermost never closed. */
-function looseBracket(source: string): Loose | null {
+/**
+ * Finds the first mismatched or unexpected closing bracket, or else the innermost unclosed bracket.
+ */
+function findUnmatchedBracket(source: string): UnmatchedBracket | null {
   const open: { open: string; offset: number }[] = []
   try {
     const tokens = tokenizer(source, { ecmaVersion: 2024, sourceType: 'module' })
     for (const token of tokens) {
       const { label } = token.type
-      if (label in partner) open.push({ open: label, offset: token.start })
+      if (label in closingBrackets) open.push({ open: label, offset: token.start })
       else if (label === ')' || label === ']' || label === '}') {
         const last = open.pop()
         const close = { label, offset: token.start }
         if (last === undefined) return { open: null, close, offset: token.start }
-        if (partner[last.open] !== label) return { ...last, close }
+        if (closingBrackets[last.open] !== label) return { ...last, close }
       }
     }
   } catch {
-    // Text that is not even made of tokens says nothing about brackets.
+    // Brackets cannot be matched in text that cannot be tokenized.
     return null
   }
   const last = open.at(-1)
   return last ? { ...last, close: null } : null
 }
 
-/** A parser's own words, fit for the middle of a sentence. */
-function clean(message: string): string {
+/** Formats a parser's message for use in the middle of a sentence. */
+function formatParserMessage(message: string): string {
   const line = message.split('\n')[0]!.replace(/\.$/, '')
   return line.charAt(0).toLowerCase() + line.slice(1)
 }

@@ -1,11 +1,11 @@
-/** A bare world in which tests run compiled code: what the engine does, small and observable. */
+/** A minimal stand-in for the engine, in which tests run compiled code and observe its calls. */
 import { Script } from 'node:vm'
 import { consoleMethods, locatedMethods, locatedWords } from '../../app/protocol/compiled-module.ts'
 import type { Problem } from '../../app/protocol/run.ts'
 import { promisedWords } from '../../app/runtime/sdk/generator-adapter.ts'
 import { compileService } from '../compile.ts'
 
-/** One call of a located word, as its `$` twin saw it. */
+/** A recorded call to the line-tracking variant of an SDK function. */
 export interface Seen {
   readonly word: string
   readonly line: number
@@ -14,7 +14,7 @@ export interface Seen {
 type Handler = (payload: unknown) => unknown
 type Task = { atMs: number; request: number; run: () => void }
 
-/** Thrown by {@link Stage.play} when the source is refused. */
+/** Thrown by {@link CompiledServiceHarness.start} if the source does not compile. */
 export class Refused extends Error {
   readonly problem: Problem
   constructor(problem: Problem) {
@@ -23,16 +23,16 @@ export class Refused extends Error {
   }
 }
 
-/** Runs one service in virtual time; the request of an event is the one current while it runs. */
+/** Runs one service in virtual time. Each event restores the request that scheduled it. */
 export class Stage {
   readonly seen: Seen[] = []
-  /** First argument of each `log` and the request it was written in. */
+  /** The first argument of each `log` call, and the request that was current. */
   readonly logged: [value: unknown, request: number][] = []
   readonly errors: string[] = []
   readonly handlers = new Map<string, Handler>()
-  /** False to see what is lost when the context is not restored. */
+  /** Set to false to observe the behavior without context restoration. */
   restoring = true
-  /** True after a crash: nothing that waits goes on. */
+  /** Set to true to simulate a crash, after which no await resumes. */
   dead = false
   maxTurns = 1000
   maxAwaits = 100
@@ -42,26 +42,26 @@ export class Stage {
   #awaits = 0
   #tasks: Task[] = []
 
-  /** Compiles and starts a service; resolves when the first instant is over. */
+  /** Compiles and starts a service, and resolves when the startup event has finished. */
   async play(source: string, file = 'order.ts'): Promise<void> {
     const result = compileService(file, source)
     if (!result.ok) throw new Refused(result.problem)
     const { code, imports } = result.module
-    const given = new Map<string, unknown>(Object.entries(this.#guards()))
-    for (const word of locatedWords) given.set(`$${word}`, this.#twin(word))
-    const promised = promisedWords(Object.fromEntries(given))
-    for (const [name, word] of Object.entries(promised)) given.set(name, word)
-    given.set('console', this.#console())
+    const bindings = new Map<string, unknown>(Object.entries(this.#guards()))
+    for (const word of locatedWords) bindings.set(`$${word}`, this.#createTrackedFunction(word))
+    const adapters = promisedWords(Object.fromEntries(bindings))
+    for (const [name, word] of Object.entries(adapters)) bindings.set(name, word)
+    bindings.set('console', this.#console())
     for (const { name, as } of imports)
-      given.set(as, name === 'db' ? this.#database() : this.#word(name))
-    const head = `(async function(${[...given.keys()].join()}){'use strict';`
+      bindings.set(as, name === 'db' ? this.#database() : this.#createFunction(name))
+    const head = `(async function(${[...bindings.keys()].join()}){'use strict';`
     const body = new Script(`${head}${code}\n})`, { filename: file }).runInThisContext()
     await this.#event(() => {
-      body(...given.values()).catch((error: Error) => this.errors.push(error.message))
+      body(...bindings.values()).catch((error: Error) => this.errors.push(error.message))
     })
   }
 
-  /** Requests 1 to `count` arrive 1 ms apart at `method`, each with its own number as payload. */
+  /** Sends requests 1 to `count` to `method`, 1 ms apart. Each request's payload is its number. */
   async request1To(count: number, method: string): Promise<void> {
     for (let n = 1; n <= count; n++) {
       this.#tasks.push({ atMs: this.nowMs + n, request: n, run: () => this.#invoke(method, n) })
@@ -69,7 +69,7 @@ export class Stage {
     await this.settle()
   }
 
-  /** Runs what is scheduled, event by event, until nothing is. */
+  /** Runs scheduled events until none remain. */
   async settle(): Promise<void> {
     while (this.#tasks.length > 0) {
       this.#tasks.sort((a, b) => a.atMs - b.atMs)
@@ -83,7 +83,7 @@ export class Stage {
   async #event(run: () => void): Promise<void> {
     this.#turns = this.#awaits = 0
     run()
-    // All microtasks come before the next macrotask, so this drains the event.
+    // All microtasks run before the next macrotask, so this waits for the event to finish.
     await new Promise((resolve) => setImmediate(resolve))
   }
 
@@ -96,7 +96,7 @@ export class Stage {
     }
   }
 
-  #later(ms: number, run: () => void): void {
+  #schedule(ms: number, run: () => void): void {
     this.#tasks.push({ atMs: this.nowMs + ms, request: this.request, run })
   }
 
@@ -123,22 +123,22 @@ export class Stage {
     }
   }
 
-  #word(name: string) {
-    const act = this.#acts[name]
-    return (...args: unknown[]) => act?.(...args)
+  #createFunction(name: string) {
+    const implementation = this.#implementations[name]
+    return (...args: unknown[]) => implementation?.(...args)
   }
 
-  #twin(word: string) {
-    const act = this.#word(word)
+  #createTrackedFunction(word: string) {
+    const implementation = this.#createFunction(word)
     return (line: number, ...args: unknown[]) => {
       this.seen.push({ word, line, args })
-      return act(...args)
+      return implementation(...args)
     }
   }
 
   #console(): object {
-    const twin = (name: string) => [`$${name}`, this.#twin(name)] as const
-    return Object.fromEntries(consoleMethods.map(twin))
+    const createEntry = (name: string) => [`$${name}`, this.#createTrackedFunction(name)] as const
+    return Object.fromEntries(consoleMethods.map(createEntry))
   }
 
   #database(): object {
@@ -146,7 +146,7 @@ export class Stage {
     for (const method of locatedMethods) {
       const run = (...args: unknown[]) => {
         if (method === 'transaction') return (args[0] as Handler)(connection)
-        return this.#acts.sleep!(1)
+        return this.#implementations.sleep!(1)
       }
       connection[method] = run
       connection[`$${method}`] = (line: number, ...args: unknown[]) => {
@@ -157,17 +157,17 @@ export class Stage {
     return connection
   }
 
-  readonly #acts: Record<string, (...args: unknown[]) => unknown> = {
+  readonly #implementations: Record<string, (...args: unknown[]) => unknown> = {
     handle: (method, handler) => this.handlers.set(String(method), handler as Handler),
     log: (value) => {
       this.logged.push([value, this.request])
     },
-    sleep: (ms) => new Promise<void>((resolve) => this.#later(Number(ms), resolve)),
+    sleep: (ms) => new Promise<void>((resolve) => this.#schedule(Number(ms), resolve)),
     call: (_service, method, ms) =>
       new Promise((resolve, reject) => {
         const fail = () => reject(new Error('no'))
-        this.#later(Number(ms), method === 'bad' ? fail : () => resolve(ms))
+        this.#schedule(Number(ms), method === 'bad' ? fail : () => resolve(ms))
       }),
-    setTimeout: (task, ms) => this.#later(Number(ms ?? 0), task as () => void),
+    setTimeout: (task, ms) => this.#schedule(Number(ms ?? 0), task as () => void),
   }
 }

@@ -1,14 +1,16 @@
 /**
- * What a file cannot reach, and what to use instead: said before the run, and held against what is
- * really there by tests. Rows are names and their advice.
+ * The globals and modules that lab code cannot use, with an alternative for each. The compiler
+ * reports them before a run, and tests compare these tables with the realm.
  */
 import { consoleMethods } from '../../app/protocol/compiled-module.ts'
 
 type Rows = readonly (readonly [names: string, advice: string])[]
 
-const namesOf = (text: string) => text.trim().split(/\s+/)
-const tableOf = (rows: Rows): ReadonlyMap<string, string> =>
-  new Map(rows.flatMap(([names, advice]) => namesOf(names).map((name) => [name, advice] as const)))
+const splitNames = (text: string) => text.trim().split(/\s+/)
+const createAdviceTable = (rows: Rows): ReadonlyMap<string, string> =>
+  new Map(
+    rows.flatMap(([names, advice]) => splitNames(names).map((name) => [name, advice] as const)),
+  )
 
 const noFiles = "keep data in the database with `db` from 'orrery'"
 const noNet = "call another service with `call` from 'orrery'"
@@ -26,8 +28,8 @@ const noLanguage =
   'its texts differ between machines; sort with `localeCompare`, write with `toFixed` or `toISOString`'
 const noTimes = 'put times into the load and the faults'
 
-/** Global names that would leak real time, chance, order or the machine. */
-export const absentNames = tableOf([
+/** Globals that would expose real time, randomness, scheduling, or the machine. */
+export const absentNames = createAdviceTable([
   ['fetch XMLHttpRequest Headers Request Response FormData', noNet],
   ['WebSocket EventSource BroadcastChannel MessageEvent CloseEvent ErrorEvent', noBroker],
   ['MessageChannel MessagePort Worker SharedWorker SharedArrayBuffer Atomics', noThreads],
@@ -62,8 +64,10 @@ export const absentNames = tableOf([
   ['PerformanceResourceTiming', 'use `performance.now()`'],
 ])
 
-/** Advice for members of names that are absent, where it is another than the name's own. */
-export const absentMembers = tableOf([
+/**
+ * Specific advice for members of unavailable globals, which overrides the advice for the global.
+ */
+export const absentMembers = createAdviceTable([
   ['process.hrtime process.uptime', 'use `performance.now()`'],
   ['process.nextTick', 'use `queueMicrotask(task)`'],
   [
@@ -75,7 +79,7 @@ export const absentMembers = tableOf([
   ['process.stdout process.stderr', 'use `log`'],
 ])
 
-/** Globals of which only a part is there: all that they have. */
+/** The supported members of partially supported globals. */
 export const partialGlobals = new Map<string, readonly string[]>([
   ['crypto', ['randomUUID', 'getRandomValues', 'subtle']],
   ['crypto.subtle', ['digest']],
@@ -83,8 +87,8 @@ export const partialGlobals = new Map<string, readonly string[]>([
   ['console', consoleMethods],
 ])
 
-/** Globals that are a run's own, so that there are none where a lab is only described. */
-export const absentInLabs = tableOf([
+/** Globals that exist only during a run, so a lab's own files cannot use them. */
+export const absentInLabs = createAdviceTable([
   ['setTimeout setInterval setImmediate clearTimeout clearInterval clearImmediate', noTimes],
   ['queueMicrotask AbortSignal AbortController', noTimes],
   ['console', 'a lab is only read; report with `log` in a service'],
@@ -92,14 +96,14 @@ export const absentInLabs = tableOf([
   ['crypto', "make identifiers from the request's number `n`"],
 ])
 
-/** Members, absent in labs only, of globals that exist there. */
-export const absentMembersInLabs = tableOf([
+/** Members of globals that are unavailable only in a lab's own files. */
+export const absentMembersInLabs = createAdviceTable([
   ['Math.random', "use the load's own draws: `payload: (n, chance) => …`"],
   ['Date.now', "use the times in the run's events"],
 ])
 
-/** Modules learners reach for. `node:` is cut off before looking here. */
-export const absentModules = tableOf([
+/** Modules that learners commonly try to import, without the `node:` prefix. */
+export const absentModules = createAdviceTable([
   ['fs fs/promises path pg postgres mysql2 better-sqlite3 sqlite @electric-sql/pglite', noFiles],
   ['@prisma/client drizzle-orm knex typeorm sequelize mongodb mongoose', noFiles],
   ['redis ioredis', 'use a `Map`, or a service that keeps one'],

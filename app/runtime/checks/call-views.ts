@@ -1,11 +1,11 @@
-/** The calls of a finished run, as checks see them: whose they are, and how they ended. */
+/** Reconstructs the calls of a finished run, with their parents and outcomes, for use in checks. */
 import type { CallView } from '../../sdk/orrery.d.ts'
 import { EventKind } from '../../trace/format.ts'
 import { Handlers } from '../../trace/indexes/handlers.ts'
 import { isBefallen } from '../../trace/message-endpoints.ts'
 import type { TraceReader } from '../../trace/reader.ts'
 
-/** Payloads are decoded when first asked for: most checks look at few. */
+/** Payloads are decoded on access, because most checks read only a few of them. */
 class CallRecord implements CallView {
   readonly #reader: TraceReader
   readonly #calls: Calls
@@ -14,7 +14,7 @@ class CallRecord implements CallView {
   to: string
   outcome: CallView['outcome'] = 'pending'
   startedMs: number | undefined = undefined
-  /** Row of the answer at the callee. */
+  /** The trace row at which the callee responded. */
   answered = 0
 
   constructor(reader: TraceReader, row: number, calls: Calls) {
@@ -46,9 +46,9 @@ class CallRecord implements CallView {
   }
   get error(): string | undefined {
     if (this.outcome === 'ok' || this.outcome === 'pending') return undefined
-    // What the handler threw, in its own words, whether or not a network lay between.
-    const told = this.outcome === 'failed' ? this.answered : this.endEvent
-    const payload = this.#reader.payload(told) as { message?: string } | undefined
+    // Report the handler's original error message, whether or not the call crossed a network link.
+    const errorRow = this.outcome === 'failed' ? this.answered : this.endEvent
+    const payload = this.#reader.payload(errorRow) as { message?: string } | undefined
     return payload?.message ?? ''
   }
   get latencyMs(): number | undefined {
@@ -59,9 +59,10 @@ class CallRecord implements CallView {
     return this.#reader.request(this.event) || this.event
   }
   get parent(): CallView | undefined {
-    // A load's own at the door is the first row of its own handler.
-    const isAtDoor = this.#reader.kind(this.event) === EventKind.arrive
-    return isAtDoor ? undefined : this.#calls.around(this.event)
+    // An `arrive` row is a load request and also the first row of its own handler, so it has no
+    // parent.
+    const isLoadArrival = this.#reader.kind(this.event) === EventKind.arrive
+    return isLoadArrival ? undefined : this.#calls.around(this.event)
   }
   get payloadBytes(): number {
     return this.#reader.payloadBytes(this.event)
@@ -71,22 +72,24 @@ class CallRecord implements CallView {
   }
 }
 
-/** Calls of one trace and how they ended. */
+/** An index of the calls in one trace and their outcomes. */
 export class Calls {
   readonly all: CallRecord[] = []
   readonly #reader: TraceReader
-  /** By row, where one begins. */
-  readonly #open: (CallRecord | undefined)[]
-  /** Made when somebody asks whose a call is: few checks do. */
+  /** The calls, indexed by the row at which they begin. */
+  readonly #callsByRow: (CallRecord | undefined)[]
+  /** Built on first use, because few checks read a call's parent. */
   #handlers: Handlers | null = null
 
   constructor(reader: TraceReader) {
     this.#reader = reader
-    this.#open = new Array(reader.count + 1)
-    for (let row = 1; row <= reader.count; row++) this.#take(row)
+    this.#callsByRow = new Array(reader.count + 1)
+    for (let row = 1; row <= reader.count; row++) this.#processRow(row)
   }
 
-  /** The call in whose handler a row was written; undefined where that was for no call. */
+  /**
+   * Returns the call whose handler recorded the row, or undefined if no call handler recorded it.
+   */
   around(row: number): CallView | undefined {
     const reader = this.#reader
     if (this.#handlers === null) {
@@ -97,9 +100,9 @@ export class Calls {
     if (handler === 0) return undefined
     switch (reader.kind(handler)) {
       case EventKind.arrive:
-        return this.#open[handler]
+        return this.#callsByRow[handler]
       case EventKind.receive:
-        return this.#open[reader.parent(handler)]
+        return this.#callsByRow[reader.parent(handler)]
       case EventKind.rejoin:
         return this.around(reader.value(handler))
       default:
@@ -107,7 +110,7 @@ export class Calls {
     }
   }
 
-  #take(row: number): void {
+  #processRow(row: number): void {
     const reader = this.#reader
     const kind = reader.kind(row)
     switch (kind) {
@@ -115,37 +118,38 @@ export class Calls {
       case EventKind.arrive: {
         const call = new CallRecord(reader, row, this)
         this.all.push(call)
-        this.#open[row] = call
+        this.#callsByRow[row] = call
         if (kind === EventKind.arrive) call.startedMs = reader.time(row) / 1000
         break
       }
       case EventKind.receive:
       case EventKind.start:
-        this.#follow(row)
+        this.#recordStart(row)
         break
       case EventKind.resume:
       case EventKind.reject:
       case EventKind.reply:
       case EventKind.fail:
-        this.#end(row, kind)
+        this.#recordEnd(row, kind)
         break
     }
   }
 
-  #follow(row: number): void {
+  #recordStart(row: number): void {
     const reader = this.#reader
-    const sent = reader.kind(row) === EventKind.receive ? reader.parent(row) : reader.value(row)
-    const call = this.#open[sent]
+    const sentRow = reader.kind(row) === EventKind.receive ? reader.parent(row) : reader.value(row)
+    const call = this.#callsByRow[sentRow]
     if (call !== undefined) call.startedMs = reader.time(row) / 1000
   }
 
-  #end(row: number, kind: number): void {
+  #recordEnd(row: number, kind: number): void {
     const reader = this.#reader
-    const call = this.#open[reader.value(row)]
+    const call = this.#callsByRow[reader.value(row)]
     if (call === undefined || call.outcome !== 'pending') return
     if (kind === EventKind.reply || kind === EventKind.fail) {
       call.answered = row
-      // Without a network between, the answer's row is the end, unless the answer is held up.
+      // Without a network link, the response row ends the call, unless a fault affects the
+      // response.
       if (reader.kind(call.event) !== EventKind.arrive || isBefallen(reader, row)) return
       call.outcome = kind === EventKind.reply ? 'ok' : 'failed'
     } else if (kind === EventKind.resume) call.outcome = 'ok'
@@ -154,5 +158,5 @@ export class Calls {
   }
 }
 
-/** Every call of a trace, in order. */
+/** Returns every call in a trace, in order. */
 export const callsOf = (reader: TraceReader): readonly CallView[] => new Calls(reader).all

@@ -1,4 +1,4 @@
-/** The rows of a run's own tables, in the text that Postgres' COPY reads. */
+/** Serializes the run tables in the text format of the PostgreSQL COPY command. */
 
 import type { CheckResult, MetricTotal } from '../../protocol/run.ts'
 import type { CallView } from '../../sdk/orrery.d.ts'
@@ -10,14 +10,14 @@ import type { TraceReader } from '../../trace/reader.ts'
 import { allSpans } from '../../trace/spans.ts'
 import { callsOf } from './call-views.ts'
 
-/** What the rows are made of. */
+/** The run data from which the tables are built. */
 export interface RunSource {
   readonly reader: TraceReader
   readonly checks: readonly CheckResult[]
   readonly metrics: Readonly<Record<string, MetricTotal>>
 }
 
-/** One cell, before it is text; a {@link Json} is written as JSON. */
+/** A cell value before serialization. A {@link Json} value is serialized as JSON. */
 type Cell = string | number | boolean | null | undefined | Json
 class Json {
   readonly value: unknown
@@ -26,8 +26,8 @@ class Json {
   }
 }
 
-/** Each table's rows, in the order of `runTables`' columns. */
-const rowsOf: Readonly<Record<string, (source: RunSource) => Iterable<readonly Cell[]>>> = {
+/** The row generator of each table. Cells follow the column order in `runTables`. */
+const rowGenerators: Readonly<Record<string, (source: RunSource) => Iterable<readonly Cell[]>>> = {
   events: ({ reader }) => events(reader),
   messages: ({ reader }) => messages(reader),
   calls: ({ reader }) => calls(reader),
@@ -36,13 +36,20 @@ const rowsOf: Readonly<Record<string, (source: RunSource) => Iterable<readonly C
   metrics: (source) => metrics(source.metrics),
 }
 
-/** The rows of one of `runTables`; of their cells those at these places, or all. */
-export function copyText(table: string, source: RunSource, places?: readonly number[]): string {
+/**
+ * Formats one of `runTables` for COPY. If `columnIndexes` is given, only those columns are
+ * included.
+ */
+export function copyText(
+  table: string,
+  source: RunSource,
+  columnIndexes?: readonly number[],
+): string {
   let text = ''
-  for (const cells of rowsOf[table]!(source)) {
-    const count = (places ?? cells).length
+  for (const cells of rowGenerators[table]!(source)) {
+    const count = (columnIndexes ?? cells).length
     for (let i = 0; i < count; i++) {
-      text += cellText(cells[places?.[i] ?? i]) + (i + 1 < count ? '\t' : '\n')
+      text += formatCell(cells[columnIndexes?.[i] ?? i]) + (i + 1 < count ? '\t' : '\n')
     }
   }
   return text
@@ -55,39 +62,41 @@ const escapes: Readonly<Record<string, string>> = {
   '\t': '\\t',
   '\n': '\\n',
   '\r': '\\r',
-  // No text of Postgres holds it.
+  // PostgreSQL text cannot contain a NUL character.
   '\0': '\ufffd',
 }
 
-function cellText(cell: Cell): string {
+function formatCell(cell: Cell): string {
   if (cell === null || cell === undefined) return '\\N'
   if (typeof cell === 'number') return Number.isFinite(cell) ? String(cell) : `${cell}`
   if (typeof cell === 'boolean') return cell ? 't' : 'f'
-  const text = cell instanceof Json ? jsonText(cell.value) : cell
+  const text = cell instanceof Json ? formatJson(cell.value) : cell
   if (text === null) return '\\N'
   return hasSpecial.test(text) ? text.replace(special, (character) => escapes[character]!) : text
 }
 
-/** Escapes in JSON that `jsonb` refuses: zero, and halves of a character. */
-const refused = /(?<!\\)((?:\\\\)*)\\u(?:0000|d[89a-f][0-9a-f]{2})/gi
+/** Matches the JSON escapes that `jsonb` rejects: NUL and unpaired surrogates. */
+const invalidJsonbEscape = /(?<!\\)((?:\\\\)*)\\u(?:0000|d[89a-f][0-9a-f]{2})/gi
 
-function jsonText(value: unknown): string | null {
+function formatJson(value: unknown): string | null {
   if (value === undefined) return null
-  const plain = plainJson(value)
+  const plain = tryFormatJsonFast(value)
   if (plain !== undefined) return plain
   const text = JSON.stringify(value, (_key, part: unknown) => {
     if (typeof part === 'bigint')
       return Number.isSafeInteger(Number(part)) ? Number(part) : `${part}`
     return typeof part === 'number' && !Number.isFinite(part) ? String(part) : part
   })
-  return text === undefined ? null : text.replace(refused, '$1\ufffd')
+  return text === undefined ? null : text.replace(invalidJsonbEscape, '$1\ufffd')
 }
 
-/** Three times as fast, where nothing has to be replaced; else undefined. */
-function plainJson(value: unknown): string | undefined {
+/**
+ * A fast path, about three times as fast. Returns undefined if the value might need replacements.
+ */
+function tryFormatJsonFast(value: unknown): string | undefined {
   try {
     const text = JSON.stringify(value)
-    // What is no finite number has become null.
+    // `JSON.stringify` turns non-finite numbers into null.
     return /null|\\u/.test(text) ? undefined : text
   } catch {
     return undefined
@@ -95,7 +104,7 @@ function plainJson(value: unknown): string | undefined {
 }
 
 const ms = (us: number): number => us / 1000
-/** A row number, of which 0 is none. */
+/** Converts row 0, which means "no row," to null. */
 const orNull = (row: number): number | null => (row > 0 ? row : null)
 
 function* events(reader: TraceReader): Generator<readonly Cell[]> {
@@ -126,35 +135,38 @@ const messageKinds = new Map<number, string>([
   [EventKind.publish, 'publish'],
   [EventKind.deliver, 'delivery'],
 ])
-/** One row tells of both ends. */
-const atOnce = new Set<number>([EventKind.arrive, EventKind.deliver])
+/** The event kinds for which a single row records both the sending and the arrival. */
+const immediateKinds = new Set<number>([EventKind.arrive, EventKind.deliver])
 
-/** What answers a load at its door is there at once, and no row tells of it. */
-function answersAtOnce(reader: TraceReader, row: number): boolean {
+/**
+ * Returns whether the row is a response to a load without a network link. Such a response arrives
+ * immediately and has no arrival row.
+ */
+function isImmediateResponse(reader: TraceReader, row: number): boolean {
   const call = findRequestRow(reader, row)
   return call > 0 && reader.kind(call) === EventKind.arrive && !isBefallen(reader, row)
 }
 
 function* messages(reader: TraceReader): Generator<readonly Cell[]> {
-  /** Where each arrived, or minus where it was lost, by where it left. */
-  const ended = new Map<number, number>()
+  /** Maps the row at which a message was sent to its arrival row, or to its negated drop row. */
+  const endRows = new Map<number, number>()
   for (let row = 1; row <= reader.count; row++) {
-    const left = departureOf(reader, row)
-    if (left === 0 || ended.has(left)) continue
-    ended.set(left, reader.kind(row) === EventKind.drop ? -row : row)
+    const sentRow = departureOf(reader, row)
+    if (sentRow === 0 || endRows.has(sentRow)) continue
+    endRows.set(sentRow, reader.kind(row) === EventKind.drop ? -row : row)
   }
   for (let row = 1; row <= reader.count; row++) {
     const kind = reader.kind(row)
-    const called = messageKinds.get(kind)
-    if (called === undefined) continue
+    const messageKind = messageKinds.get(kind)
+    if (messageKind === undefined) continue
     const ends = endsOf(reader, row)
     const to = reader.lane(ends.to)
-    const isThere = atOnce.has(kind) || answersAtOnce(reader, row)
-    const end = ended.get(row) ?? (isThere ? row : 0)
+    const hasArrived = immediateKinds.has(kind) || isImmediateResponse(reader, row)
+    const end = endRows.get(row) ?? (hasArrived ? row : 0)
     yield [
       row,
       ms(reader.time(row)),
-      called,
+      messageKind,
       reader.name(row) || null,
       reader.lane(ends.from).name || null,
       to.name || null,
@@ -184,15 +196,15 @@ function* calls(reader: TraceReader): Generator<readonly Cell[]> {
       orNull(call.endEvent),
       outcome,
       endMs,
-      latency(call),
+      computeLatencyMs(call),
       outcome === 'ok' ? new Json(call.result) : null,
       call.error,
     ]
   }
 }
 
-/** In whole µs first: a difference of two fractions is none that one would write down. */
-function latency({ sentMs, endMs }: CallView): number | null {
+/** Subtracts whole microseconds to avoid floating-point noise in the result. */
+function computeLatencyMs({ sentMs, endMs }: CallView): number | null {
   return endMs === undefined ? null : ms(Math.round(endMs * 1000) - Math.round(sentMs * 1000))
 }
 

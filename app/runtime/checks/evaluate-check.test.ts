@@ -1,4 +1,4 @@
-/** What becomes of a check: held, broken, not asked, or not judged. */
+/** Tests the possible results of a check: passed, failed, not applicable, and not evaluated. */
 import { expect, test } from 'vitest'
 import { LateRequests } from '../../engine/load/untraced-requests.ts'
 import type { always as Always, Run, sql as Sql } from '../../sdk/orrery.d.ts'
@@ -14,71 +14,82 @@ const sql = labBuilders.sql as typeof Sql
 const empty = { reader: new TraceReader(), tables: { shop: { orders: [{ id: 'o-1' }] } } }
 const view = viewRun({ ...empty, knobs: { rate: 5 }, scenario: 'calm', endMs: 1_000 })
 const rest = { requests: new LateRequests(), isMissed: false }
-const whole: JudgedRun = { view, rest, lastEvent: 9, cut: null, cutForSql: null, ask: undefined }
-const cut: JudgedRun = { ...whole, cut: '0.5 s, event 9 of 20', cutForSql: '0.5 s, event 9 of 20' }
-const broken = (run: Run) => {
+const completeRun: JudgedRun = {
+  view,
+  rest,
+  lastEvent: 9,
+  cut: null,
+  cutForSql: null,
+  ask: undefined,
+}
+const cut: JudgedRun = {
+  ...completeRun,
+  cut: '0.5 s, event 9 of 20',
+  cutForSql: '0.5 s, event 9 of 20',
+}
+const findViolation = (run: Run) => {
   run.events('crash')
   return { event: 3, because: 'o-1 was lost' }
 }
 
-test('verdict: a witness breaks an always and is what a sometimes looks for', () => {
+test('fails an always check and passes a sometimes check when there is a witness', () => {
   const held = { judged: true, held: true, witness: null, count: 0 }
   expect(
     judge(
       always('a', () => undefined),
-      whole,
+      completeRun,
     ),
   ).toEqual({ name: 'a', kind: 'always', ...held })
   const found = { judged: true, witness: { event: 3, because: 'o-1 was lost' }, count: 1 }
-  expect(judge(always('a', broken), whole)).toMatchObject({ ...found, held: false })
-  expect(judge(sometimes('a', broken), whole)).toMatchObject({ ...found, held: true })
+  expect(judge(always('a', findViolation), completeRun)).toMatchObject({ ...found, held: false })
+  expect(judge(sometimes('a', findViolation), completeRun)).toMatchObject({ ...found, held: true })
 })
 
-test('verdict: rows that are missing are told, if all of a place is named', () => {
+test('reports missing rows only if they are fully specified', () => {
   const row = { service: 'shop', table: 'orders', column: 'id', value: 2 }
   const named = [{ missing: row }, {}, { missing: { table: 'orders' } as unknown as typeof row }]
-  const check = always('a', () => named.map((one) => ({ because: 'lost', ...one })))
-  expect(judge(check, whole)).toMatchObject({ count: 3, missing: [{ ...row, value: '2' }] })
-  expect(judge(always('a', broken), whole)).not.toHaveProperty('missing')
+  const check = always('a', () => named.map((witness) => ({ because: 'lost', ...witness })))
+  expect(judge(check, completeRun)).toMatchObject({ count: 3, missing: [{ ...row, value: '2' }] })
+  expect(judge(always('a', findViolation), completeRun)).not.toHaveProperty('missing')
 })
 
-test('verdict: numbers are told with three places, whatever they were computed with', () => {
+test('rounds long decimals in an explanation to three digits', () => {
   const because = `${9.317000000000002} ms, ${11 / 15} of them, not ${1 / 8} or 1.2345678e-9`
-  const told = judge(
+  const explanation = judge(
     always('a', () => ({ because })),
-    whole,
+    completeRun,
   )?.witness?.because
-  expect(told).toBe('9.317 ms, 0.733 of them, not 0.125 or 1.2345678e-9')
+  expect(explanation).toBe('9.317 ms, 0.733 of them, not 0.125 or 1.2345678e-9')
 })
 
-test('verdict: a check without an occasion is not asked', () => {
+test('skips a check whose precondition is false', () => {
   const when = (run: Run) => run.knobs.rate > 5
-  expect(judge(always('a', broken, { when }), whole)).toBeNull()
-  expect(judge(always('a', broken, { when: () => true }), whole)?.held).toBe(false)
+  expect(judge(always('a', findViolation, { when }), completeRun)).toBeNull()
+  expect(judge(always('a', findViolation, { when: () => true }), completeRun)?.held).toBe(false)
 })
 
-test('verdict: who reads a trace without its end is not judged, who reads tables is', () => {
+test('does not evaluate checks that read a truncated trace, but evaluates checks that read tables', () => {
   const because =
     'the trace was kept until 0.5 s, event 9 of 20, and this check reads it to its end'
-  const open = { judged: false, held: false, witness: { event: 9, because }, count: 0 }
-  expect(judge(always('a', broken), cut)).toMatchObject(open)
-  expect(judge(always('a', sql`select * from calls`), cut)).toMatchObject(open)
+  const notEvaluated = { judged: false, held: false, witness: { event: 9, because }, count: 0 }
+  expect(judge(always('a', findViolation), cut)).toMatchObject(notEvaluated)
+  expect(judge(always('a', sql`select * from calls`), cut)).toMatchObject(notEvaluated)
   const reads = (run: Run) => run.events('crash').length > 0
   expect(
     judge(
       always('a', () => undefined, { when: reads }),
       cut,
     ),
-  ).toMatchObject(open)
+  ).toMatchObject(notEvaluated)
   const counts = always('a', (run) => (run.requests().length === 0 ? undefined : []))
   expect(judge(counts, cut)).toMatchObject({ judged: true, held: true })
   const lost = always('a', (run) => (run.table('shop', 'orders').length === 1 ? undefined : []))
   expect(judge(lost, cut)).toMatchObject({ judged: true, held: true })
 })
 
-test('verdict: a check that throws says what it missed, and breaks nothing', () => {
+test('reports a check that throws as not evaluated, with the cause', () => {
   const because = (test: (run: Run) => undefined) => {
-    const verdict = judge(always('a', test), whole)
+    const verdict = judge(always('a', test), completeRun)
     expect(verdict).toMatchObject({ judged: false, held: false })
     return verdict?.witness?.because
   }

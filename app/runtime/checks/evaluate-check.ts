@@ -1,4 +1,7 @@
-/** Puts a check to a finished run: it holds, it is broken, it does not apply, or nobody can say. */
+/**
+ * Evaluates a check on a finished run. The check passes, fails, does not apply, or cannot be
+ * evaluated.
+ */
 
 import type { CheckResult } from '../../protocol/run.ts'
 import type { Check, MissingRow, Run, Witness } from '../../sdk/orrery.d.ts'
@@ -9,72 +12,75 @@ import { freshTurns } from '../loop-budget.ts'
 import { type AskSql, evaluateSql, readsTrace } from './sql-check.ts'
 import type { Rest } from './untraced-request.ts'
 
-/** A run that is over, as it lies before its checks. */
+/** A finished run with the data that is needed to evaluate its checks. */
 export interface JudgedRun {
   readonly view: Run
-  /** What its view has of a trace whose end is missing. */
+  /** The data that is available beyond the end of a truncated trace. */
   readonly rest: Rest
-  /** Last row of the trace: the place of what has none of its own. */
+  /** The last row of the trace, which is the default event of a witness. */
   readonly lastEvent: number
-  /** Until when the trace goes, where its end is missing; see {@link traceEnd}. */
+  /** Where the trace was truncated, or null if it is complete. See {@link formatTraceEnd}. */
   readonly cut: string | null
-  /** The same of what queries read: tables of the rows that are shown, which may be fewer. */
+  /**
+   * Like `cut`, but for SQL checks. Their tables contain only the displayed rows, which can be
+   * fewer.
+   */
   readonly cutForSql: string | null
-  /** Undefined where no check asks in SQL. */
+  /** Undefined if the lab has no SQL checks. */
   readonly ask: AskSql | undefined
 }
 
-/** Until when a cut trace goes, in words. */
+/** Describes the point at which a trace was truncated. */
 export function traceEnd(reader: TraceReader, last: number, events: number): string {
   const until = last === 0 ? '0' : formatTime(reader.time(last))
   return `${until} s, event ${formatCount(last)} of ${formatCount(events)}`
 }
 
-/** Evaluates one check; null where it does not apply to this run. */
+/** Evaluates a check. Returns null if the check does not apply to this run. */
 export function judge(check: Check, run: JudgedRun): CheckResult | null {
   const { rest } = run
   rest.isMissed = false
-  const view = run.cut === null ? run.view : watched(run.view, rest)
+  const view = run.cut === null ? run.view : trackIncompleteReads(run.view, rest)
   freshTurns()
   try {
     const applies = check.when?.(view) ?? true
-    if (rest.isMissed) return unjudged(check, run, missingEnd(run.cut))
+    if (rest.isMissed) return unjudged(check, run, formatTruncationReason(run.cut))
     if (!applies) return null
     if (check.sql !== undefined) {
       const until = readsTrace(check.sql) ? run.cutForSql : null
-      if (until !== null) return unjudged(check, run, missingEnd(until))
+      if (until !== null) return unjudged(check, run, formatTruncationReason(until))
       return evaluateSql(check, run.lastEvent, run.ask)
     }
-    const found = witnessesOf(check.test(view))
+    const found = toWitnessList(check.test(view))
     return rest.isMissed
-      ? unjudged(check, run, missingEnd(run.cut))
-      : result(check, found, run.lastEvent)
+      ? unjudged(check, run, formatTruncationReason(run.cut))
+      : createResult(check, found, run.lastEvent)
   } catch (error) {
-    // It may have stumbled over what is missing.
-    return unjudged(check, run, rest.isMissed ? missingEnd(run.cut) : faultOf(error))
+    // The truncated trace might have caused the exception.
+    return unjudged(check, run, rest.isMissed ? formatTruncationReason(run.cut) : faultOf(error))
   }
 }
 
-/** Takes a number from a run; a text says why there is none. */
+/** Applies a measurement function to a run. Returns the value, or an error message on failure. */
 export function measured(measure: (view: Run) => number, run: JudgedRun): number | string {
   const { rest, cut, view } = run
   rest.isMissed = false
   freshTurns()
   try {
-    const value = measure(cut === null ? view : watched(view, rest))
-    if (rest.isMissed) return missingEnd(cut)
+    const value = measure(cut === null ? view : trackIncompleteReads(view, rest))
+    if (rest.isMissed) return formatTruncationReason(cut)
     return Number.isFinite(value) ? value : `what it measures is no number but ${value}`
   } catch (error) {
-    return rest.isMissed ? missingEnd(cut) : faultOf(error)
+    return rest.isMissed ? formatTruncationReason(cut) : faultOf(error)
   }
 }
 
-const witnessesOf = (found: ReturnType<Check['test']>): readonly Witness[] => {
+const toWitnessList = (found: ReturnType<Check['test']>): readonly Witness[] => {
   if (found === undefined || found === null) return []
   return Array.isArray(found) ? found : [found as Witness]
 }
 
-function result(check: Check, found: readonly Witness[], lastEvent: number): CheckResult {
+function createResult(check: Check, found: readonly Witness[], lastEvent: number): CheckResult {
   const { name, kind } = check
   const first = found[0]
   const held = kind === 'sometimes' ? first !== undefined : first === undefined
@@ -83,31 +89,34 @@ function result(check: Check, found: readonly Witness[], lastEvent: number): Che
       ? null
       : {
           event: Math.min(first.event ?? lastEvent, lastEvent),
-          because: withoutNoise(first.because),
+          because: roundDecimals(first.because),
         }
-  const missing = found.flatMap(missingOf).slice(0, mostMissing)
+  const missing = found.flatMap(parseMissingRow).slice(0, maxMissingRows)
   const rows = missing.length === 0 ? {} : { missing }
   return { name, kind, judged: true, held, witness, count: found.length, ...rows }
 }
 
-const mostMissing = 50
+const maxMissingRows = 50
 
-/** What a check names is a learner's: it is taken as text, and only if all of it is there. */
-function missingOf({ missing }: Witness): readonly MissingRow[] {
+/**
+ * Learner code supplies the missing row, so its fields are converted to strings, and an incomplete
+ * row is ignored.
+ */
+function parseMissingRow({ missing }: Witness): readonly MissingRow[] {
   const { service, table, column, value } = missing ?? {}
   if ([service, table, column, value].some((part) => part === undefined || part === null)) return []
   const text = { service: String(service), table: String(table), column: String(column) }
   return [{ ...text, value: String(value) }]
 }
 
-/** A sentence whose numbers are told with three places: 9.317, not 9.317000000000002. */
-const withoutNoise = (because: unknown): string =>
-  String(because).replace(/\d+\.\d{7,}(?!\d|e)/g, (written) => {
-    const value = Number(written)
+/** Rounds long decimals in a message, so that 9.317000000000002 becomes 9.317. */
+const roundDecimals = (because: unknown): string =>
+  String(because).replace(/\d+\.\d{7,}(?!\d|e)/g, (decimal) => {
+    const value = Number(decimal)
     return String(Number(value < 1 ? value.toPrecision(3) : value.toFixed(3)))
   })
 
-/** The verdict on a check of which nothing can be said. */
+/** Creates the result of a check that could not be evaluated. */
 export function unjudged(
   { name, kind }: Check,
   { lastEvent }: Pick<JudgedRun, 'lastEvent'>,
@@ -123,10 +132,13 @@ export function unjudged(
   }
 }
 
-const missingEnd = (until: string | null) =>
+const formatTruncationReason = (until: string | null) =>
   `the trace was kept until ${until}, and this check reads it to its end`
 
-/** What a check did not find, with the place that looked for it unless a sentence says so. */
+/**
+ * Formats an exception from a check. Adds the source location, unless the error already explains
+ * which data is missing.
+ */
 export function faultOf(error: unknown): string {
   const { message = String(error), isMissing = false } = (error ?? {}) as {
     message?: string
@@ -134,28 +146,28 @@ export function faultOf(error: unknown): string {
   }
   if (isMissing) return message
   const { file, line } = locate(error)
-  const place = file === undefined ? '' : ` at ${file}:${line}`
-  return `the check expects${place} what this run does not have: ${message}`
+  const location = file === undefined ? '' : ` at ${file}:${line}`
+  return `the check expects${location} what this run does not have: ${message}`
 }
 
 /**
- * The same view of a trace whose end is missing. Of the load's requests all are known; whoever asks
- * for anything else has missed something.
+ * Wraps the view of a truncated trace to detect reads of incomplete data. Only the load's requests
+ * are complete, so reading other trace data sets `isMissed`.
  */
-function watched(view: Run, rest: Rest): Run {
-  const noting =
-    <Words extends unknown[], Found>(read: (...words: Words) => Found) =>
-    (...words: Words): Found => {
+function trackIncompleteReads(view: Run, rest: Rest): Run {
+  const markIncomplete =
+    <Args extends unknown[], Result>(read: (...args: Args) => Result) =>
+    (...args: Args): Result => {
       rest.isMissed = true
-      return read(...words)
+      return read(...args)
     }
   return {
     ...view,
     calls: (service, method) =>
-      service === undefined ? view.requests() : noting(view.calls)(service, method),
-    published: noting(view.published),
-    deliveries: noting(view.deliveries),
-    events: noting(view.events),
-    state: noting(view.state),
+      service === undefined ? view.requests() : markIncomplete(view.calls)(service, method),
+    published: markIncomplete(view.published),
+    deliveries: markIncomplete(view.deliveries),
+    events: markIncomplete(view.events),
+    state: markIncomplete(view.state),
   }
 }

@@ -1,28 +1,27 @@
-/** Messages of a finished run, as checks see them: as the broker took them, and as they came. */
+/** Reconstructs the published and delivered messages of a finished run, for use in checks. */
 import type { MessageView } from '../../sdk/orrery.d.ts'
 import { EventKind } from '../../trace/format.ts'
 import type { TraceReader } from '../../trace/reader.ts'
 
-/** Rows of one kind. */
+/** Returns the trace rows of one event kind. */
 export function rowsOf(reader: TraceReader, kind: number): number[] {
   const rows: number[] = []
   for (let row = 1; row <= reader.count; row++) if (reader.kind(row) === kind) rows.push(row)
   return rows
 }
 
-/** Messages by name, from the rows of one kind. */
+/** Returns the messages of one event kind, grouped by topic or queue name. */
 export function messagesOf(reader: TraceReader, kind: number): Map<string, MessageView[]> {
-  const found = new Map<string, MessageView[]>()
+  const messagesByName = new Map<string, MessageView[]>()
   for (const row of rowsOf(reader, kind)) {
-    push(found, reader.name(row), new MessageRecord(reader, row))
+    push(messagesByName, reader.name(row), new MessageRecord(reader, row))
   }
-  return found
+  return messagesByName
 }
 
-/** A message as the broker's rows tell of it. */
-type Recorded = Pick<MessageView, 'id' | 'payload' | 'partition' | 'offset'>
+/** The message fields that the broker's events record. */
+type RecordedMessage = Pick<MessageView, 'id' | 'payload' | 'partition' | 'offset'>
 
-/** A class, as events are one. */
 class MessageRecord implements MessageView {
   readonly #reader: TraceReader
   readonly event: number
@@ -38,7 +37,7 @@ class MessageRecord implements MessageView {
   readonly offset: number | undefined
 
   constructor(reader: TraceReader, row: number) {
-    const { id, payload, partition, offset } = reader.payload(row) as Recorded
+    const { id, payload, partition, offset } = reader.payload(row) as RecordedMessage
     this.#reader = reader
     this.event = row
     this.atMs = reader.time(row) / 1000
@@ -52,7 +51,7 @@ class MessageRecord implements MessageView {
     this.partition = partition
     this.offset = offset
   }
-  /** Told once, where the broker took it. */
+  /** The key is recorded only once, in the broker's `accept` event. */
   get key(): string | undefined {
     const reader = this.#reader
     let row = this.event

@@ -1,4 +1,3 @@
-/** What becomes of a check's query: witnesses, or why there are none. */
 import { expect, test } from 'vitest'
 import type { always as Always, Check, sql as Sql } from '../../sdk/orrery.d.ts'
 import { labBuilders } from '../sdk/lab-builders.ts'
@@ -9,7 +8,7 @@ const sometimes = labBuilders.sometimes as typeof Always
 const eventually = labBuilders.eventually as typeof Always
 const sql = labBuilders.sql as typeof Sql
 
-const answering =
+const mockQuery =
   (names: readonly string[], ...rows: (string | null)[][]): AskSql =>
   () => ({
     columns: names.map((name) => ({ name, type: 'text' })),
@@ -17,41 +16,49 @@ const answering =
     notes: [],
     problem: null,
   })
-const judged = (check: Check, ask?: AskSql) => {
-  const { name: _, kind: __, ...verdict } = evaluateSql(check, 99, ask)
+const evaluate = (check: Check, runQuery?: AskSql) => {
+  const { name: _, kind: __, ...verdict } = evaluateSql(check, 99, runQuery)
   return verdict
 }
 
-test('sql checks: no row holds an always, and leaves a sometimes unseen', () => {
-  const none = answering(['event', 'because'])
+test('passes an always check and reports a sometimes check as not observed when there are no rows', () => {
+  const none = mockQuery(['event', 'because'])
   const held = { judged: true, held: true, witness: null, count: 0 }
-  expect(judged(always('a', sql`select`), none)).toEqual(held)
-  expect(judged(eventually('a', sql`select`), none)).toEqual(held)
-  expect(judged(sometimes('a', sql`select`), none)).toEqual({ ...held, held: false })
+  expect(evaluate(always('a', sql`select`), none)).toEqual(held)
+  expect(evaluate(eventually('a', sql`select`), none)).toEqual(held)
+  expect(evaluate(sometimes('a', sql`select`), none)).toEqual({ ...held, held: false })
 })
 
-test('sql checks: rows are witnesses, the first is told', () => {
-  const rows = answering(['event', 'because'], ['12', 'o-1 was shipped twice'], ['20', 'o-2 …'])
-  const told = { witness: { event: 12, because: 'o-1 was shipped twice' }, count: 2 }
-  expect(judged(always('a', sql`select`), rows)).toEqual({ judged: true, held: false, ...told })
-  expect(judged(sometimes('a', sql`select`), rows)).toEqual({ judged: true, held: true, ...told })
+test('treats rows as witnesses and reports the first one', () => {
+  const rows = mockQuery(['event', 'because'], ['12', 'o-1 was shipped twice'], ['20', 'o-2 …'])
+  const reported = { witness: { event: 12, because: 'o-1 was shipped twice' }, count: 2 }
+  expect(evaluate(always('a', sql`select`), rows)).toEqual({
+    judged: true,
+    held: false,
+    ...reported,
+  })
+  expect(evaluate(sometimes('a', sql`select`), rows)).toEqual({
+    judged: true,
+    held: true,
+    ...reported,
+  })
 })
 
-test('sql checks: a row without an event is of the end, one without words tells itself', () => {
-  const row = answering(['id', 'status'], ['o-1', null])
-  expect(judged(always('a', sql`select`), row).witness).toEqual({
+test("defaults to the last event and to the row's values as the explanation", () => {
+  const row = mockQuery(['id', 'status'], ['o-1', null])
+  expect(evaluate(always('a', sql`select`), row).witness).toEqual({
     event: 99,
     because: 'id = o-1, status = null',
   })
-  const beyond = answering(['event'], ['100'])
-  expect(judged(always('a', sql`select`), beyond).witness).toEqual({
+  const beyond = mockQuery(['event'], ['100'])
+  expect(evaluate(always('a', sql`select`), beyond).witness).toEqual({
     event: 99,
     because: 'the query answered a row',
   })
 })
 
-test('sql checks: a refused query says nothing of the run, and tells why with the sentence and the place', () => {
-  const refusing: AskSql = () => ({
+test('does not evaluate a check whose query fails, and reports the error and its position', () => {
+  const failingQuery: AskSql = () => ({
     columns: [],
     rows: [],
     notes: [],
@@ -60,7 +67,7 @@ test('sql checks: a refused query says nothing of the run, and tells why with th
   const because =
     'the check\'s query was refused (line 2, column 8 of the query). Postgres: column "x" does not exist.'
   for (const kind of [always, sometimes]) {
-    expect(judged(kind('a', sql`select x`), refusing)).toEqual({
+    expect(evaluate(kind('a', sql`select x`), failingQuery)).toEqual({
       judged: false,
       held: false,
       witness: { event: 99, because },
@@ -69,12 +76,12 @@ test('sql checks: a refused query says nothing of the run, and tells why with th
   }
 })
 
-test('sql checks: values stand in the query as they would be written there', () => {
-  const { sql: written } = sql`select * from t where id = ${"o'1"} and n > ${3} and s = '\\d'`
-  expect(written).toBe("select * from t where id = 'o''1' and n > 3 and s = '\\d'")
+test('interpolates values into a query as SQL literals', () => {
+  const { sql: query } = sql`select * from t where id = ${"o'1"} and n > ${3} and s = '\\d'`
+  expect(query).toBe("select * from t where id = 'o''1' and n > 3 and s = '\\d'")
 })
 
-test('sql checks: what is neither a function nor a query is refused where it is written', () => {
+test('rejects a check that is neither a function nor a query when it is declared', () => {
   expect(() => always('a', 'select 1' as never)).toThrow(
     "always('a') needs a function or a query: sql`select …`",
   )

@@ -1,53 +1,55 @@
-/** The `state` of an instance as it was: what its service told, change by change, put together. */
+/** Reconstructs the `state` object of an instance by replaying the changes in the trace. */
 import { EventKind, endsLife } from '../../trace/format.ts'
 import type { TraceReader } from '../../trace/reader.ts'
 
-type Members = Record<string, unknown>
+type StateObject = Record<string, unknown>
 
-/** Rows at which an instance (by lane) told a value of its `state`, or lost all of them. */
+/** Returns the rows at which the instance on this lane changed its `state` or lost it. */
 export function stateRows(reader: TraceReader, lane: number): number[] {
   const rows: number[] = []
   for (let row = 1; row <= reader.count; row++) {
     const kind = reader.kind(row)
-    const isTold = kind === EventKind.state || endsLife(kind)
-    if (isTold && reader.instance(row) === lane) rows.push(row)
+    const affectsState = kind === EventKind.state || endsLife(kind)
+    if (affectsState && reader.instance(row) === lane) rows.push(row)
   }
   return rows
 }
 
-/** What an instance's `state` was when `last` had happened; `rows` are its {@link stateRows}. */
-export function stateAt(reader: TraceReader, rows: readonly number[], last: number): Members {
-  let state: Members = {}
+/**
+ * Returns an instance's `state` after row `last`. `rows` comes from {@link findStateChangeRows}.
+ */
+export function stateAt(reader: TraceReader, rows: readonly number[], last: number): StateObject {
+  let state: StateObject = {}
   for (const row of rows) {
     if (row > last) break
-    if (reader.kind(row) === EventKind.state) change(state, reader, row)
+    if (reader.kind(row) === EventKind.state) applyChange(state, reader, row)
     else state = {}
   }
   return state
 }
 
-/** Makes one change: its name is a path, `orders.7.paid`. */
-function change(state: Members, reader: TraceReader, row: number): void {
-  let within = state
+/** Applies one change. The event's name is a property path, such as `orders.7.paid`. */
+function applyChange(state: StateObject, reader: TraceReader, row: number): void {
+  let target = state
   let key = reader.name(row)
-  // A key may hold a dot itself: then nothing is found under what stands before it.
+  // A key can contain a dot. In that case, no object exists under the part before the dot.
   for (let dot = key.indexOf('.'); dot >= 0; dot = key.indexOf('.', dot + 1)) {
-    const next = Object.hasOwn(within, key.slice(0, dot)) ? within[key.slice(0, dot)] : null
+    const next = Object.hasOwn(target, key.slice(0, dot)) ? target[key.slice(0, dot)] : null
     if (next === null || typeof next !== 'object') continue
-    within = next as Members
+    target = next as StateObject
     key = key.slice(dot + 1)
     dot = -1
   }
   const value = reader.payload(row)
-  // A value that was deleted is told as none.
-  if (value !== undefined) put(within, key, value)
-  else if (Array.isArray(within) && Number(key) === within.length - 1) within.pop()
-  else delete within[key]
+  // A deletion is recorded as undefined.
+  if (value !== undefined) setOwnProperty(target, key, value)
+  else if (Array.isArray(target) && Number(key) === target.length - 1) target.pop()
+  else delete target[key]
 }
 
-/** Also under a name that means something to objects, such as `__proto__`. */
-function put(within: Members, key: string, value: unknown): void {
-  Object.defineProperty(within, key, {
+/** Defines an own property, which also works for special names such as `__proto__`. */
+function setOwnProperty(target: StateObject, key: string, value: unknown): void {
+  Object.defineProperty(target, key, {
     value,
     enumerable: true,
     writable: true,

@@ -1,53 +1,55 @@
-/** A request of the load past the end of a cut trace, as checks see it. */
+/** Exposes to checks the load requests that ended after the trace was truncated. */
 import type { LateRequests } from '../../engine/load/untraced-requests.ts'
 import type { CallView } from '../../sdk/orrery.d.ts'
 import type { TraceReader } from '../../trace/reader.ts'
 
-/** What is left of a trace whose end is missing. */
+/** The data that is available beyond the end of a truncated trace. */
 export interface Rest {
   readonly requests: LateRequests
-  /** Set when something was asked for that is not there. */
+  /** Set when a check reads data that was not recorded. */
   isMissed: boolean
 }
 
-/** When it was sent and how it ended are known; what it carried and what was said are not. */
+/**
+ * A request whose timing and outcome are known, but whose payload and response were not recorded.
+ */
 export class LateRequest implements CallView {
   readonly #reader: TraceReader
-  readonly #rest: Rest
+  readonly #remainder: Rest
   readonly #index: number
 
   constructor(reader: TraceReader, rest: Rest, index: number) {
     this.#reader = reader
-    this.#rest = rest
+    this.#remainder = rest
     this.#index = index
   }
   get event(): number {
-    return this.#rest.requests.row(this.#index)
+    return this.#remainder.requests.row(this.#index)
   }
   get from(): string {
-    return this.#reader.lane(this.#rest.requests.from(this.#index)).name
+    return this.#reader.lane(this.#remainder.requests.from(this.#index)).name
   }
   get to(): string {
-    return this.#reader.lane(this.#rest.requests.to(this.#index)).name
+    return this.#reader.lane(this.#remainder.requests.to(this.#index)).name
   }
   get service(): string {
-    return this.#reader.lane(this.#rest.requests.to(this.#index)).service
+    return this.#reader.lane(this.#remainder.requests.to(this.#index)).service
   }
   get method(): string {
-    return this.#reader.names[this.#rest.requests.name(this.#index)]!
+    return this.#reader.names[this.#remainder.requests.name(this.#index)]!
   }
   get sentMs(): number {
-    return this.#rest.requests.sentUs(this.#index) / 1000
+    return this.#remainder.requests.sentUs(this.#index) / 1000
   }
   get outcome(): CallView['outcome'] {
-    return this.#rest.requests.outcome(this.#index)
+    return this.#remainder.requests.outcome(this.#index)
   }
   get endMs(): number | undefined {
     if (this.outcome === 'pending') return undefined
-    return this.#rest.requests.endUs(this.#index) / 1000
+    return this.#remainder.requests.endUs(this.#index) / 1000
   }
   get endEvent(): number {
-    return this.#rest.requests.endRow(this.#index)
+    return this.#remainder.requests.endRow(this.#index)
   }
   get latencyMs(): number | undefined {
     const end = this.endMs
@@ -60,39 +62,39 @@ export class LateRequest implements CallView {
     return undefined
   }
   get payload(): undefined {
-    return this.#missed()
+    return this.#markUnavailable()
   }
   get payloadBytes(): number {
-    return this.#missed() ?? 0
+    return this.#markUnavailable() ?? 0
   }
   get resultBytes(): number {
-    return this.#missed() ?? 0
+    return this.#markUnavailable() ?? 0
   }
   get result(): undefined {
-    return this.#missed()
+    return this.#markUnavailable()
   }
   get error(): undefined {
-    return this.outcome === 'ok' || this.outcome === 'pending' ? undefined : this.#missed()
+    return this.outcome === 'ok' || this.outcome === 'pending' ? undefined : this.#markUnavailable()
   }
   get startedMs(): undefined {
-    return this.#missed()
+    return this.#markUnavailable()
   }
 
-  #missed(): undefined {
-    this.#rest.isMissed = true
+  #markUnavailable(): undefined {
+    this.#remainder.isMissed = true
   }
 }
 
-/** The load's requests: those that ended within the trace as it has them, and the others. */
-export function withLate(kept: readonly CallView[], reader: TraceReader, rest: Rest): CallView[] {
-  const late = new Map<number, LateRequest>()
+/** Merges the load requests in the trace with those that ended after the trace was truncated. */
+export function withLate(traced: readonly CallView[], reader: TraceReader, rest: Rest): CallView[] {
+  const untraced = new Map<number, LateRequest>()
   for (let index = 0; index < rest.requests.count; index++) {
-    late.set(rest.requests.row(index), new LateRequest(reader, rest, index))
+    untraced.set(rest.requests.row(index), new LateRequest(reader, rest, index))
   }
-  const all = kept.map((call) => {
-    const ended = late.get(call.event)
-    late.delete(call.event)
+  const all = traced.map((call) => {
+    const ended = untraced.get(call.event)
+    untraced.delete(call.event)
     return ended ?? call
   })
-  return [...all, ...late.values()]
+  return [...all, ...untraced.values()]
 }

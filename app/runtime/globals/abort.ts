@@ -1,20 +1,19 @@
-/** `AbortController` and `AbortSignal`, as the web has them; their time-outs are the run's. */
+/** Implements the standard `AbortController` and `AbortSignal` with timeouts in virtual time. */
 import { DOMException, Event, EventTarget } from './events.ts'
 import { checkUint32, createTypeError } from './node-errors.ts'
 
-/** Runs a task after virtual ms. */
+/** Runs a task after a delay in virtual milliseconds. */
 export type Later = (ms: number, task: () => void) => void
 
-const unmade = Symbol('made by a controller')
+const constructorKey = Symbol('made by a controller')
 let abort: (signal: AbortSignal, reason: unknown) => void
-let later: Later = () => {}
+let schedule: Later = () => {}
 
-/** Says by which clock signals time out. */
-export function setLater(by: Later): void {
-  later = by
+/** Sets the scheduler that `AbortSignal.timeout` uses. */
+export function setLater(scheduler: Later): void {
+  schedule = scheduler
 }
 
-/** Tells whoever listens that nobody wants the result any more. */
 export class AbortSignal extends EventTarget {
   #onabort: ((event: Event) => unknown) | null | undefined
   #aborted = false
@@ -25,7 +24,7 @@ export class AbortSignal extends EventTarget {
   #sources: AbortSignal[] | null = null
 
   constructor(by?: symbol) {
-    if (by !== unmade) throw new TypeError('Illegal constructor')
+    if (by !== constructorKey) throw new TypeError('Illegal constructor')
     super()
   }
   static {
@@ -34,7 +33,7 @@ export class AbortSignal extends EventTarget {
       const cause =
         reason === undefined ? new DOMException('This operation was aborted', 'AbortError') : reason
       const signals = [signal, ...signal.#dependents.splice(0).filter((one) => !one.#aborted)]
-      // All of them are aborted before the first listener runs.
+      // All signals are marked as aborted before the first listener runs.
       for (const one of signals) {
         one.#aborted = true
         one.#reason = cause
@@ -42,7 +41,9 @@ export class AbortSignal extends EventTarget {
       for (const one of signals) one.dispatchEvent(new Event('abort'))
     }
   }
-  /** One listener that can be replaced; its turn comes where it was first set. */
+  /**
+   * A replaceable listener. It keeps the position in the listener order at which it was first set.
+   */
   get onabort() {
     return this.#onabort ?? null
   }
@@ -63,15 +64,15 @@ export class AbortSignal extends EventTarget {
   }
 
   static abort(reason?: unknown): AbortSignal {
-    const signal = new AbortSignal(unmade)
+    const signal = new AbortSignal(constructorKey)
     abort(signal, reason)
     return signal
   }
   static timeout(ms: number): AbortSignal {
     checkUint32('delay', ms)
-    const signal = new AbortSignal(unmade)
+    const signal = new AbortSignal(constructorKey)
     const message = 'The operation was aborted due to timeout'
-    later(ms, () => abort(signal, new DOMException(message, 'TimeoutError')))
+    schedule(ms, () => abort(signal, new DOMException(message, 'TimeoutError')))
     return signal
   }
   static any(signals: Iterable<AbortSignal>): AbortSignal {
@@ -83,7 +84,7 @@ export class AbortSignal extends EventTarget {
       if (one instanceof AbortSignal) continue
       throw createTypeError(`signals[${index}]`, 'an instance of AbortSignal', one)
     }
-    const any = new AbortSignal(unmade)
+    const any = new AbortSignal(constructorKey)
     const aborted = given.find((one) => one.#aborted)
     if (aborted !== undefined) return AbortSignal.abort(aborted.#reason)
     any.#sources = [...new Set(given.flatMap((one) => one.#sources ?? [one]))]
@@ -92,9 +93,8 @@ export class AbortSignal extends EventTarget {
   }
 }
 
-/** Whoever may give up. */
 export class AbortController {
-  readonly signal = new AbortSignal(unmade)
+  readonly signal = new AbortSignal(constructorKey)
   abort(reason?: unknown): void {
     abort(this.signal, reason)
   }

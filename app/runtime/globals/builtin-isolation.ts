@@ -1,70 +1,73 @@
 /**
- * The language's own objects (`Object`, `BigInt.prototype`, …) are one set for all code of a realm,
- * and yet each instance has its own, as processes do: what one writes to them is taken back when
- * another's code runs, and put in place again when its own does.
+ * Isolates changes to JavaScript built-ins, such as `Object` and `BigInt.prototype`, between
+ * instances. All code in a realm shares one set of built-ins, but each instance must behave like a
+ * separate process. An instance's changes are therefore reverted when other code runs and reapplied
+ * when the instance resumes.
  *
- * The compiler marks what is written to (`$b(target).key = value`); the functions that write
- * without an assignment mark it themselves. So nothing is watched where nobody writes.
+ * The compiler marks the target of each assignment (`$b(target).key = value`), and functions that
+ * write without an assignment mark their target themselves. Objects that are never written to are
+ * not tracked.
  */
 
 type Key = string | symbol
-/** Own properties, and the prototype under {@link above}. */
-type State = Map<Key, PropertyDescriptor>
-/** Object → what somebody has otherwise there; undefined: taken away. */
+/** An object's own properties, plus its prototype under {@link prototypeKey}. */
+type Snapshot = Map<Key, PropertyDescriptor>
+/** One owner's changed properties, by object. An undefined descriptor means a deleted property. */
 type Changes = Map<object, Map<Key, PropertyDescriptor | undefined>>
 
-const above = Symbol('prototype')
+const prototypeKey = Symbol('prototype')
 const { defineProperty, deleteProperty, getPrototypeOf, ownKeys, setPrototypeOf } = Reflect
 const { getOwnPropertyDescriptor } = Reflect
 
 const builtins = new Set<unknown>()
 const changes = new WeakMap<object, Changes>()
-/** What the present owner may have changed, as it was before. */
-const touched = new Map<object, State>()
+/** The original state of each object that the current owner might have changed. */
+const snapshots = new Map<object, Snapshot>()
 let owner: object | null = null
-let whose: () => object | null = () => null
-/** What the engine uses too, and nobody has written to yet. */
-const relied = new Set<object>()
+let getCurrentOwner: () => object | null = () => null
+/** The built-ins that the engine also uses and that have not been written to yet. */
+const engineBuiltins = new Set<object>()
 
-/** Makes everything that can be reached from `roots` part of the language. */
+/** Registers every object that is reachable from `roots` as a built-in. */
 export function addBuiltins(roots: readonly unknown[]): void {
-  const found = [...roots]
-  while (found.length > 0) {
-    const one = found.pop()
-    if (one === null || (typeof one !== 'object' && typeof one !== 'function')) continue
-    if (builtins.has(one)) continue
-    builtins.add(one)
-    found.push(getPrototypeOf(one))
-    for (const key of ownKeys(one)) {
-      const { value, get, set } = getOwnPropertyDescriptor(one, key)!
-      for (const part of [value, get, set]) if (part !== undefined) found.push(part)
+  const pending = [...roots]
+  while (pending.length > 0) {
+    const builtin = pending.pop()
+    if (builtin === null || (typeof builtin !== 'object' && typeof builtin !== 'function')) continue
+    if (builtins.has(builtin)) continue
+    builtins.add(builtin)
+    pending.push(getPrototypeOf(builtin))
+    for (const key of ownKeys(builtin)) {
+      const { value, get, set } = getOwnPropertyDescriptor(builtin, key)!
+      for (const part of [value, get, set]) if (part !== undefined) pending.push(part)
     }
   }
 }
 
 /**
- * Marks what is about to be written to, and hands it back. The first mark of an owner asks
- * `installBuiltins`' host who that is.
+ * Marks an object that is about to be written to, and returns it. An owner's first write identifies
+ * the owner through the callback that was passed to {@link installBuiltinIsolation}.
  */
 export function written<T>(target: T): T {
-  if (builtins.has(target) && !touched.has(target as object)) {
-    if (touched.size === 0) owner = whose()
-    if (relied.delete(target as object)) fix(target as object)
-    touched.set(target as object, stateOf(target as object))
+  if (builtins.has(target) && !snapshots.has(target as object)) {
+    if (snapshots.size === 0) owner = getCurrentOwner()
+    if (engineBuiltins.delete(target as object)) lockMethods(target as object)
+    snapshots.set(target as object, takeSnapshot(target as object))
   }
   return target
 }
 
-/** Methods that code replaces in earnest, and the engine does not need. */
+/** Methods that real code replaces and that the engine does not depend on. */
 const replaceable = new Set<Key>(
   'constructor toString toLocaleString valueOf toJSON random now'.split(' '),
 )
 
 /**
- * What the engine relies on cannot be replaced, only added to. Done when somebody first writes to
- * it: V8 inlines no method of an object that was ever changed in this way.
+ * Prevents replacement of the methods that the engine depends on. New properties can still be
+ * added. This is deferred until the first write, because V8 does not inline the methods of an
+ * object that was locked in this way.
  */
-function fix(target: object): void {
+function lockMethods(target: object): void {
   for (const key of ownKeys(target)) {
     if (replaceable.has(key) || typeof key === 'symbol') continue
     const { value, writable } = getOwnPropertyDescriptor(target, key)!
@@ -73,94 +76,97 @@ function fix(target: object): void {
   }
 }
 
-/** Says whose code runs next; null: nobody's, and the language is as it was. */
+/** Switches the built-ins to the given owner's version. Null restores the original built-ins. */
 export function turnTo(next: object | null): void {
   if (next === owner) return
-  if (touched.size > 0) takeBack()
+  if (snapshots.size > 0) revertChanges()
   owner = next
-  const own = next === null ? undefined : changes.get(next)
-  if (own === undefined) return
-  for (const [target, changed] of own) {
-    touched.set(target, stateOf(target))
-    put(target, changed)
+  const ownerChanges = next === null ? undefined : changes.get(next)
+  if (ownerChanges === undefined) return
+  for (const [target, changed] of ownerChanges) {
+    snapshots.set(target, takeSnapshot(target))
+    applyChanges(target, changed)
   }
 }
 
-/** Whether somebody has changes that others must not see. */
-export const isChanged = (who: object): boolean => changes.has(who)
+/** Returns whether the owner has changes that must be hidden from other owners. */
+export const isChanged = (candidate: object): boolean => changes.has(candidate)
 
-function takeBack(): void {
-  const own: Changes = new Map()
-  for (const [target, before] of touched) {
-    const after = stateOf(target)
-    const changed = difference(before, after)
+function revertChanges(): void {
+  const ownerChanges: Changes = new Map()
+  for (const [target, before] of snapshots) {
+    const after = takeSnapshot(target)
+    const changed = diffSnapshots(before, after)
     if (changed.size === 0) continue
-    own.set(target, changed)
-    put(target, difference(after, before))
+    ownerChanges.set(target, changed)
+    applyChanges(target, diffSnapshots(after, before))
   }
-  touched.clear()
+  snapshots.clear()
   if (owner === null) return
-  if (own.size > 0) changes.set(owner, own)
+  if (ownerChanges.size > 0) changes.set(owner, ownerChanges)
   else changes.delete(owner)
 }
 
-function stateOf(target: object): State {
-  const state: State = new Map()
+function takeSnapshot(target: object): Snapshot {
+  const state: Snapshot = new Map()
   for (const key of ownKeys(target)) state.set(key, getOwnPropertyDescriptor(target, key)!)
-  state.set(above, { value: getPrototypeOf(target) })
+  state.set(prototypeKey, { value: getPrototypeOf(target) })
   return state
 }
 
-/** What makes `to` of `from`. */
-function difference(from: State, to: State): Map<Key, PropertyDescriptor | undefined> {
+/** Returns the property changes that transform `from` into `to`. */
+function diffSnapshots(from: Snapshot, to: Snapshot): Map<Key, PropertyDescriptor | undefined> {
   const changed = new Map<Key, PropertyDescriptor | undefined>()
   for (const key of from.keys()) if (!to.has(key)) changed.set(key, undefined)
-  for (const [key, is] of to) {
-    const was = from.get(key)
+  for (const [key, descriptor] of to) {
+    const previous = from.get(key)
     const isSame =
-      was !== undefined &&
-      Object.is(was.value, is.value) &&
-      was.get === is.get &&
-      was.set === is.set &&
-      was.writable === is.writable &&
-      was.enumerable === is.enumerable
-    if (!isSame) changed.set(key, is)
+      previous !== undefined &&
+      Object.is(previous.value, descriptor.value) &&
+      previous.get === descriptor.get &&
+      previous.set === descriptor.set &&
+      previous.writable === descriptor.writable &&
+      previous.enumerable === descriptor.enumerable
+    if (!isSame) changed.set(key, descriptor)
   }
   return changed
 }
 
-function put(target: object, changed: ReadonlyMap<Key, PropertyDescriptor | undefined>): void {
-  for (const [key, is] of changed) {
-    if (key === above) setPrototypeOf(target, is!.value)
-    else if (is === undefined) deleteProperty(target, key)
-    else defineProperty(target, key, is)
+function applyChanges(
+  target: object,
+  changed: ReadonlyMap<Key, PropertyDescriptor | undefined>,
+): void {
+  for (const [key, descriptor] of changed) {
+    if (key === prototypeKey) setPrototypeOf(target, descriptor!.value)
+    else if (descriptor === undefined) deleteProperty(target, key)
+    else defineProperty(target, key, descriptor)
   }
 }
 
 /**
- * Takes everything the realm has by now for the language, and has the functions that write mark
- * what they write to. Nothing of it can be fixed for good: the next owner finds it as it was.
- * `who` tells whose code is running; `shared` are the classes that the engine uses too.
+ * Patches the reflective write functions so that they mark their targets. Built-ins cannot be
+ * frozen or sealed, because every change must be reversible for the next owner. `getOwner`
+ * identifies the running code, and `shared` lists the classes that the engine also uses.
  */
-export function installBuiltins(who: () => object | null, shared: readonly object[]): void {
-  whose = who
-  for (const one of shared) {
-    relied.add(one)
-    const { prototype } = one as { prototype?: object }
-    if (prototype !== undefined) relied.add(prototype)
+export function installBuiltins(getOwner: () => object | null, shared: readonly object[]): void {
+  getCurrentOwner = getOwner
+  for (const builtin of shared) {
+    engineBuiltins.add(builtin)
+    const { prototype } = builtin as { prototype?: object }
+    if (prototype !== undefined) engineBuiltins.add(prototype)
   }
-  const ofObject = { ...methodsOf(Object) }
-  replace(Object, {
+  const ofObject = { ...getMethods(Object) }
+  replaceMethods(Object, {
     assign: (target: object, ...from: unknown[]) => ofObject.assign!(written(target), ...from),
     setPrototypeOf: (target: object, to: object | null) =>
       ofObject.setPrototypeOf!(written(target), to),
-    defineProperty: (target: object, key: Key, how: PropertyDescriptor) =>
-      ofObject.defineProperty!(written(target), key, loose(target, how)),
+    defineProperty: (target: object, key: Key, descriptor: PropertyDescriptor) =>
+      ofObject.defineProperty!(written(target), key, makeConfigurable(target, descriptor)),
     defineProperties(target: object, all: Record<Key, PropertyDescriptor>) {
       if (!builtins.has(target)) return ofObject.defineProperties!(target, all)
       for (const key of ownKeys(all)) {
         if (getOwnPropertyDescriptor(all, key)!.enumerable) {
-          ofObject.defineProperty!(written(target), key, loose(target, all[key]!))
+          ofObject.defineProperty!(written(target), key, makeConfigurable(target, all[key]!))
         }
       }
       return target
@@ -171,19 +177,19 @@ export function installBuiltins(who: () => object | null, shared: readonly objec
       builtins.has(target) ? target : ofObject.preventExtensions!(target),
   })
   const { set, preventExtensions } = Reflect
-  replace(Reflect, {
+  replaceMethods(Reflect, {
     set: (target: object, key: Key, value: unknown, ...receiver: unknown[]) => {
       written(receiver.length > 0 ? receiver[0] : target)
       return (set as (...all: unknown[]) => boolean)(target, key, value, ...receiver)
     },
     setPrototypeOf: (target: object, to: object | null) => setPrototypeOf(written(target), to),
     deleteProperty: (target: object, key: Key) => deleteProperty(written(target), key),
-    defineProperty: (target: object, key: Key, how: PropertyDescriptor) =>
-      defineProperty(written(target), key, loose(target, how)),
+    defineProperty: (target: object, key: Key, descriptor: PropertyDescriptor) =>
+      defineProperty(written(target), key, makeConfigurable(target, descriptor)),
     preventExtensions: (target: object) => builtins.has(target) || preventExtensions(target),
   })
-  const { __defineGetter__, __defineSetter__ } = methodsOf(Object.prototype)
-  replace(Object.prototype, {
+  const { __defineGetter__, __defineSetter__ } = getMethods(Object.prototype)
+  replaceMethods(Object.prototype, {
     __defineGetter__(this: unknown, key: Key, get: unknown) {
       __defineGetter__!.call(written(this), key, get)
     },
@@ -193,19 +199,20 @@ export function installBuiltins(who: () => object | null, shared: readonly objec
   })
 }
 
-/** A property as asked for, but for one thing: it can be taken back. */
-function loose(target: object, how: PropertyDescriptor): PropertyDescriptor {
-  if (!builtins.has(target) || how === null || typeof how !== 'object') return how
-  return Object.create(how, { configurable: { value: true } })
+/** Makes a descriptor for a built-in configurable, so that the change can be reverted. */
+function makeConfigurable(target: object, descriptor: PropertyDescriptor): PropertyDescriptor {
+  if (!builtins.has(target) || descriptor === null || typeof descriptor !== 'object')
+    return descriptor
+  return Object.create(descriptor, { configurable: { value: true } })
 }
 
 type Methods = Record<string, (...args: unknown[]) => unknown>
-const methodsOf = (target: object) =>
+const getMethods = (target: object) =>
   Object.fromEntries(
     ownKeys(target).map((key) => [key, getOwnPropertyDescriptor(target, key)!.value]),
   ) as Methods
 
-function replace(target: object, methods: object): void {
+function replaceMethods(target: object, methods: object): void {
   for (const key of ownKeys(methods)) {
     const value = getOwnPropertyDescriptor(methods, key)!.value
     defineProperty(target, key, { value, writable: true, enumerable: false, configurable: true })

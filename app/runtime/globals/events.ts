@@ -1,4 +1,4 @@
-/** `EventTarget` and its events, as the web has them, and `DOMException`. */
+/** Implements the standard `EventTarget`, `Event`, `CustomEvent`, and `DOMException` classes. */
 
 /** The error names that have a numeric code. The code is the index plus 1. */
 const legacyErrors: readonly (readonly [name: string, constant: string])[] = [
@@ -29,7 +29,7 @@ const legacyErrors: readonly (readonly [name: string, constant: string])[] = [
   ['DataCloneError', 'DATA_CLONE_ERR'],
 ]
 
-/** An error with one of the web's names, like `AbortError`. */
+/** An error with a standard web error name, such as `AbortError`. */
 export class DOMException extends Error {
   constructor(message = '', options: string | { name?: string; cause?: unknown } = 'Error') {
     const { name = 'Error', ...rest } = typeof options === 'string' ? { name: options } : options
@@ -62,15 +62,14 @@ interface EventOptions {
   readonly cancelable?: boolean
   readonly detail?: unknown
 }
-/** While an event is told of: whom it is told to, and whether somebody has had enough. */
-interface Telling {
+/** The mutable state of an event during dispatch. */
+interface DispatchState {
   target: EventTarget | null
   isStopped: boolean
   isPrevented: boolean
 }
-const tellings = new WeakMap<Event, Telling>()
+const dispatchStates = new WeakMap<Event, DispatchState>()
 
-/** Something that happened to a target. */
 export class Event {
   readonly type: string
   readonly bubbles: boolean
@@ -80,28 +79,27 @@ export class Event {
     this.type = String(type)
     this.bubbles = bubbles
     this.cancelable = cancelable
-    tellings.set(this, { target: null, isStopped: false, isPrevented: false })
+    dispatchStates.set(this, { target: null, isStopped: false, isPrevented: false })
   }
   get target(): EventTarget | null {
-    return tellings.get(this)!.target
+    return dispatchStates.get(this)!.target
   }
   get currentTarget(): EventTarget | null {
     return this.target
   }
   get defaultPrevented(): boolean {
-    return tellings.get(this)!.isPrevented
+    return dispatchStates.get(this)!.isPrevented
   }
   preventDefault(): void {
-    if (this.cancelable) tellings.get(this)!.isPrevented = true
+    if (this.cancelable) dispatchStates.get(this)!.isPrevented = true
   }
-  /** There is nothing above a target here. */
+  /** Does nothing, because targets have no parents. */
   stopPropagation(): void {}
   stopImmediatePropagation(): void {
-    tellings.get(this)!.isStopped = true
+    dispatchStates.get(this)!.isStopped = true
   }
 }
 
-/** An event that carries data. */
 export class CustomEvent extends Event {
   readonly detail: unknown
   constructor(type: unknown, options: EventOptions = {}) {
@@ -111,7 +109,7 @@ export class CustomEvent extends Event {
 }
 
 type Listener = ((event: Event) => unknown) | { handleEvent(event: Event): unknown }
-interface Listening {
+interface ListenerEntry {
   readonly type: string
   readonly listener: Listener
   readonly isOnce: boolean
@@ -121,29 +119,28 @@ interface ListenerOptions {
   readonly signal?: EventTarget & { readonly aborted: boolean }
 }
 
-/** Whom events happen to. */
 export class EventTarget {
-  #listening: Listening[] = []
+  #listening: ListenerEntry[] = []
 
   addEventListener(type: string, listener: Listener | null, options?: ListenerOptions | boolean) {
     const { once = false, signal } = typeof options === 'object' ? (options ?? {}) : {}
     if (listener === null || signal?.aborted) return
-    if (this.#listening.some((one) => one.type === type && one.listener === listener)) return
+    if (this.#listening.some((entry) => entry.type === type && entry.listener === listener)) return
     this.#listening = [...this.#listening, { type, listener, isOnce: once }]
     signal?.addEventListener('abort', () => this.removeEventListener(type, listener))
   }
   removeEventListener(type: string, listener: Listener | null): void {
     this.#listening = this.#listening.filter(
-      (one) => one.type !== type || one.listener !== listener,
+      (entry) => entry.type !== type || entry.listener !== listener,
     )
   }
-  /** Tells the listeners at once, in order. What one throws is nobody's, like a lost promise. */
+  /** Calls the listeners synchronously, in order. An exception becomes an unhandled rejection. */
   dispatchEvent(event: Event): boolean {
-    const telling = tellings.get(event)!
-    telling.target = this
+    const dispatchState = dispatchStates.get(event)!
+    dispatchState.target = this
     const listening = this.#listening.filter(({ type }) => type === event.type)
     for (const entry of listening) {
-      if (telling.isStopped) break
+      if (dispatchState.isStopped) break
       // An earlier listener may have removed this one.
       if (!this.#listening.includes(entry)) continue
       const { type, listener, isOnce } = entry
@@ -155,6 +152,6 @@ export class EventTarget {
         void Promise.reject(error)
       }
     }
-    return !telling.isPrevented
+    return !dispatchState.isPrevented
   }
 }

@@ -1,4 +1,4 @@
-/** The virtual world: the realm's own clock, chance and language, in place of the machine's. */
+/** Replaces the realm's clock, randomness, and locale with deterministic versions. */
 
 import { msToUs, startTimer } from '../../engine/instances/timers.ts'
 import { Random } from '../../engine/random.ts'
@@ -14,43 +14,52 @@ import { installNewer } from './polyfills.ts'
 import { installStacks } from './stack.ts'
 import { installWeb } from './web-globals.ts'
 
-/** The run whose code is running; the realm runs one at a time. */
+/** The active simulation. A realm runs one simulation at a time. */
 let running: Simulation | null = null
-/** The lab whose files speak where no instance does: its definition. */
+/** The lab definition, which owns the built-ins while no instance is running. */
 let lab: object | null = null
-/** Draws where no instance does. */
-let nobodys = new Random(0, 0)
+/** The random number generator for code that runs outside an instance. */
+let fallbackRandom = new Random(0, 0)
 
-/** A lab's own files are asked: to define it, to plan a run, or to judge one. */
+/**
+ * Switches to the context of the lab's own files, to define the lab, plan a run, or evaluate
+ * checks.
+ */
 export function enterLab(definition: object): void {
   lab = definition
   turnTo(definition)
 }
 
-/** Says which run the realm's clock and chance belong to. */
+/** Sets the simulation that supplies the realm's clock and randomness. */
 export function enterRun(sim: Simulation | null): void {
   leaveCode()
   running = sim
-  nobodys = new Random(sim?.seed ?? 0, 0)
-  // The last match is kept by `RegExp` itself.
+  fallbackRandom = new Random(sim?.seed ?? 0, 0)
+  // Reset the last match, which `RegExp` stores globally.
   ;/^/.test('')
-  if (sim !== null && lab !== null && isChanged(lab)) watch(sim)
+  if (sim !== null && lab !== null && isChanged(lab)) trackInstanceSwitches(sim)
 }
 
-/** Nobody's code runs for a while: the language is as it was. */
+/** Leaves lab code and restores the original built-ins. */
 export function leaveCode(): void {
   turnTo(null)
 }
 
-/** Whose code is running. The first who changes the language asks: from then on it is watched. */
-function whose(): object | null {
+/**
+ * Returns the owner of the running code. The first write to a built-in calls this function, which
+ * starts tracking instance switches.
+ */
+function getCurrentOwner(): object | null {
   if (running === null) return lab
-  watch(running)
+  trackInstanceSwitches(running)
   return running.current ?? lab
 }
 
-/** Has each turn to another's code told. A run in which nobody changes the language has no need. */
-function watch(sim: Simulation): void {
+/**
+ * Switches the built-ins whenever the current instance changes. Runs that never modify a built-in
+ * avoid this cost.
+ */
+function trackInstanceSwitches(sim: Simulation): void {
   let { current } = sim
   Object.defineProperty(sim, 'current', {
     enumerable: true,
@@ -63,7 +72,7 @@ function watch(sim: Simulation): void {
   })
 }
 
-const chance = () => running?.current?.random ?? nobodys
+const chance = () => running?.current?.random ?? fallbackRandom
 
 function nowMs(): number {
   return runEpochMs + (running === null ? 0 : Math.floor(lookAtClock(running) / 1000))
@@ -71,10 +80,12 @@ function nowMs(): number {
 
 const sinceMs = () => (running === null ? 0 : lookAtClock(running) / 1000)
 
-/** The realm's `then` before {@link installWorld} wraps it: for the engine's own use. */
+/**
+ * The original `then`, before {@link installDeterministicGlobals} wraps it, for use by the engine.
+ */
 export const nativeThen = Promise.prototype.then
 
-/** Runs a task after virtual ms, for the instance that asks. */
+/** Runs a task in the current instance after a delay in virtual milliseconds. */
 function later(ms: number, task: () => void): void {
   const sim = running
   if (!sim?.current?.alive) return
@@ -87,10 +98,10 @@ function later(ms: number, task: () => void): void {
 }
 
 /**
- * Replaces the globals of this realm, once. Only ever called inside a lab's own realm. `words` are
- * what its code shares besides them.
+ * Replaces the realm's globals. Call it once, and only inside a lab's realm. `sharedObjects` are
+ * additional objects that all code in the realm shares.
  */
-export function installWorld(platform: Platform, words: readonly unknown[]): void {
+export function installWorld(platform: Platform, sharedObjects: readonly unknown[]): void {
   const realm = globalThis as unknown as Record<string, unknown>
   installNewer(realm)
   installLanguage()
@@ -100,17 +111,29 @@ export function installWorld(platform: Platform, words: readonly unknown[]): voi
   installWeb(realm, { platform, chance, later, sinceMs })
   installThen()
   installStacks()
-  const relied = [Array, Map, Set, Promise, Number, String, Boolean, Math, JSON, Reflect, Date]
-  installBuiltins(whose, relied)
-  addBuiltins([realm, ...words])
+  const engineBuiltins = [
+    Array,
+    Map,
+    Set,
+    Promise,
+    Number,
+    String,
+    Boolean,
+    Math,
+    JSON,
+    Reflect,
+    Date,
+  ]
+  installBuiltins(getCurrentOwner, engineBuiltins)
+  addBuiltins([realm, ...sharedObjects])
 }
 
 function installDate(realm: Record<string, unknown>): void {
   const Real = Date
   function VirtualDate(...args: unknown[]): unknown {
     if (new.target === undefined) return new Real(nowMs()).toString()
-    const given = args.length === 0 ? [nowMs()] : args
-    return Reflect.construct(Real, given, new.target === VirtualDate ? Real : new.target)
+    const dateArgs = args.length === 0 ? [nowMs()] : args
+    return Reflect.construct(Real, dateArgs, new.target === VirtualDate ? Real : new.target)
   }
   VirtualDate.prototype = Real.prototype
   VirtualDate.now = nowMs
@@ -120,14 +143,14 @@ function installDate(realm: Record<string, unknown>): void {
   Real.prototype.constructor = VirtualDate as unknown as DateConstructor
   realm.Date = VirtualDate
 }
-/** Answers a promise that never settles; the first of an event is told of as an error. */
-function endOfChain(sim: Simulation): Promise<never> {
+/** Returns a promise that never settles. The first call in an event also reports an error. */
+function abortPromiseChain(sim: Simulation): Promise<never> {
   const { awaits } = sim.budgets
   if (sim.awaits === awaits + 1) {
     const message = `An endless chain of promises: ${awaits} callbacks without time going on`
     const { current } = sim
     const error = new RangeError(message)
-    // A link of the chain has no frame of the learner's on its stack; the last await is near it.
+    // The callback's stack has no frame in learner code, so the line of the last await is used.
     const line = current?.line ?? 0
     if (line > 0) Object.assign(error, { file: `${current!.service.name}.ts`, line })
     sim.uncaught(error, current)
@@ -138,16 +161,17 @@ function endOfChain(sim: Simulation): Promise<never> {
 type Callback = ((value: unknown) => unknown) | null | undefined
 
 /**
- * `then` keeps the request of whoever called it, as the compiler keeps it over an `await`; a dead
- * instance's callbacks never run, and endless chains of them run out of budget.
+ * Wraps `then` to propagate the request context, as compiled code does across an `await`. The
+ * wrapper also skips the callbacks of a crashed instance and applies the budget to infinite promise
+ * chains.
  */
 function installThen(): void {
   const wrapped = function (this: Promise<unknown>, onValue: Callback, onError: Callback) {
     const sim = running
     if (sim === null) return nativeThen.call(this, onValue, onError)
     const { request, current } = sim
-    if (++sim.awaits > sim.budgets.awaits) return endOfChain(sim)
-    const keep = (callback: Callback) =>
+    if (++sim.awaits > sim.budgets.awaits) return abortPromiseChain(sim)
+    const bindContext = (callback: Callback) =>
       typeof callback !== 'function'
         ? callback
         : (value: unknown) => {
@@ -155,7 +179,7 @@ function installThen(): void {
             sim.request = request
             return callback(value)
           }
-    return nativeThen.call(this, keep(onValue), keep(onError))
+    return nativeThen.call(this, bindContext(onValue), bindContext(onError))
   }
   Object.defineProperty(Promise.prototype, 'then', { value: wrapped, writable: true })
 }

@@ -1,14 +1,15 @@
 /**
- * What the language has here, whatever a Node's V8 has learnt since. A name that stands in no row
- * is taken away, so that nothing gets in unseen, as `Temporal` would have let in the machine's
- * clock; a test tells of it, on every Node.
+ * The allowlist of JavaScript built-ins. Unlisted built-ins are removed, so that a newer V8 cannot
+ * introduce nondeterminism unnoticed. For example, `Temporal` would expose the real clock. A test
+ * reports unlisted built-ins on every Node.js version.
  */
 
 /**
- * Owner → its members. Those with `?` are left where a Node has them; the others are everywhere,
- * some by `newer.ts`. `@@` begins a symbol's name.
+ * The allowed members of each object. A `?` suffix marks a member that only some Node.js versions
+ * have. All other members are always available, some through `polyfills.ts`. An `@@` prefix denotes
+ * a well-known symbol.
  */
-const rows: Readonly<Record<string, string>> = {
+const allowlist: Readonly<Record<string, string>> = {
   '': `
     AggregateError Array ArrayBuffer AsyncDisposableStack? BigInt BigInt64Array BigUint64Array
     Boolean DataView Date DisposableStack? Error EvalError Float16Array? Float32Array
@@ -124,25 +125,28 @@ const rows: Readonly<Record<string, string>> = {
   'WeakSet.prototype': 'add delete has',
 }
 
-/** Known, and taken away: these would let real time, order or language in, or work out. */
-const absent = `
+/**
+ * Built-ins that are removed deliberately, because they expose real time, scheduling, or the
+ * locale, or let code escape the sandbox.
+ */
+const denylist = `
   WebAssembly Atomics SharedArrayBuffer WeakRef FinalizationRegistry Intl Temporal console eval
   Date.prototype.toTemporalInstant
 `
 
-/** Parts of every function or prototype. */
-const ordinary = new Set(
+/** Standard properties of functions and prototypes, which are always allowed. */
+const standardProperties = new Set(
   `length name message prototype constructor arguments caller BYTES_PER_ELEMENT @@toStringTag
   @@unscopables`.split(/\s+/),
 )
 
-const wordsOf = (text: string) => text.trim().split(/\s+/)
-/** `Owner.name` → whether every Node has it. */
-const known = new Map<string, boolean>()
-for (const [owner, row] of Object.entries(rows)) {
-  for (const word of wordsOf(row)) {
-    const name = owner === '' ? word : `${owner}.${word}`
-    known.set(name.replace('?', ''), !name.endsWith('?'))
+const splitNames = (text: string) => text.trim().split(/\s+/)
+/** Maps each allowed `Owner.name` to whether every Node.js version must have it. */
+const allowedNames = new Map<string, boolean>()
+for (const [owner, row] of Object.entries(allowlist)) {
+  for (const memberName of splitNames(row)) {
+    const name = owner === '' ? memberName : `${owner}.${memberName}`
+    allowedNames.set(name.replace('?', ''), !name.endsWith('?'))
   }
 }
 
@@ -152,42 +156,49 @@ interface Member {
   readonly key: string | symbol
 }
 
-function membersOf(owner: object, path: string): Member[] {
+function listMembers(owner: object, path: string): Member[] {
   const members = Reflect.ownKeys(owner).map((key) => {
-    const word = typeof key === 'string' ? key : `@@${key.description?.replace('Symbol.', '')}`
-    return { name: path + word, owner, key, word }
+    const memberName =
+      typeof key === 'string' ? key : `@@${key.description?.replace('Symbol.', '')}`
+    return { name: path + memberName, owner, key, word: memberName }
   })
-  return path === '' ? members : members.filter(({ word }) => !ordinary.has(word))
+  return path === ''
+    ? members
+    : members.filter(({ word: memberName }) => !standardProperties.has(memberName))
 }
 
-/** The realm's globals, and the members of those that have a row or are functions. */
-function allMembers(realm: object): Member[] {
-  const globals = membersOf(realm, '')
+/** Lists the realm's globals, and the static and prototype members of the allowed ones. */
+function listAllMembers(realm: object): Member[] {
+  const globals = listMembers(realm, '')
   const inner = globals.flatMap(({ name, key }) => {
     const value: unknown = Reflect.getOwnPropertyDescriptor(realm, key)!.value
-    if (!known.has(name) || value === realm) return []
-    if (typeof value === 'object' && value !== null) return membersOf(value, `${name}.`)
+    if (!allowedNames.has(name) || value === realm) return []
+    if (typeof value === 'object' && value !== null) return listMembers(value, `${name}.`)
     if (typeof value !== 'function') return []
     const { prototype } = value
-    const below = prototype ? membersOf(prototype, `${name}.prototype.`) : []
-    return [...membersOf(value, `${name}.`), ...below]
+    const prototypeMembers = prototype ? listMembers(prototype, `${name}.prototype.`) : []
+    return [...listMembers(value, `${name}.`), ...prototypeMembers]
   })
   return [...globals, ...inner]
 }
 
-/** Takes away what no row has. */
+/** Removes every built-in that is not on the allowlist. */
 export function trimLanguage(realm: object): void {
-  for (const { name, owner, key } of allMembers(realm)) {
-    if (!known.has(name)) Reflect.deleteProperty(owner, key)
+  for (const { name, owner, key } of listAllMembers(realm)) {
+    if (!allowedNames.has(name)) Reflect.deleteProperty(owner, key)
   }
 }
 
-/** What a realm has that nobody has thought about yet, and what it lacks. */
+/**
+ * Returns the built-ins that neither list mentions, and the required built-ins that are missing.
+ */
 export function differences(realm: object): { unknown: string[]; missing: string[] } {
-  const names = allMembers(realm).map(({ name }) => name)
-  const decided = new Set([...known.keys(), ...wordsOf(absent)])
+  const names = listAllMembers(realm).map(({ name }) => name)
+  const listed = new Set([...allowedNames.keys(), ...splitNames(denylist)])
   return {
-    unknown: names.filter((name) => !decided.has(name)),
-    missing: [...known].filter(([name, all]) => all && !names.includes(name)).map(([name]) => name),
+    unknown: names.filter((name) => !listed.has(name)),
+    missing: [...allowedNames]
+      .filter(([name, isRequired]) => isRequired && !names.includes(name))
+      .map(([name]) => name),
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Texts that follow a language. A machine's own language is no part of a run, so English (US) is
- * every run's; another one has to be asked for. What still differs between machines is refused.
+ * Makes locale-sensitive functions deterministic. The default locale is always `en-US`, regardless
+ * of the machine. Functions whose output would still differ between machines throw an error.
  */
 
 const language = 'en-US'
@@ -8,26 +8,30 @@ const language = 'en-US'
 type Languages = string | readonly string[] | undefined
 type Compare = (one: string, other: string) => number
 
-/** Puts the run's language in place of the machine's. `Intl` itself is gone afterwards. */
+/** Replaces the machine's default locale. `Intl` itself is removed later by the allowlist. */
 export function installLanguage(): void {
   const { Collator, NumberFormat } = Intl
-  const known = new Map<string, Compare>()
-  const compareIn = (languages: Languages, options: Intl.CollatorOptions | undefined): Compare => {
+  const comparators = new Map<string, Compare>()
+  const getComparator = (
+    languages: Languages,
+    options: Intl.CollatorOptions | undefined,
+  ): Compare => {
     const isPlain = options === undefined && typeof languages !== 'object'
     const key = isPlain ? String(languages) : JSON.stringify([languages, options])
-    let compare = known.get(key)
+    let compare = comparators.get(key)
     if (compare === undefined) {
-      // The last is for a language that is not there, instead of the machine's.
+      // The last entry makes an unsupported locale fall back to `en-US` instead of the machine's
+      // locale.
       compare = new Collator([languages ?? [], language].flat(), options).compare
-      known.set(key, compare)
+      comparators.set(key, compare)
     }
     return compare
   }
-  const texts = String.prototype
-  const { toLocaleLowerCase, toLocaleUpperCase } = texts
-  replace(texts, {
+  const stringPrototype = String.prototype
+  const { toLocaleLowerCase, toLocaleUpperCase } = stringPrototype
+  replaceMethods(stringPrototype, {
     localeCompare(this: string, that: unknown, languages: Languages, options?: object) {
-      return compareIn(languages, options)(String(this), String(that))
+      return getComparator(languages, options)(String(this), String(that))
     },
     toLocaleLowerCase(this: string, languages: Languages = language) {
       return toLocaleLowerCase.call(this, languages as string)
@@ -42,16 +46,16 @@ export function installLanguage(): void {
       return new NumberFormat(language, options).format(this)
     },
   }
-  replace(Number.prototype, numbers)
-  replace(BigInt.prototype, numbers)
-  replace(Date.prototype, {
+  replaceMethods(Number.prototype, numbers)
+  replaceMethods(BigInt.prototype, numbers)
+  replaceMethods(Date.prototype, {
     toLocaleString: refuse,
     toLocaleDateString: refuse,
     toLocaleTimeString: refuse,
   })
 }
 
-function replace(prototype: object, methods: object): void {
+function replaceMethods(prototype: object, methods: object): void {
   for (const [name, value] of Object.entries(methods)) {
     Object.defineProperty(prototype, name, { value, writable: true, configurable: true })
   }

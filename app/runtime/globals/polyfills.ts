@@ -1,4 +1,4 @@
-/** What JavaScript has learnt since the oldest Node that Orrery runs on, for that Node. */
+/** Polyfills for JavaScript features that the oldest supported Node.js version lacks. */
 
 type Callback = (value: unknown, index: number) => unknown
 interface SetLike {
@@ -7,9 +7,8 @@ interface SetLike {
   keys(): Iterator<unknown>
 }
 
-/** Gives the realm what it lacks. */
 export function installNewer(realm: Record<string, unknown>): void {
-  give(Object, {
+  defineMissing(Object, {
     groupBy: (items: Iterable<unknown>, keyOf: Callback) => {
       const groups = Object.create(null) as Record<string, unknown[]>
       let index = 0
@@ -21,7 +20,7 @@ export function installNewer(realm: Record<string, unknown>): void {
       return groups
     },
   })
-  give(Map, {
+  defineMissing(Map, {
     groupBy: (items: Iterable<unknown>, keyOf: Callback) => {
       const groups = new Map<unknown, unknown[]>()
       let index = 0
@@ -34,21 +33,26 @@ export function installNewer(realm: Record<string, unknown>): void {
       return groups
     },
   })
-  give(Promise, { withResolvers, try: attempt })
-  // Everywhere the same one: each takes its own number of turns to settle.
-  give(Array, { fromAsync }, true)
-  give(Symbol, { dispose: Symbol('Symbol.dispose'), asyncDispose: Symbol('Symbol.asyncDispose') })
-  give(RegExp, { escape: escapeRegExp })
-  give(Error, { isError })
-  give(Set.prototype, setMethods)
+  defineMissing(Promise, { withResolvers, try: attempt })
+  // Always use the polyfill, because implementations take different numbers of microtasks to
+  // settle.
+  defineMissing(Array, { fromAsync }, true)
+  defineMissing(Symbol, {
+    dispose: Symbol('Symbol.dispose'),
+    asyncDispose: Symbol('Symbol.asyncDispose'),
+  })
+  defineMissing(RegExp, { escape: escapeRegExp })
+  defineMissing(Error, { isError })
+  defineMissing(Set.prototype, setMethods)
   const iterators = Object.getPrototypeOf(Object.getPrototypeOf([][Symbol.iterator]()))
-  give(iterators, iteratorMethods)
-  if (realm.Iterator === undefined) give(realm, { Iterator: iteratorClass(iterators) })
+  defineMissing(iterators, iteratorMethods)
+  if (realm.Iterator === undefined)
+    defineMissing(realm, { Iterator: createIteratorClass(iterators) })
 }
 
-function give(target: object, members: object, isAlways = false): void {
+function defineMissing(target: object, members: object, overwrite = false): void {
   for (const [name, value] of Object.entries(members)) {
-    if (!isAlways && name in target) continue
+    if (!overwrite && name in target) continue
     Object.defineProperty(target, name, { value, writable: true, configurable: true })
   }
 }
@@ -107,7 +111,7 @@ async function fromAsync(items: Iterable<unknown> | ArrayLike<unknown>, change?:
   return all
 }
 
-/** The values of a set, or of what only behaves like one. */
+/** Iterates over the values of a set or a set-like object. */
 const valuesOf = (other: SetLike): Iterable<unknown> => ({ [Symbol.iterator]: () => other.keys() })
 
 const setMethods = {
@@ -151,14 +155,14 @@ const setMethods = {
 }
 
 type Values = Iterator<unknown>
-/** So that `for … of` takes it, and closes it when it is left early. */
+/** Wraps an iterator for `for … of`, which also closes it on an early exit. */
 const each = (values: Values): Iterable<unknown> => ({ [Symbol.iterator]: () => values })
 
-function callable(callback: unknown): void {
+function assertCallable(callback: unknown): void {
   if (typeof callback !== 'function') throw new TypeError(`${String(callback)} is not a function`)
 }
 
-function count(limit: unknown): number {
+function parseLimit(limit: unknown): number {
   const whole = Math.trunc(Number(limit))
   if (whole >= 0) return whole
   throw new RangeError(`${String(limit)} must be positive`)
@@ -166,28 +170,28 @@ function count(limit: unknown): number {
 
 const iteratorMethods = {
   map(this: Values, change: Callback) {
-    callable(change)
+    assertCallable(change)
     return (function* (values) {
       let index = 0
       for (const value of each(values)) yield change(value, index++)
     })(this)
   },
   filter(this: Values, test: Callback) {
-    callable(test)
+    assertCallable(test)
     return (function* (values) {
       let index = 0
       for (const value of each(values)) if (test(value, index++)) yield value
     })(this)
   },
   flatMap(this: Values, change: Callback) {
-    callable(change)
+    assertCallable(change)
     return (function* (values) {
       let index = 0
       for (const value of each(values)) yield* change(value, index++) as Iterable<unknown>
     })(this)
   },
   take(this: Values, limit: number) {
-    let left = count(limit)
+    let left = parseLimit(limit)
     return (function* (values) {
       if (left === 0) return void values.return?.()
       for (const value of each(values)) {
@@ -197,7 +201,7 @@ const iteratorMethods = {
     })(this)
   },
   drop(this: Values, limit: number) {
-    let left = count(limit)
+    let left = parseLimit(limit)
     return (function* (values) {
       for (const value of each(values))
         if (left > 0) left--
@@ -209,7 +213,7 @@ const iteratorMethods = {
     add: (sum: unknown, value: unknown, index: number) => unknown,
     ...from: unknown[]
   ) {
-    callable(add)
+    assertCallable(add)
     let index = 0
     let sum = from[0]
     for (const value of each(this)) {
@@ -225,39 +229,39 @@ const iteratorMethods = {
     return [...each(this)]
   },
   forEach(this: Values, task: Callback) {
-    callable(task)
+    assertCallable(task)
     let index = 0
     for (const value of each(this)) task(value, index++)
   },
   some(this: Values, test: Callback) {
-    callable(test)
+    assertCallable(test)
     let index = 0
     for (const value of each(this)) if (test(value, index++)) return true
     return false
   },
   every(this: Values, test: Callback) {
-    callable(test)
+    assertCallable(test)
     let index = 0
     for (const value of each(this)) if (!test(value, index++)) return false
     return true
   },
   find(this: Values, test: Callback) {
-    callable(test)
+    assertCallable(test)
     let index = 0
     for (const value of each(this)) if (test(value, index++)) return value
     return undefined
   },
 }
 
-/** `Iterator`: a class to extend, and `Iterator.from`. */
-function iteratorClass(prototype: object): unknown {
+/** Creates the abstract `Iterator` class, including `Iterator.from`. */
+function createIteratorClass(prototype: object): unknown {
   function Iterator(this: object) {
     if (new.target === undefined || new.target === Iterator) {
       throw new TypeError('Abstract class Iterator not directly constructable')
     }
   }
   Object.defineProperty(Iterator, 'prototype', { value: prototype, writable: false })
-  give(Iterator, {
+  defineMissing(Iterator, {
     from: (items: Iterable<unknown> | Values) => {
       const values = Symbol.iterator in items ? items[Symbol.iterator]() : items
       if (values instanceof (Iterator as unknown as new () => object)) return values

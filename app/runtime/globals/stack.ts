@@ -1,36 +1,39 @@
-/** Stacks of errors that tell of the learner's code alone, the same from every Node and build. */
+/**
+ * Makes stack traces contain only learner code, so they are identical in every Node.js version and
+ * build.
+ */
 
-/** A frame as V8 hands it out. */
+/** A V8 call site. */
 interface Frame {
   getFileName(): string | null
   getFunctionName(): string | null
 }
 
-/** Name of the function around a file's code: no frame of the learner's. */
+/** The name of the function that wraps a compiled file. Its frame is omitted from stack traces. */
 export const aroundFile = '$file'
 
-/** Frames that V8 keeps of a stack. */
-const mostFrames = 10
+/** The number of frames that V8 captures. */
+const maxFrames = 10
 
 /** Sets the number of frames that errors record to the default of Node.js. */
 export function resetStackLimit(): void {
   const limits = Error as unknown as { stackTraceLimit: number }
-  limits.stackTraceLimit = mostFrames
+  limits.stackTraceLimit = maxFrames
 }
 
 /**
- * Frames outside a lab's files are left out, and columns, which compiling moves. Set as a value
- * that a service may replace, as it may on Node.
+ * Installs a stack trace formatter that omits frames outside the lab's files. It also omits
+ * columns, because compilation shifts them. As in Node.js, a service can replace the formatter.
  */
 export function installStacks(): void {
   const head = Error.prototype.toString
   const prepare = (error: Error, frames: readonly Frame[]): string => {
-    const theirs = frames.filter(
+    const labFrames = frames.filter(
       (frame) =>
         /^[\w-]+(@[\w-]+)?\.ts$/.test(frame.getFileName() ?? '') &&
         frame.getFunctionName() !== aroundFile,
     )
-    const lines = theirs.map((frame) => `\n    at ${String(frame).replace(/:\d+(\)?)$/, '$1')}`)
+    const lines = labFrames.map((frame) => `\n    at ${String(frame).replace(/:\d+(\)?)$/, '$1')}`)
     return head.call(error) + lines.join('')
   }
   Object.defineProperty(Error, 'prepareStackTrace', {

@@ -1,16 +1,15 @@
-/** `TextEncoder`, `TextDecoder`, `atob` and `btoa`, over the host's tables. */
+/** Implements `TextEncoder` and `TextDecoder` with host functions, as well as `atob` and `btoa`. */
 import type { DecoderOptions, Platform } from './host-functions.ts'
 
-const letters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
+const base64Alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
 
-/** Makes them. */
 export function byteWords(platform: Platform): Record<string, unknown> {
   class TextEncoder {
     get encoding(): string {
       return 'utf-8'
     }
     encode(text: unknown = ''): Uint8Array {
-      // At most three bytes for each half of a surrogate pair, and for all else.
+      // Each UTF-16 code unit needs at most three bytes.
       const bytes = new Uint8Array(String(text).length * 3)
       return bytes.slice(0, platform.encode(String(text), bytes))
     }
@@ -61,7 +60,7 @@ export function byteWords(platform: Platform): Record<string, unknown> {
   return { TextEncoder, TextDecoder, atob, btoa }
 }
 
-/** The bytes that a buffer holds, or a view shows. */
+/** Returns the bytes of a buffer or a view, without copying them. */
 export function bytesOf(data: ArrayBuffer | ArrayBufferView): Uint8Array {
   if (!ArrayBuffer.isView(data)) return new Uint8Array(data)
   return new Uint8Array(data.buffer, data.byteOffset, data.byteLength)
@@ -69,7 +68,7 @@ export function bytesOf(data: ArrayBuffer | ArrayBufferView): Uint8Array {
 
 function btoa(text: unknown): string {
   const bytes = String(text)
-  let written = ''
+  let encoded = ''
   for (let i = 0; i < bytes.length; i += 3) {
     const [a, b, c] = [0, 1, 2].map((at) => bytes.charCodeAt(i + at))
     if (a! > 255 || b! > 255 || c! > 255) {
@@ -77,30 +76,30 @@ function btoa(text: unknown): string {
       throw new RangeError(advice)
     }
     const bits = (a! << 16) | (b! << 8) | c!
-    const group = [18, 12, 6, 0].map((shift) => letters[(bits >> shift) & 63]!)
-    const left = bytes.length - i
-    written +=
-      left >= 3
+    const group = [18, 12, 6, 0].map((shift) => base64Alphabet[(bits >> shift) & 63]!)
+    const remaining = bytes.length - i
+    encoded +=
+      remaining >= 3
         ? group.join('')
         : group
-            .slice(0, left + 1)
+            .slice(0, remaining + 1)
             .join('')
             .padEnd(4, '=')
   }
-  return written
+  return encoded
 }
 
 function atob(text: unknown): string {
-  const kept = String(text).replace(/[\t\n\f\r ]/g, '')
-  const bare = kept.length % 4 === 0 ? kept.replace(/==?$/, '') : kept
-  if (/[^A-Za-z\d+/]/.test(bare) || bare.length % 4 === 1) {
+  const compact = String(text).replace(/[\t\n\f\r ]/g, '')
+  const unpadded = compact.length % 4 === 0 ? compact.replace(/==?$/, '') : compact
+  if (/[^A-Za-z\d+/]/.test(unpadded) || unpadded.length % 4 === 1) {
     throw new RangeError('atob takes base64: the text has other characters or a part is missing')
   }
   let bytes = ''
   let bits = 0
   let count = 0
-  for (const letter of bare) {
-    bits = (bits << 6) | letters.indexOf(letter)
+  for (const letter of unpadded) {
+    bits = (bits << 6) | base64Alphabet.indexOf(letter)
     count += 6
     if (count < 8) continue
     count -= 8

@@ -1,17 +1,17 @@
-/** `URLSearchParams`, as the web has it: the names and values of a URL's query. */
+/** Implements the standard `URLSearchParams` class. */
 
 type Pair = [name: string, value: string]
 
-/** One character's bytes in UTF-8, or a byte that belongs to none. */
+/** Matches one percent-encoded UTF-8 character, or a single invalid byte. */
 const character =
   /%[0-7][\da-f]|%[cd][\da-f]%[89ab][\da-f]|%e[\da-f](%[89ab][\da-f]){2}|%f[0-7](%[89ab][\da-f]){3}|%[\da-f]{2}/gi
 
-function decoded(text: string): string {
+function decodeComponent(text: string): string {
   const spaced = text.replaceAll('+', ' ')
   try {
     return decodeURIComponent(spaced)
   } catch {
-    // What is no UTF-8 is replaced, and a lone % stays.
+    // Invalid UTF-8 becomes the replacement character, and a lone % is preserved.
     return spaced.replace(character, (bytes) => {
       try {
         return decodeURIComponent(bytes)
@@ -22,21 +22,21 @@ function decoded(text: string): string {
   }
 }
 
-const encoded = (text: string) =>
-  // Half a character has no bytes.
+const encodeComponent = (text: string) =>
+  // An unpaired surrogate cannot be encoded.
   encodeURIComponent(text.replace(/[\uD800-\uDFFF]/gu, '\uFFFD'))
     .replaceAll('%20', '+')
-    .replace(/[!'()~]/g, (one) => `%${one.charCodeAt(0).toString(16).toUpperCase()}`)
+    .replace(/[!'()~]/g, (pairName) => `%${pairName.charCodeAt(0).toString(16).toUpperCase()}`)
 
-function pairsOf(from: unknown): Pair[] {
+function parsePairs(from: unknown): Pair[] {
   if (from === undefined || from === null) return []
   if (typeof from !== 'object') {
     const parts = String(from).replace(/^\?/, '').split('&')
     return parts.filter(Boolean).map((part): Pair => {
       const at = part.indexOf('=')
       return at < 0
-        ? [decoded(part), '']
-        : [decoded(part.slice(0, at)), decoded(part.slice(at + 1))]
+        ? [decodeComponent(part), '']
+        : [decodeComponent(part.slice(0, at)), decodeComponent(part.slice(at + 1))]
     })
   }
   const given = Symbol.iterator in from ? [...(from as Iterable<Pair>)] : Object.entries(from)
@@ -49,25 +49,24 @@ function pairsOf(from: unknown): Pair[] {
   })
 }
 
-const watchers = new WeakMap<URLSearchParams, (text: string) => void>()
+const changeListeners = new WeakMap<URLSearchParams, (text: string) => void>()
 let refill: (query: URLSearchParams, text: string) => void
 
-/** The names and values after a URL's `?`, in their order. */
 export class URLSearchParams {
   #pairs: Pair[]
 
   constructor(from?: unknown) {
-    this.#pairs = pairsOf(from)
+    this.#pairs = parsePairs(from)
   }
   static {
     refill = (query, text) => {
-      query.#pairs = pairsOf(text)
+      query.#pairs = parsePairs(text)
     }
   }
 
   #set(pairs: Pair[]): void {
     this.#pairs = pairs
-    watchers.get(this)?.(this.toString())
+    changeListeners.get(this)?.(this.toString())
   }
 
   get size(): number {
@@ -77,25 +76,26 @@ export class URLSearchParams {
     this.#set([...this.#pairs, [String(name), String(value)]])
   }
   delete(name: unknown, value?: unknown): void {
-    const isGone = ([one, its]: Pair) =>
-      one === String(name) && (value === undefined || its === String(value))
-    this.#set(this.#pairs.filter((pair) => !isGone(pair)))
+    const matches = ([pairName, pairValue]: Pair) =>
+      pairName === String(name) && (value === undefined || pairValue === String(value))
+    this.#set(this.#pairs.filter((pair) => !matches(pair)))
   }
   get(name: unknown): string | null {
-    return this.#pairs.find(([one]) => one === String(name))?.[1] ?? null
+    return this.#pairs.find(([pairName]) => pairName === String(name))?.[1] ?? null
   }
   getAll(name: unknown): string[] {
-    return this.#pairs.filter(([one]) => one === String(name)).map(([, value]) => value)
+    return this.#pairs.filter(([pairName]) => pairName === String(name)).map(([, value]) => value)
   }
   has(name: unknown, value?: unknown): boolean {
     return this.#pairs.some(
-      ([one, its]) => one === String(name) && (value === undefined || its === String(value)),
+      ([pairName, pairValue]) =>
+        pairName === String(name) && (value === undefined || pairValue === String(value)),
     )
   }
-  /** Takes the place of the first of that name; the others go. */
+  /** Replaces the first pair with this name and removes the others. */
   set(name: unknown, value: unknown): void {
-    const at = this.#pairs.findIndex(([one]) => one === String(name))
-    const rest = this.#pairs.filter(([one], index) => index <= at || one !== String(name))
+    const at = this.#pairs.findIndex(([pairName]) => pairName === String(name))
+    const rest = this.#pairs.filter(([pairName], index) => index <= at || pairName !== String(name))
     const pair: Pair = [String(name), String(value)]
     this.#set(at < 0 ? [...rest, pair] : rest.with(at, pair))
   }
@@ -118,13 +118,18 @@ export class URLSearchParams {
     return this.entries()
   }
   toString(): string {
-    return this.#pairs.map(([name, value]) => `${encoded(name)}=${encoded(value)}`).join('&')
+    return this.#pairs
+      .map(([name, value]) => `${encodeComponent(name)}=${encodeComponent(value)}`)
+      .join('&')
   }
 }
 
-/** The query of a URL, which is told of each change; and a way to tell the query of the URL's. */
-export function queryOf(text: string, changed: (text: string) => void) {
+/**
+ * Creates the search parameters of a URL. `onChange` reports their changes to the URL, and `refill`
+ * updates them when the URL changes.
+ */
+export function queryOf(text: string, onChange: (text: string) => void) {
   const query = new URLSearchParams(text)
-  watchers.set(query, changed)
+  changeListeners.set(query, onChange)
   return { query, refill: (other: string) => refill(query, other) }
 }

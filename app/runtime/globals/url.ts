@@ -1,12 +1,11 @@
-/** `URL`, as the web has it, over the host's parser. */
+/** Implements the standard `URL` class with the host's parser. */
 import { type Platform, urlParts } from './host-functions.ts'
 import { queryOf, type URLSearchParams } from './url-search-params.ts'
 
 type Part = (typeof urlParts)[number]
 
-/** Makes the class. */
 export function urlClass(platform: Platform): unknown {
-  const partsOf = (text: unknown, base?: unknown) =>
+  const parseParts = (text: unknown, base?: unknown) =>
     platform.url(String(text), base === undefined ? undefined : String(base))?.split('\n')
 
   class URL {
@@ -14,7 +13,7 @@ export function urlClass(platform: Platform): unknown {
     #query: ReturnType<typeof queryOf> | null = null
 
     constructor(text: unknown, base?: unknown) {
-      const parts = partsOf(text, base)
+      const parts = parseParts(text, base)
       if (parts === undefined) {
         const error = new TypeError('Invalid URL')
         throw Object.assign(error, { code: 'ERR_INVALID_URL', input: String(text) })
@@ -22,7 +21,7 @@ export function urlClass(platform: Platform): unknown {
       this.#parts = parts
     }
     static canParse(text: unknown, base?: unknown): boolean {
-      return partsOf(text, base) !== undefined
+      return parseParts(text, base) !== undefined
     }
     static parse(text: unknown, base?: unknown): URL | null {
       return URL.canParse(text, base) ? new URL(text, base) : null
@@ -35,15 +34,19 @@ export function urlClass(platform: Platform): unknown {
         const set = function (this: URL, value: unknown) {
           this.#change(part, String(value))
         }
-        const how = { get, enumerable: true, configurable: true }
-        Object.defineProperty(URL.prototype, part, part === 'origin' ? how : { ...how, set })
+        const descriptor = { get, enumerable: true, configurable: true }
+        Object.defineProperty(
+          URL.prototype,
+          part,
+          part === 'origin' ? descriptor : { ...descriptor, set },
+        )
       }
     }
 
     #part(part: Part): string {
       return this.#parts[urlParts.indexOf(part)]!
     }
-    /** A part that cannot be so stays as it is; a whole address can be wrong. */
+    /** An invalid value for a component is ignored, but an invalid `href` throws. */
     #change(part: Part, value: string): void {
       if (part === 'href') this.#parts = new URL(value).#parts
       else this.#parts = platform.url(this.#part('href'), undefined, [part, value])!.split('\n')

@@ -1,4 +1,4 @@
-/** The globals that browsers and Node share, as far as they can be a run's own. */
+/** Installs deterministic versions of the globals that browsers and Node.js share. */
 
 import type { Random } from '../../engine/random.ts'
 import { runEpochMs } from '../../protocol/run-epoch.ts'
@@ -11,20 +11,18 @@ import { bytesOf, byteWords } from './text-encoding.ts'
 import { urlClass } from './url.ts'
 import { URLSearchParams } from './url-search-params.ts'
 
-/** What they are made of. */
 export interface WebPorts {
   readonly platform: Platform
-  /** The stream of whoever is running. */
+  /** Returns the random number generator of the running instance. */
   readonly chance: () => Random
   readonly later: Later
-  /** Virtual ms since the run began. */
+  /** Returns the virtual milliseconds since the start of the run. */
   readonly sinceMs: () => number
 }
 
-/** Gives the realm its web words. */
 export function installWeb(realm: object, { platform, chance, later, sinceMs }: WebPorts): void {
   setLater(later)
-  const words = {
+  const globals = {
     ...{ URL: urlClass(platform), URLSearchParams, ...byteWords(platform) },
     ...{ Event, CustomEvent, EventTarget, AbortController, AbortSignal, DOMException },
     structuredClone,
@@ -34,20 +32,20 @@ export function installWeb(realm: object, { platform, chance, later, sinceMs }: 
       void Promise.resolve().then(() => void task())
     },
     performance: Object.freeze({ now: sinceMs, timeOrigin: runEpochMs }),
-    crypto: cryptoOf(platform, chance),
+    crypto: createCrypto(platform, chance),
   }
-  for (const [name, value] of Object.entries(words)) {
+  for (const [name, value] of Object.entries(globals)) {
     Object.defineProperty(realm, name, { value, writable: true, configurable: true })
   }
 }
 
-/** Largest result of a digest, bytes. */
-const longestDigest = 64
+/** The size of the largest digest, in bytes. */
+const maxDigestBytes = 64
 
-function cryptoOf(platform: Platform, chance: () => Random): object {
+function createCrypto(platform: Platform, chance: () => Random): object {
   const fill = (bytes: Uint8Array) => {
-    const draws = chance()
-    for (let i = 0; i < bytes.length; i++) bytes[i] = draws.below(256)
+    const random = chance()
+    for (let i = 0; i < bytes.length; i++) bytes[i] = random.below(256)
   }
   return Object.freeze({
     randomUUID: () => randomUUID(chance()),
@@ -58,7 +56,7 @@ function cryptoOf(platform: Platform, chance: () => Random): object {
     subtle: Object.freeze({
       async digest(how: string | { name: string }, data: ArrayBuffer | ArrayBufferView) {
         const name = typeof how === 'string' ? how : how.name
-        const digest = new Uint8Array(longestDigest)
+        const digest = new Uint8Array(maxDigestBytes)
         const size = platform.digest(name, bytesOf(data), digest)
         if (size > 0) return digest.buffer.slice(0, size)
         const message = `Unrecognized algorithm name ${name}: there are SHA-1, -256, -384 and -512`
@@ -68,11 +66,11 @@ function cryptoOf(platform: Platform, chance: () => Random): object {
   })
 }
 
-/** A version 4 UUID of the running instance's own stream. */
-function randomUUID(draws: Random): string {
+/** Generates a version 4 UUID from the given random number generator. */
+function randomUUID(random: Random): string {
   let digits = ''
   for (let i = 0; i < 32; i++) {
-    const draw = draws.below(16)
+    const draw = random.below(16)
     const digit = i === 12 ? 4 : i === 16 ? (draw & 3) | 8 : draw
     digits += digit.toString(16)
     if (i === 7 || i === 11 || i === 15 || i === 19) digits += '-'

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { consoleOf } from './console.ts'
 
-/** What a program writes; its clock goes on by 5 ms with each look. */
-function written(program: (it: Console) => void): string[] {
+/** Returns the lines that a program logs. The clock advances by 5 ms on each read. */
+function captureLog(program: (console: Console) => void): string[] {
   const lines: string[] = []
   let nowMs = 0
   const log = (_line: number, ...parts: unknown[]) => void lines.push(parts.join('|'))
@@ -10,12 +10,12 @@ function written(program: (it: Console) => void): string[] {
   return lines
 }
 
-test('console: a text is filled in as Node does', () => {
-  const lines = written((it) => {
-    it.log('order %s: %d of %i, %f, %j %%', 'o-1', '5', 7.9, '1.5x', { a: 1 }, 'and', [2])
-    it.warn('100% done', 1)
-    it.error('%s')
-    it.info({ a: 1 }, '%s', 2)
+test('substitutes format specifiers as Node.js does', () => {
+  const lines = captureLog((console) => {
+    console.log('order %s: %d of %i, %f, %j %%', 'o-1', '5', 7.9, '1.5x', { a: 1 }, 'and', [2])
+    console.warn('100% done', 1)
+    console.error('%s')
+    console.info({ a: 1 }, '%s', 2)
   })
   expect(lines).toEqual([
     'order o-1: 5 of 7, 1.5, {"a":1} % and [2]',
@@ -25,15 +25,15 @@ test('console: a text is filled in as Node does', () => {
   ])
 })
 
-test('console: tables are lines of the log', () => {
-  const lines = written((it) => {
-    it.table([
+test('logs a table with one line per row', () => {
+  const lines = captureLog((console) => {
+    console.table([
       { item: 'lens', quantity: 2 },
       { item: 'tripod', left: Number.NaN },
     ])
-    it.table([{ a: 1, b: 2 }], ['b'])
-    it.table(new Map([['o-1', 5]]))
-    it.table('text')
+    console.table([{ a: 1, b: 2 }], ['b'])
+    console.table(new Map([['o-1', 5]]))
+    console.table('text')
   })
   expect(lines.join('\n')).toMatchInlineSnapshot(`
     "   item      quantity  left
@@ -47,21 +47,21 @@ test('console: tables are lines of the log', () => {
   `)
 })
 
-test('console: groups, counts, times and assertions', () => {
-  const lines = written((it) => {
-    it.group('order', 'o-1')
-    it.count()
-    it.count()
-    it.countReset()
-    it.count()
-    it.time('call')
-    it.timeLog('call', 'half')
-    it.timeEnd('call')
-    it.groupEnd()
-    it.assert(1 > 0, 'never')
-    it.assert(1 < 0, 'stock is %d', -1)
-    it.assert(false)
-    it.dir({ a: 1 }, { depth: 0 })
+test('supports groups, counters, timers, and assertions', () => {
+  const lines = captureLog((console) => {
+    console.group('order', 'o-1')
+    console.count()
+    console.count()
+    console.countReset()
+    console.count()
+    console.time('call')
+    console.timeLog('call', 'half')
+    console.timeEnd('call')
+    console.groupEnd()
+    console.assert(1 > 0, 'never')
+    console.assert(1 < 0, 'stock is %d', -1)
+    console.assert(false)
+    console.dir({ a: 1 }, { depth: 0 })
   })
   expect(lines.join('\n')).toMatchInlineSnapshot(`
     "order o-1

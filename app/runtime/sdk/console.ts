@@ -1,4 +1,4 @@
-/** The `console` of one life: everything it is asked to write becomes lines of the run's log. */
+/** Implements `console` for an instance. All output goes to the run's log. */
 import { consoleMethods } from '../../protocol/compiled-module.ts'
 import { formatLogArgs, shown } from './format-log-value.ts'
 import { withoutSourceLine } from './source-line.ts'
@@ -6,21 +6,21 @@ import { withoutSourceLine } from './source-line.ts'
 type Write = (line: number, ...parts: unknown[]) => void
 type Methods = Record<(typeof consoleMethods)[number], Write>
 
-/** Makes it over the word that writes a line; `nowMs` is the run's time. */
+/** Creates a console that writes through `$log`. `nowMs` returns the virtual time. */
 export function consoleOf($log: Write, nowMs: () => number): Readonly<Record<string, unknown>> {
   const counts = new Map<string, number>()
   const started = new Map<string, number>()
   let indent = ''
   const write = (line: number, text: string) => $log(line, indent + text)
-  const print: Write = (line, ...parts) => write(line, formatted(parts))
+  const print: Write = (line, ...parts) => write(line, formatMessage(parts))
   const open: Write = (line, ...label) => {
     if (label.length > 0) print(line, ...label)
     indent += '  '
   }
   const passed: Write = (line, label = 'default', ...parts) => {
     const sinceMs = started.get(String(label))
-    const took = sinceMs === undefined ? 'was not begun' : `${nowMs() - sinceMs} ms`
-    write(line, formatLogArgs([`${label}:`, took, ...parts]))
+    const elapsed = sinceMs === undefined ? 'was not begun' : `${nowMs() - sinceMs} ms`
+    write(line, formatLogArgs([`${label}:`, elapsed, ...parts]))
   }
   const methods: Methods = {
     log: print,
@@ -32,11 +32,11 @@ export function consoleOf($log: Write, nowMs: () => number): Readonly<Record<str
     dir: (line, value) => write(line, formatLogArgs([value])),
     dirxml: print,
     table(line, data, columns) {
-      for (const row of tableOf(data, columns)) write(line, row)
+      for (const row of formatTable(data, columns)) write(line, row)
     },
     assert(line, holds, ...parts) {
       if (holds) return
-      write(line, `Assertion failed${parts.length > 0 ? `: ${formatted(parts)}` : ''}`)
+      write(line, `Assertion failed${parts.length > 0 ? `: ${formatMessage(parts)}` : ''}`)
     },
     count(line, label = 'default') {
       const count = (counts.get(String(label)) ?? 0) + 1
@@ -55,7 +55,7 @@ export function consoleOf($log: Write, nowMs: () => number): Readonly<Record<str
     groupEnd() {
       indent = indent.slice(2)
     },
-    // What has been said stays in the trace.
+    // Logged lines cannot be removed from the trace.
     clear() {},
   }
   const all: Record<string, unknown> = {}
@@ -66,14 +66,14 @@ export function consoleOf($log: Write, nowMs: () => number): Readonly<Record<str
   return Object.freeze(all)
 }
 
-/** Puts values into a first text's `%s`, `%d`, …; what is left over follows it. */
-function formatted(parts: readonly unknown[]): string {
+/** Substitutes values for specifiers such as `%s` and `%d`, and appends the remaining values. */
+function formatMessage(parts: readonly unknown[]): string {
   const [text, ...values] = parts
   if (typeof text !== 'string' || values.length === 0 || !text.includes('%'))
     return formatLogArgs(parts)
-  const filled = text.replace(/%([sdifjoOc%])/g, (place, kind: string) => {
+  const filled = text.replace(/%([sdifjoOc%])/g, (specifier, kind: string) => {
     if (kind === '%') return '%'
-    if (values.length === 0) return place
+    if (values.length === 0) return specifier
     const value = values.shift()
     if (kind === 'c') return ''
     if (kind === 's') return formatLogArgs([value])
@@ -85,15 +85,15 @@ function formatted(parts: readonly unknown[]): string {
   return formatLogArgs([filled, ...values])
 }
 
-const mostRows = 200
+const maxRows = 200
 
-/** Rows and their fields below one another; anything else as it is. */
-function tableOf(data: unknown, columns: unknown): string[] {
+/** Formats an object as aligned table rows. A primitive is formatted as a single line. */
+function formatTable(data: unknown, columns: unknown): string[] {
   if (data === null || typeof data !== 'object') return [formatLogArgs([data])]
   const entries: [unknown, unknown][] = data instanceof Map ? [...data] : Object.entries(data)
   const rows = data instanceof Set ? [...data].map((value, i) => [i, value] as const) : entries
   const names = new Set<string>(Array.isArray(columns) ? columns.map(String) : [])
-  const cells = rows.slice(0, mostRows).map(([index, row]) => {
+  const cells = rows.slice(0, maxRows).map(([index, row]) => {
     const isRecord = row !== null && typeof row === 'object'
     const fields = new Map(isRecord ? Object.entries(row) : [['value', row]])
     if (!Array.isArray(columns)) for (const name of fields.keys()) names.add(name)
@@ -104,15 +104,15 @@ function tableOf(data: unknown, columns: unknown): string[] {
     index,
     ...[...names].map((name) => (fields.has(name) ? shown(fields.get(name)) : '')),
   ])
-  const widths = head.map((name, at) =>
-    Math.max(name.length, ...lines.map((line) => line[at]!.length)),
+  const widths = head.map((name, column) =>
+    Math.max(name.length, ...lines.map((line) => line[column]!.length)),
   )
   const aligned = [head, ...lines].map((line) =>
     line
-      .map((cell, at) => cell.padEnd(widths[at]!))
+      .map((cell, column) => cell.padEnd(widths[column]!))
       .join('  ')
       .trimEnd(),
   )
-  const left = rows.length - cells.length
-  return left === 0 ? aligned : [...aligned, `… ${left} more rows`]
+  const omitted = rows.length - cells.length
+  return omitted === 0 ? aligned : [...aligned, `… ${omitted} more rows`]
 }

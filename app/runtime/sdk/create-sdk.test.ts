@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
 import { type Code, once, run, type Setup } from '../../../tests/engine/harness.ts'
 
-/** What a service logs that is asked once. */
-async function logged(code: Code, more: Partial<Setup> = {}) {
+/** Sends one request to a service and returns its log lines. */
+async function logged(code: Code, overrides: Partial<Setup> = {}) {
   const ran = await run({
     services: { shop: code },
     loads: [once('shop', 'buy', { startMs: 1 })],
-    ...more,
+    ...overrides,
   })
   return ran.logged.map((line) => line.replace(/^\S+ /, ''))
 }
 
-test('words: self, instances and knobs tell where one is', async () => {
+test('exposes the instance, its replicas, and the parameters', async () => {
   const lines = await logged(
     ({ handle, self, instances, knob, log }) => {
       handle('buy', () => log(self, instances('shop'), knob('rate')))
@@ -23,13 +23,17 @@ test('words: self, instances and knobs tell where one is', async () => {
   ])
 })
 
-test('words: a knob or service that is not there is named, with those that are', async () => {
+test('lists the valid names for an unknown parameter or service', async () => {
   const lines = await logged(
     ({ handle, knob, instances, call, log }) => {
       handle('buy', () => {
-        for (const ask of [() => knob('rat'), () => instances('shpo'), () => call('shpo', 'x')]) {
+        for (const attempt of [
+          () => knob('rat'),
+          () => instances('shpo'),
+          () => call('shpo', 'x'),
+        ]) {
           try {
-            ask()
+            attempt()
           } catch (error) {
             log((error as Error).message)
           }
@@ -45,24 +49,24 @@ test('words: a knob or service that is not there is named, with those that are',
   ])
 })
 
-test('words: what must be a function is asked for', async () => {
-  const wrong = async (code: Parameters<typeof logged>[0]) => {
+test('rejects a handler or callback that is not a function', async () => {
+  const getStartupError = async (code: Parameters<typeof logged>[0]) => {
     const { sim } = await run({ services: { shop: code } })
     return sim.problem?.message
   }
   const nothing = undefined as never
-  expect(await wrong(({ handle }) => handle('buy', nothing))).toBe(
+  expect(await getStartupError(({ handle }) => handle('buy', nothing))).toBe(
     'TypeError: handle(): handler must be a function, but received undefined.',
   )
-  expect(await wrong(({ subscribe }) => subscribe('sold', nothing))).toBe(
+  expect(await getStartupError(({ subscribe }) => subscribe('sold', nothing))).toBe(
     'TypeError: subscribe(): handler must be a function, but received undefined.',
   )
-  expect(await wrong(({ setTimeout }) => setTimeout(nothing))).toBe(
+  expect(await getStartupError(({ setTimeout }) => setTimeout(nothing))).toBe(
     'TypeError: setTimeout(): callback must be a function, but received undefined.',
   )
 })
 
-test('words: a service without a database is told so', async () => {
+test('throws when a service without a database runs a query', async () => {
   const lines = await logged(({ handle, db, log }) => {
     handle('buy', () => {
       try {
@@ -75,7 +79,7 @@ test('words: a service without a database is told so', async () => {
   expect(lines).toEqual(["Service 'shop' has no database: give it one in lab.ts"])
 })
 
-test('words: random draws are the instance’s own, and repeat with the seed', async () => {
+test('generates the same random numbers for the same seed', async () => {
   const draw = (seed: number) =>
     logged(
       ({ handle, random, log }) => {
@@ -89,7 +93,7 @@ test('words: random draws are the instance’s own, and repeat with the seed', a
   expect(await draw(1)).not.toEqual(await draw(2))
 })
 
-test('state: every change is recorded with its path; setting the same again is none', async () => {
+test('records each state change with its path and ignores assignments of the same value', async () => {
   const ran = await run({
     services: {
       shop: ({ handle, state }) => {
@@ -119,7 +123,7 @@ test('state: every change is recorded with its path; setting the same again is n
   `)
 })
 
-test('state: keeps a copy, and refuses what is no plain data', async () => {
+test('copies values into state and rejects values that are not plain data', async () => {
   const lines = await logged(({ handle, state, log }) => {
     handle('buy', () => {
       const order = { id: 1 }
@@ -139,7 +143,7 @@ test('state: keeps a copy, and refuses what is no plain data', async () => {
   ])
 })
 
-test('log: texts as they are, data as JSON, errors by name; what is circular is still a line', async () => {
+test('logs strings, plain data, errors, and circular values', async () => {
   const lines = await logged(({ handle, log }) => {
     handle('buy', () => {
       const circle: unknown[] = []

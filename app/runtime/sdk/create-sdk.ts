@@ -1,6 +1,7 @@
 /**
- * The words of `orrery.d.ts`, bound to one life of an instance. Each located word has a `$` twin
- * that takes the source line first; the plain word is the twin with line 0.
+ * Creates the SDK of `orrery.d.ts` for one incarnation of an instance. Each function that records
+ * its source line has a `$` variant that takes the line as its first argument. The plain function
+ * calls that variant with line 0.
  */
 
 import { withSourceLocation } from '../../engine/error-location.ts'
@@ -24,48 +25,61 @@ import { timerWords } from './timers.ts'
 import { contextWords } from './trace-context.ts'
 import { checkArgument, rules } from './validate-arguments.ts'
 
-type Words = Record<string, unknown>
+type SdkBindings = Record<string, unknown>
 
-type Maker = (sim: Simulation, instance: Instance, knobs: Record<string, unknown>) => Words
+type BindingFactory = (
+  sim: Simulation,
+  instance: Instance,
+  knobs: Record<string, unknown>,
+) => SdkBindings
 
 const errors = { CallError, DatabaseError, Nack }
-const timers = ['Timeout', 'Interval', 'Immediate'].flatMap((it) => [`set${it}`, `clear${it}`])
-/** Which words are made together, and by what; those with a line have twins beside them. */
-const groups: readonly (readonly [words: readonly string[], make: Maker])[] = [
+const timers = ['Timeout', 'Interval', 'Immediate'].flatMap((kind) => [
+  `set${kind}`,
+  `clear${kind}`,
+])
+/**
+ * The groups of SDK names that are created together, and their factories. A factory also creates
+ * the `$` variants.
+ */
+const groups: readonly (readonly [words: readonly string[], make: BindingFactory])[] = [
   [guardNames, guards],
   [['CallError', 'DatabaseError', 'Nack'], () => errors],
   [['call', 'handle'], callWords],
   [
     ['publish', 'enqueue', 'subscribe', 'consume', 'exchange', 'queue', 'bind', 'unbind'],
-    (sim, instance) => messageWords(sim, instance, postOf(sim, instance)),
+    (sim, instance) => messageWords(sim, instance, createLocalBrokerClient(sim, instance)),
   ],
   [['platform'], (sim, instance) => platformWords(sim, instance, deskOf(sim, instance))],
   [['sleep', 'work'], (sim, instance) => timeWords(sim, instance, work)],
   [['every', ...timers], timerWords],
   [['traceContext', 'resumeTrace'], contextWords],
   [['log'], logWords],
-  [['metric'], metricWords],
+  [['metric'], createMetricBindings],
   [['console'], consoleWords],
   [['db'], databaseWords],
   [['self', 'state', 'random', 'knob', 'instances'], identityWords],
 ]
-/** Place in {@link groups} of each word and its twin. */
-const groupOf = new Map(
+/** Maps each SDK name and its variants to an index in {@link groups}. */
+const groupIndexByName = new Map(
   groups.flatMap(([words], i) =>
-    words.flatMap((word) => [word, `$${word}`, `$$${word}`].map((one) => [one, i] as const)),
+    words.flatMap((name) =>
+      [name, `$${name}`, `$$${name}`].map((variant) => [variant, i] as const),
+    ),
   ),
 )
 
-/** All that {@link makeWords} can make. */
-export const allWords: readonly string[] = [...groupOf.keys()]
+/** All names that {@link createSdkBindings} can create. */
+export const allWords: readonly string[] = [...groupIndexByName.keys()]
 
-let shared: { readonly sim: Simulation; readonly words: Words } | null = null
+let shared: { readonly sim: Simulation; readonly words: SdkBindings } | null = null
 
 /**
- * What is the same for all instances of a run is there once, and so stays in the processor's cache
- * among thousands of them. A coroutine's words know its instance from the call that it handles.
+ * Returns the bindings that all instances of a run share. Sharing keeps them in the CPU cache when
+ * there are thousands of instances. The coroutine variants get their instance from the current
+ * call.
  */
-function wordsOfRun(sim: Simulation): Words {
+function getSharedBindings(sim: Simulation): SdkBindings {
   if (shared?.sim === sim) return shared.words
   const waits = {
     $$sleep: yieldedWait(sim, 'sleep', sleep),
@@ -75,29 +89,32 @@ function wordsOfRun(sim: Simulation): Words {
   return shared.words
 }
 
-/** These words for one life, in their order. `knobs` are the run's values. */
+/**
+ * Creates the named SDK bindings for an instance, in order. `knobs` contains the run's parameter
+ * values.
+ */
 export function makeWords(
   sim: Simulation,
   instance: Instance,
   knobs: Record<string, unknown>,
-  words: readonly string[],
+  names: readonly string[],
 ): unknown[] {
-  const made: Words[] = []
-  const ofRun = wordsOfRun(sim)
-  return words.map((word) => {
-    if (Object.hasOwn(ofRun, word)) return ofRun[word]
-    const group = groupOf.get(word)!
-    made[group] ??= groups[group]![1](sim, instance, knobs)
-    return made[group][word]
+  const createdGroups: SdkBindings[] = []
+  const sharedBindings = getSharedBindings(sim)
+  return names.map((name) => {
+    if (Object.hasOwn(sharedBindings, name)) return sharedBindings[name]
+    const group = groupIndexByName.get(name)!
+    createdGroups[group] ??= groups[group]![1](sim, instance, knobs)
+    return createdGroups[group][name]
   })
 }
 
-/** `self`, `state`, `random`, `knob` and `instances` of one life. */
+/** Creates `self`, `state`, `random`, `knob`, and `instances` for an instance. */
 export function identityWords(
   sim: Simulation,
   instance: Instance,
   knobs: Record<string, unknown>,
-): Words {
+): SdkBindings {
   const { service } = instance
   return {
     self: Object.freeze({
@@ -120,33 +137,34 @@ export function identityWords(
       checkArgument(site, 'service', rules.serviceName, name)
       if (place !== undefined) checkArgument(site, 'place', rules.label, place)
       const { replicas } = sim.deployment.service(name)
-      const there = place === undefined ? replicas : replicas.filter((it) => it.place === place)
-      return there.map((replica) => replica.name)
+      const matching =
+        place === undefined ? replicas : replicas.filter((replica) => replica.place === place)
+      return matching.map((replica) => replica.name)
     },
   }
 }
 
-function metricWords(sim: Simulation, instance: Instance): Words {
+function createMetricBindings(sim: Simulation, instance: Instance): SdkBindings {
   const { metrics } = sim
   return { metric: metricWord(sim, instance, (kind, name, value) => metrics[kind](name, value)) }
 }
 
-/** The way to the broker of this simulation. */
-function postOf(sim: Simulation, instance: Instance): Post {
-  const refusing = (reject: typeof latest.reject, line: number) => (failure: CallFailure) =>
+/** Creates a client for the broker in the same simulation. */
+function createLocalBrokerClient(sim: Simulation, instance: Instance): Post {
+  const wrapReject = (reject: typeof latest.reject, line: number) => (failure: CallFailure) =>
     reject(withSourceLocation(new CallError(failure), instance.program, line))
   return {
-    send(what) {
+    send(request) {
       const sent = promise()
-      sim.messaging.send(instance, what, latest.resolve, refusing(latest.reject, what.line))
+      sim.messaging.send(instance, request, latest.resolve, wrapReject(latest.reject, request.line))
       return sent
     },
-    declare(asked, line) {
+    declare(declaration, line) {
       const declared = promise()
-      const [resolve, reject] = [latest.resolve, refusing(latest.reject, line)]
-      sim.messaging.connections.declare(instance, { asked, line, resolve, reject })
+      const [resolve, reject] = [latest.resolve, wrapReject(latest.reject, line)]
+      sim.messaging.connections.declare(instance, { asked: declaration, line, resolve, reject })
       return declared
     },
-    take: (what) => take(sim, instance, what),
+    take: (request) => take(sim, instance, request),
   }
 }

@@ -1,5 +1,3 @@
-/** The words about the database, bound to one life of an instance. */
-
 import { withSourceLocation } from '../../engine/error-location.ts'
 import type { Instance } from '../../engine/instances/instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
@@ -18,15 +16,15 @@ interface Tx {
   $query: (line: number, sql: string, params?: unknown) => Promise<unknown>
 }
 
-/** Crash-point word of what is asked. */
-const wordOf = (control: Ask['control']) => (control === 'none' ? 'query' : control)
+/** Returns the crash point name for a kind of statement. */
+const getCrashPointName = (control: Ask['control']) => (control === 'none' ? 'query' : control)
 
-/** The word `db`, for one life of an instance. */
+/** Creates the `db` object for an instance. */
 export function databaseWords(sim: Simulation, instance: Instance): Record<string, unknown> {
   const databases = sim.databases as SimulatedDatabases | null
   const service = instance.service.name
 
-  const ask = (
+  const execute = (
     control: Ask['control'],
     line: number,
     sql: string,
@@ -41,22 +39,23 @@ export function databaseWords(sim: Simulation, instance: Instance): Record<strin
     checkArgument(site, 'sql', rules.string, sql)
     const encoded = encodeParams(given)
     if (!encoded.ok) throw new TypeError(`db.query: ${encoded.message}`)
-    const side = sim.crashPoints.pass(instance, wordOf(control), sql, line)
+    const side = sim.crashPoints.pass(instance, getCrashPointName(control), sql, line)
     if (side === 1) return pendingForever()
     const { params } = encoded
-    const what: Ask = { control, sql, params, shown: given, transaction, line }
+    const statement: Ask = { control, sql, params, shown: given, transaction, line }
     const promise = new Promise<QueryResult>((resolve, reject) => {
-      const refuse = (fields: DatabaseErrorFields) => reject(errorAt(fields, service, line))
-      databases.ask(instance, what, resolve, refuse)
+      const onError = (fields: DatabaseErrorFields) =>
+        reject(createDatabaseError(fields, service, line))
+      databases.ask(instance, statement, resolve, onError)
     })
     if (side === 2) sim.crashPoints.die(instance)
     return promise
   }
 
   const $query = (line: number, sql: string, params?: unknown) =>
-    ask('none', line, sql, params, null)
+    execute('none', line, sql, params, null)
   const $migrate = async (line: number, sql: string) => {
-    await ask('migrate', line, sql, undefined, null)
+    await execute('migrate', line, sql, undefined, null)
   }
   const $transaction = async (line: number, body: (tx: Tx) => unknown, extra?: unknown) => {
     const site = { sim, instance, name: 'db.transaction', line }
@@ -74,21 +73,21 @@ export function databaseWords(sim: Simulation, instance: Instance): Record<strin
     }
     const { request } = sim
     const transaction = databases.begin(instance, line)
-    const inside = (at: number, sql: string, params?: unknown) =>
-      ask('none', at, sql, params, transaction)
-    await ask('begin', line, '', undefined, transaction)
+    const inside = (queryLine: number, sql: string, params?: unknown) =>
+      execute('none', queryLine, sql, params, transaction)
+    await execute('begin', line, '', undefined, transaction)
     sim.request = request
     let result: unknown
     try {
       result = await body({ query: (sql, params) => inside(0, sql, params), $query: inside })
     } catch (error) {
       sim.request = request
-      if (transaction.state !== 'over') await ask('rollback', line, '', undefined, transaction)
+      if (transaction.state !== 'over') await execute('rollback', line, '', undefined, transaction)
       sim.request = request
       throw error
     }
     sim.request = request
-    await ask('commit', line, '', undefined, transaction)
+    await execute('commit', line, '', undefined, transaction)
     sim.request = request
     return result
   }
@@ -103,6 +102,6 @@ export function databaseWords(sim: Simulation, instance: Instance): Record<strin
   return { db }
 }
 
-/** The error a service catches, with the line of its statement. */
-const errorAt = (fields: DatabaseErrorFields, service: string, line: number) =>
+/** Creates the error that service code receives, located at the line of the statement. */
+const createDatabaseError = (fields: DatabaseErrorFields, service: string, line: number) =>
   withSourceLocation(new DatabaseError(fields), service, line)

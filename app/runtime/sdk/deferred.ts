@@ -1,15 +1,18 @@
-/** Promises with one executor for all: a closure each costs a tenth of the speed. */
+/**
+ * Creates promises with one shared executor, because a closure per promise costs about 10% in
+ * speed.
+ */
 
-type Settle = (given: unknown) => void
-const nothing: Settle = () => {}
+type Settle = (value: unknown) => void
+const noop: Settle = () => {}
 
-/** What settles the promise that was made last. */
-export const latest = { resolve: nothing, reject: nothing }
+/** The `resolve` and `reject` functions of the most recently created promise. */
+export const latest = { resolve: noop, reject: noop }
 
 const executor = (resolve: Settle, reject: Settle) => {
   latest.resolve = resolve
   latest.reject = reject
 }
 
-/** A new promise, which {@link latest} settles. */
+/** Creates a promise that is settled through {@link latestResolvers}. */
 export const promise = (): Promise<unknown> => new Promise(executor)

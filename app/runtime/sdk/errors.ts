@@ -1,19 +1,19 @@
-/** Errors a service can catch. They are made in the services' own realm. */
+/** The errors that service code can catch. They are created in the services' realm. */
 import type { CallFailure } from '../../engine/rpc/call-types.ts'
 
-function toFields<Fields extends object>(given: Fields | string | undefined): Fields {
-  if (typeof given === 'object' && given !== null) return given
-  return { message: given === undefined ? '' : String(given) } as Fields
+function toFields<Fields extends object>(init: Fields | string | undefined): Fields {
+  if (typeof init === 'object' && init !== null) return init
+  return { message: init === undefined ? '' : String(init) } as Fields
 }
 
-/** Why a call did not answer: see `orrery.d.ts`. */
+/** The error for a failed call. See `orrery.d.ts`. */
 export class CallError extends Error {
   readonly code: CallFailure['code']
   override readonly cause: CallFailure['cause']
 
   /** Service code may pass a message, as it would to `Error`. */
-  constructor(given?: CallFailure | string) {
-    const failure = toFields<CallFailure>(given)
+  constructor(init?: CallFailure | string) {
+    const failure = toFields<CallFailure>(init)
     super(failure.message)
     this.name = 'CallError'
     this.code = failure.code
@@ -21,15 +21,15 @@ export class CallError extends Error {
   }
 }
 
-/** Gives a message up: see `orrery.d.ts`. */
+/** Rejects a message permanently. See `orrery.d.ts`. */
 export class Nack extends Error {
-  constructor(why?: string) {
-    super(why ?? 'refused')
+  constructor(reason?: string) {
+    super(reason ?? 'refused')
     this.name = 'Nack'
   }
 }
 
-/** Fields of an error as Postgres sends it. */
+/** The fields of a PostgreSQL error response. */
 export interface DatabaseErrorFields {
   readonly code: string
   readonly message: string
@@ -40,7 +40,7 @@ export interface DatabaseErrorFields {
   readonly column?: string
 }
 
-/** A statement Postgres refused: see `orrery.d.ts`. */
+/** The error for a failed SQL statement. See `orrery.d.ts`. */
 export class DatabaseError extends Error {
   readonly code: string
   readonly detail: string | undefined
@@ -50,8 +50,8 @@ export class DatabaseError extends Error {
   readonly column: string | undefined
 
   /** Service code may pass a message, as it would to `Error`. */
-  constructor(given?: DatabaseErrorFields | string) {
-    const fields = toFields<DatabaseErrorFields>(given)
+  constructor(init?: DatabaseErrorFields | string) {
+    const fields = toFields<DatabaseErrorFields>(init)
     super(fields.message)
     this.name = 'DatabaseError'
     this.code = fields.code

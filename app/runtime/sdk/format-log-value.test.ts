@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { formatLogArgs } from './format-log-value.ts'
 
-const ring: unknown[] = [1]
-ring.push(ring)
+const circular: unknown[] = [1]
+circular.push(circular)
 class Lock {
   #held = true
   get held() {
@@ -14,7 +14,7 @@ class Order {
 }
 
 const values: [value: unknown, text: string][] = [
-  // As JSON has it.
+  // Values that are formatted as JSON.
   ['a "text"', 'a "text"'],
   [
     { id: 'o-1', items: [{ price: 9.5, gone: null }], ok: true },
@@ -24,7 +24,7 @@ const values: [value: unknown, text: string][] = [
   [new Date(0), '"1970-01-01T00:00:00.000Z"'],
   [{ toJSON: () => ({ a: 1 }) }, '{"a":1}'],
   [new Order(), '{"id":"o-1"}'],
-  // What JSON has no words for.
+  // Values that JSON cannot represent.
   [Number.NaN, 'NaN'],
   [[Number.NaN, Number.POSITIVE_INFINITY, undefined, -0], '[NaN,Infinity,undefined,0]'],
   [{ a: undefined }, '{"a":undefined}'],
@@ -54,16 +54,16 @@ const values: [value: unknown, text: string][] = [
   [new Lock(), 'Lock {}'],
   [Promise.resolve(1), 'Promise {}'],
   [new WeakMap(), 'WeakMap {}'],
-  [ring, '[1,[itself]]'],
-  [[ring, ring], '[[1,[itself]],[1,[itself]]]'],
+  [circular, '[1,[itself]]'],
+  [[circular, circular], '[[1,[itself]],[1,[itself]]]'],
 ]
-test.each(values.map(([, text], at) => [text, at] as const))('log: %s', (text, at) => {
-  const [value] = values[at]!
+test.each(values.map(([, text], index) => [text, index] as const))('formats %s', (text, index) => {
+  const [value] = values[index]!
   expect(formatLogArgs([value])).toBe(text)
   expect(formatLogArgs(['it is', value, 1])).toBe(`it is ${text} 1`)
 })
 
-test('log: a long line ends at a value, and says how many more there are', () => {
+test('truncates a long line after a complete value and reports the omitted count', () => {
   const many = Array.from({ length: 5_000 }, (_, i) => 100_000 + i)
   const text = formatLogArgs([many])
   expect(text).toMatch(/^\[100000,.*,101428,… 3571 more\]$/)
@@ -75,7 +75,7 @@ test('log: a long line ends at a value, and says how many more there are', () =>
   expect(formatLogArgs([['😀'.repeat(6_000)]])).toMatch(/^\["(😀)+… \d+ more characters",?.*\]$/u)
 })
 
-test('log: fifty thousand values cost no more than those that are shown', () => {
+test('does not read the values that it omits', () => {
   let read = 0
   const costly = Array.from({ length: 50_000 }, () => ({
     get a() {

@@ -1,15 +1,16 @@
 /**
- * How a value reads in the log: plain data as JSON, and what JSON has no words for (`NaN`, a `Map`,
- * an error) as one would write it. Never half a number: what no longer fits is counted.
+ * Formats values for the log. Plain data is formatted as JSON, and other values, such as `NaN`,
+ * maps, and errors, use a JavaScript-like notation. Truncation never splits a number, and it
+ * reports how much was omitted.
  */
 
-/** Characters of one line of the log; the item that reaches them is written to its end. */
-const mostCharacters = 10_000
-const mostDepth = 20
+/** The length limit of a log line. The item that reaches the limit is still completed. */
+const maxLineLength = 10_000
+const maxDepth = 20
 
-/** Values beside one another, as a line of the log. */
+/** Formats values as one log line, separated by spaces. */
 export function formatLogArgs(parts: readonly unknown[]): string {
-  const line = new Line()
+  const line = new LineBuilder()
   for (const [index, part] of parts.entries()) {
     if (line.isFull) {
       line.text += ` … ${parts.length - index} more`
@@ -22,54 +23,58 @@ export function formatLogArgs(parts: readonly unknown[]): string {
   return line.text
 }
 
-/** One value, as it reads inside of others: a text in quotes. */
+/** Formats a value as it would appear inside an object, so a string is quoted. */
 export function shown(value: unknown): string {
-  const line = new Line()
+  const line = new LineBuilder()
   line.value(value, 0)
   return line.text
 }
 
-/** An error's own words, with those of the errors it is made of. */
-function errorText(error: Error): string {
+/** Formats an error, including its cause and any aggregated errors. */
+function formatError(error: Error): string {
   const { name, message, cause } = error
-  const own = message === '' ? String(name) : `${name}: ${message}`
-  const several = error instanceof AggregateError ? error.errors : []
-  const parts = cause instanceof Error ? [...several, cause] : several
-  if (parts.length === 0) return own
-  return `${own} (${parts.map((one) => formatLogArgs([one])).join('; ')})`
+  const summary = message === '' ? String(name) : `${name}: ${message}`
+  const aggregated = error instanceof AggregateError ? error.errors : []
+  const parts = cause instanceof Error ? [...aggregated, cause] : aggregated
+  if (parts.length === 0) return summary
+  return `${summary} (${parts.map((part) => formatLogArgs([part])).join('; ')})`
 }
 
-/** Longer ones are no numbers. */
-const longestWord = 40
+/** A longer token is not a number, so it can be split. */
+const maxTokenLength = 40
 
-/** Where a text that is too long is cut: not in a number or a word, nor in half a character. */
-function endOf(text: string, room: number): number {
+/**
+ * Finds a position at which to truncate text without splitting a number, a word, or a surrogate
+ * pair.
+ */
+function findTruncationPoint(text: string, room: number): number {
   const isInside = (at: number) => /^[\w.][\w.]$/.test(text.slice(at - 1, at + 1))
-  for (let end = room; end > room - longestWord; end--) if (!isInside(end)) return whole(text, end)
-  return whole(text, room)
+  for (let end = room; end > room - maxTokenLength; end--)
+    if (!isInside(end)) return alignToCodePoint(text, end)
+  return alignToCodePoint(text, room)
 }
-const whole = (text: string, end: number) =>
+const alignToCodePoint = (text: string, end: number) =>
   /[\uD800-\uDBFF]/.test(text.charAt(end - 1)) ? end - 1 : end
 
-class Line {
+class LineBuilder {
   text = ''
-  /** The objects around the present one: it may be one of them. */
-  readonly #around: object[] = []
+  /** The ancestors of the current object, for detecting circular references. */
+  readonly #ancestors: object[] = []
 
   get isFull(): boolean {
-    return this.text.length >= mostCharacters
+    return this.text.length >= maxLineLength
   }
 
-  /** A text as it is, or as much of it as there is room for. */
+  /** Appends a string, truncated to the remaining space. */
   add(text: string, quote = ''): void {
-    const room = Math.max(0, mostCharacters - this.text.length)
+    const room = Math.max(0, maxLineLength - this.text.length)
     if (text.length <= room) {
       this.text += quote === '' ? text : JSON.stringify(text)
       return
     }
-    const end = endOf(text, room)
-    const begun = text.slice(0, end)
-    this.text += quote === '' ? begun : JSON.stringify(begun).slice(0, -1)
+    const end = findTruncationPoint(text, room)
+    const prefix = text.slice(0, end)
+    this.text += quote === '' ? prefix : JSON.stringify(prefix).slice(0, -1)
     this.text += `… ${text.length - end} more characters${quote}`
   }
 
@@ -94,19 +99,19 @@ class Line {
   }
 
   #object(value: object, depth: number): void {
-    if (this.#around.includes(value)) {
+    if (this.#ancestors.includes(value)) {
       this.text += '[itself]'
       return
     }
-    if (depth > mostDepth) {
+    if (depth > maxDepth) {
       this.text += '…'
       return
     }
-    this.#around.push(value)
+    this.#ancestors.push(value)
     try {
       this.#members(value, depth)
     } finally {
-      this.#around.pop()
+      this.#ancestors.pop()
     }
   }
 
@@ -123,17 +128,17 @@ class Line {
     }
     const { toJSON } = value as { toJSON?: unknown }
     if (Array.isArray(value)) this.#list(value, '[', ']', write)
-    else if (value instanceof Date) this.text += dated(value)
-    else if (value instanceof Error) this.add(errorText(value))
+    else if (value instanceof Date) this.text += formatDate(value)
+    else if (value instanceof Error) this.add(formatError(value))
     else if (typeof toJSON === 'function') write(toJSON.call(value, ''))
     else if (value instanceof Map) this.#list([...value], `Map(${value.size}) {`, '}', pair)
     else if (value instanceof Set) this.#list([...value], `Set(${value.size}) {`, '}', write)
     else if (value instanceof RegExp) this.text += String(value)
     else if (ArrayBuffer.isView(value) && !(value instanceof DataView)) {
-      this.#list(value as Uint8Array, `${kindOf(value)} [`, ']', write)
+      this.#list(value as Uint8Array, `${getClassName(value)} [`, ']', write)
     } else {
       const fields = Object.entries(value)
-      const kind = fields.length === 0 ? kindOf(value) : ''
+      const kind = fields.length === 0 ? getClassName(value) : ''
       this.#list(fields, kind === '' ? '{' : `${kind} {`, '}', field)
     }
   }
@@ -152,11 +157,11 @@ class Line {
   }
 }
 
-const dated = (date: Date) =>
+const formatDate = (date: Date) =>
   Number.isNaN(date.getTime()) ? 'Invalid Date' : JSON.stringify(date.toISOString())
 
-/** The class of an object that shows nothing else; empty for a plain one. */
-function kindOf(value: object): string {
+/** Returns the class name of an object, or an empty string for a plain object. */
+function getClassName(value: object): string {
   const prototype = Object.getPrototypeOf(value)
   if (prototype === null || prototype === Object.prototype) return ''
   const tag = (value as { [Symbol.toStringTag]?: unknown })[Symbol.toStringTag]

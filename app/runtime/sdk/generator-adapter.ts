@@ -1,28 +1,33 @@
-/** Handlers that were compiled to generators, where no engine has them go on: with promises. */
+/**
+ * Uses promises to run handlers that were compiled to generators, for hosts in which the engine
+ * does not resume them.
+ */
 
-type Word = (line: number, ...args: unknown[]) => unknown
-type Coroutine = (payload: unknown, about: unknown) => Generator
+type SdkFunction = (line: number, ...args: unknown[]) => unknown
+type Coroutine = (payload: unknown, request: unknown) => Generator
 
-const asynchronous = (run: Coroutine) => async (payload: unknown, about: unknown) => {
-  const body = run(payload, about)
-  let turn = body.next()
-  while (!turn.done) {
-    let given: unknown
+const toAsyncHandler = (run: Coroutine) => async (payload: unknown, request: unknown) => {
+  const body = run(payload, request)
+  let step = body.next()
+  while (!step.done) {
+    let resolved: unknown
     try {
-      given = await turn.value
+      resolved = await step.value
     } catch (error) {
-      turn = body.throw(error)
+      step = body.throw(error)
       continue
     }
-    turn = body.next(given)
+    step = body.next(resolved)
   }
-  return turn.value
+  return step.value
 }
 
-/** The `$$` twins, made of those with one `$`. */
-export function promisedWords(words: Readonly<Record<string, unknown>>): Record<string, Word> {
-  const { $handle, $call, $sleep, $work } = words as Record<string, Word>
-  const $$handle: Word = (line, method, run, options) =>
-    $handle!(line, method, asynchronous(run as Coroutine), options)
+/** Creates the `$$` coroutine variants of SDK functions from their `$` variants. */
+export function promisedWords(
+  bindings: Readonly<Record<string, unknown>>,
+): Record<string, SdkFunction> {
+  const { $handle, $call, $sleep, $work } = bindings as Record<string, SdkFunction>
+  const $$handle: SdkFunction = (line, method, run, options) =>
+    $handle!(line, method, toAsyncHandler(run as Coroutine), options)
   return { $$handle, $$call: $call!, $$sleep: $sleep!, $$work: $work! }
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { simulationOf } from '../../../tests/engine/harness.ts'
 import { guards } from './guards.ts'
 
-const turnOf = (turns: number) => {
+const createLoopGuard = (turns: number) => {
   const budgets = { turns, awaits: 100 }
   const sim = simulationOf({ services: { shop: () => {} }, budgets })
   const { instance } = sim.deployment.replicas.get('shop')!
@@ -10,13 +10,13 @@ const turnOf = (turns: number) => {
   return { sim, turn: $t as (line: number) => void }
 }
 
-test('guards: a heavy loop comes to its end, an endless one is ended with its line', () => {
-  const { sim, turn } = turnOf(30_000_000)
+test('allows a long loop and stops an infinite loop with its line number', () => {
+  const { sim, turn } = createLoopGuard(30_000_000)
   for (let turns = 0; turns < 30_000_000; turns++) turn(7)
   expect(() => turn(7)).toThrow(
     'An endless loop at line 7, or too much for one event: 30,000,000 turns',
   )
-  // A new event has as much again, but not from a run that has shown what it is like.
+  // The next event starts a new count, but its budget is lower after an infinite loop in the run.
   sim.turns = 0
   for (let turns = 0; turns < 10_000_000; turns++) turn(7)
   expect(() => turn(7)).toThrow(/: 10,000,000 turns$/)

@@ -1,21 +1,30 @@
-/** What the compiler's one pass writes into the code: request context, and budgets. */
+/**
+ * Implements the calls that the compiler inserts to propagate the request context and enforce
+ * budgets.
+ */
 import type { Instance } from '../../engine/instances/instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import { written } from '../globals/builtin-isolation.ts'
 
-const nothing = () => {}
+const noop = () => {}
 
-/** Endless loops an instance lives through; each costs real time, and the point has been made. */
-const loopsBorne = 5
-/** What an event may take once another of the run did not come to an end. */
-const warned = { turns: 10_000_000, awaits: 100_000 }
+/**
+ * The number of infinite loops in an instance after which the run is aborted, because each one
+ * costs real time.
+ */
+const maxInfiniteLoops = 5
+/** The lower budgets that apply after an event in the run has exceeded its budget. */
+const reducedBudgets = { turns: 10_000_000, awaits: 100_000 }
 
-/** A power of two: after so many turns within one event whoever watches is told of the loop. */
-const turnsAStep = 1 << 20
+/** The number of iterations between progress reports for a loop. It must be a power of two. */
+const iterationsPerReport = 1 << 20
 
-const grouped = (count: number) => String(count).replace(/\B(?=(\d{3})+$)/g, ',')
+const groupDigits = (count: number) => String(count).replace(/\B(?=(\d{3})+$)/g, ',')
 
-/** The guards of `app/protocol/compiled-module.ts` that keep a request: the same for all of a run. */
+/**
+ * Creates the guards of `app/protocol/compiled-module.ts` that propagate the request context. All
+ * instances of a run share them.
+ */
 export function requestGuards(sim: Simulation): Record<string, unknown> {
   return {
     $g: () => sim.request,
@@ -29,14 +38,14 @@ export function requestGuards(sim: Simulation): Record<string, unknown> {
   }
 }
 
-/** The others, for one life of an instance. */
+/** Creates the guards that are specific to one instance. */
 export function guards(sim: Simulation, instance: Instance): Record<string, unknown> {
   const file = `${instance.service.name}.ts`
   let loops = 0
-  const endless = (kind: string, line: number, took: string): RangeError => {
-    const message = `An endless ${kind} at line ${line}, or too much for one event: ${took}`
-    sim.budgets = warned
-    if (++loops === loopsBorne) {
+  const reportInfiniteLoop = (kind: string, line: number, usage: string): RangeError => {
+    const message = `An endless ${kind} at line ${line}, or too much for one event: ${usage}`
+    sim.budgets = reducedBudgets
+    if (++loops === maxInfiniteLoops) {
       const service = instance.service.name
       const ended = `${message}. It came back in ${loops} requests, so the run was ended.`
       sim.end({ code: 'hang', message: ended, file, line, service, event: sim.recorder.count })
@@ -46,23 +55,26 @@ export function guards(sim: Simulation, instance: Instance): Record<string, unkn
   return {
     $w: (awaited: unknown, line: number) => {
       instance.line = line
-      if (!instance.alive) return new Promise(nothing)
+      if (!instance.alive) return new Promise(noop)
       const { awaits } = sim.budgets
       if (++sim.awaits <= awaits) return awaited
       if (sim.awaits === awaits + 1) {
-        // No further one of this event is another.
+        // Report the loop only once per event.
         sim.awaits = Number.POSITIVE_INFINITY
-        sim.uncaught(endless('loop of awaits', line, `${grouped(awaits)} awaits`), instance)
+        sim.uncaught(
+          reportInfiniteLoop('loop of awaits', line, `${groupDigits(awaits)} awaits`),
+          instance,
+        )
       }
-      return new Promise(nothing)
+      return new Promise(noop)
     },
     $t: (line: number) => {
       const { turns } = sim.budgets
       if (++sim.turns <= turns) {
-        if ((sim.turns & (turnsAStep - 1)) === 0) sim.loops(line)
+        if ((sim.turns & (iterationsPerReport - 1)) === 0) sim.loops(line)
         return
       }
-      throw endless('loop', line, `${grouped(turns)} turns`)
+      throw reportInfiniteLoop('loop', line, `${groupDigits(turns)} turns`)
     },
     $b: written,
   }

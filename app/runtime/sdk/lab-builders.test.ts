@@ -19,7 +19,7 @@ import {
 
 const target = { to: 'shop', method: 'buy' }
 
-test('lab words: loads are data with their shape', () => {
+test('builds loads as plain data with a shape', () => {
   expect([
     constant({ ...target, rate: 5 }),
     poisson({ ...target, rate: 5 }),
@@ -35,7 +35,7 @@ test('lab words: loads are data with their shape', () => {
   ])
 })
 
-test('lab words: a load without its number says which', () => {
+test('names the missing or invalid option of a load', () => {
   expect(() => constant({ ...target } as never)).toThrow(
     "constant load of 'buy': rate must be a number, not undefined",
   )
@@ -47,18 +47,18 @@ test('lab words: a load without its number says which', () => {
   )
 })
 
-test('lab words: a comparison says what it needs', () => {
-  const whole = { runs: { a: {}, b: {} }, measure: () => 1, holds: () => true }
-  expect(compare('faster', whole)).toEqual({ kind: 'compare', name: 'faster', ...whole })
-  expect(() => compare('faster', { ...whole, runs: { a: {} } })).toThrow(
+test('names the missing option of a comparison', () => {
+  const valid = { runs: { a: {}, b: {} }, measure: () => 1, holds: () => true }
+  expect(compare('faster', valid)).toEqual({ kind: 'compare', name: 'faster', ...valid })
+  expect(() => compare('faster', { ...valid, runs: { a: {} } })).toThrow(
     "compare('faster') needs at least two runs: runs: { pattern: {}, naive: { variant: 'naive' } }",
   )
-  expect(() => compare('faster', { runs: whole.runs } as never)).toThrow(
+  expect(() => compare('faster', { runs: valid.runs } as never)).toThrow(
     "compare('faster') needs measure: (run) => the number that is compared",
   )
 })
 
-test('lab words: faults are data', () => {
+test('builds faults as plain data', () => {
   expect([
     crash('a').at(5, { restartAfterMs: 2 }),
     crash('a').before('commit'),
@@ -84,7 +84,7 @@ test('lab words: faults are data', () => {
   ])
 })
 
-test('lab words: a check needs a function', () => {
+test('rejects a check without a test function', () => {
   expect(() => always('nothing is lost', undefined as never)).toThrow(
     "always('nothing is lost') needs a function",
   )

@@ -1,4 +1,4 @@
-/** The words of `lab.ts`, `checks.ts` and `exercises.ts`: each returns plain data. */
+/** The SDK functions for `lab.ts`, `checks.ts`, and `exercises.ts`. Each one returns plain data. */
 import type {
   Check,
   CheckOptions,
@@ -17,9 +17,9 @@ import type {
 
 const same = <T>(value: T): T => value
 
-function load(shape: Load['shape'], needs: readonly string[]) {
+function createLoadBuilder(shape: Load['shape'], requiredOptions: readonly string[]) {
   return (spec: LoadBase & Record<string, unknown>): Load => {
-    for (const name of needs) {
+    for (const name of requiredOptions) {
       const value = spec[name]
       if (typeof value !== 'number' || !(value >= 0) || !Number.isFinite(value)) {
         throw new TypeError(
@@ -34,7 +34,7 @@ function load(shape: Load['shape'], needs: readonly string[]) {
   }
 }
 
-function check(kind: Check['kind']) {
+function createCheckBuilder(kind: Check['kind']) {
   return (name: string, test: CheckTest, options: CheckOptions = {}): Check => {
     if (typeof test === 'function') return { kind, name, test, ...options }
     const query = (test as SqlQuery | undefined)?.sql
@@ -45,15 +45,18 @@ function check(kind: Check['kind']) {
   }
 }
 
-/** A claim over several runs. */
+/** Declares a claim about several runs. */
 function compare(name: string, spec: Comparison): NamedComparison {
   const { runs, measure, holds } = spec ?? {}
-  const wrong = (what: string) => new TypeError(`compare('${name}') needs ${what}`)
+  const createError = (requirement: string) =>
+    new TypeError(`compare('${name}') needs ${requirement}`)
   if (runs === null || typeof runs !== 'object' || Object.keys(runs).length < 2) {
-    throw wrong("at least two runs: runs: { pattern: {}, naive: { variant: 'naive' } }")
+    throw createError("at least two runs: runs: { pattern: {}, naive: { variant: 'naive' } }")
   }
-  if (typeof measure !== 'function') throw wrong('measure: (run) => the number that is compared')
-  if (typeof holds !== 'function') throw wrong('holds: (numbers) => whether the claim is true')
+  if (typeof measure !== 'function')
+    throw createError('measure: (run) => the number that is compared')
+  if (typeof holds !== 'function')
+    throw createError('holds: (numbers) => whether the claim is true')
   return { kind: 'compare', name, ...spec }
 }
 
@@ -61,12 +64,12 @@ function askedInSql(): never {
   throw new Error('this check is a query: it is put to Postgres, not called')
 }
 
-/** Values stand in the query as they would be written there: numbers bare, texts in quotes. */
+/** Interpolates values as SQL literals. Strings are quoted and escaped, and numbers are not. */
 function sql(text: TemplateStringsArray, ...values: (string | number)[]): SqlQuery {
-  const written = values.map((value) =>
+  const literals = values.map((value) =>
     typeof value === 'number' ? String(value) : `'${String(value).replaceAll("'", "''")}'`,
   )
-  return { sql: String.raw({ raw: text }, ...written) }
+  return { sql: String.raw({ raw: text }, ...literals) }
 }
 
 interface CrashOptions {
@@ -74,7 +77,7 @@ interface CrashOptions {
   losesDisk?: boolean
 }
 const crash = (target: string) => {
-  const bound =
+  const atCrashPoint =
     (side: 'before' | 'after') =>
     (point: string, nth = 1, options: CrashOptions = {}): Fault => ({
       kind: 'crash',
@@ -82,7 +85,7 @@ const crash = (target: string) => {
       when: { side, point, nth },
       ...options,
     })
-  const counted =
+  const atCallNumber =
     (side: 'before' | 'after') =>
     (call: number, options: CrashOptions = {}): Fault => ({
       kind: 'crash',
@@ -97,10 +100,10 @@ const crash = (target: string) => {
       when: { atMs },
       ...options,
     }),
-    before: bound('before'),
-    after: bound('after'),
-    beforeCall: counted('before'),
-    afterCall: counted('after'),
+    before: atCrashPoint('before'),
+    after: atCrashPoint('after'),
+    beforeCall: atCallNumber('before'),
+    afterCall: atCallNumber('after'),
     afterEvent: (event: number, options: CrashOptions = {}): Fault => ({
       kind: 'crash',
       target,
@@ -110,7 +113,7 @@ const crash = (target: string) => {
   }
 }
 
-/** Gives a fault its span: `.from(ms).until(ms)`. */
+/** Creates the `.from(ms).until(ms)` builder for a fault that has a duration. */
 function during(rest: Record<string, unknown>) {
   return {
     from: (fromMs: number) => ({
@@ -119,16 +122,16 @@ function during(rest: Record<string, unknown>) {
   }
 }
 
-/** Everything a lab's own files may import from `orrery`. */
+/** Everything that a lab's own files can import from `orrery`. */
 export const labBuilders: Readonly<Record<string, unknown>> = Object.freeze({
   lab: same<LabSpec>,
   scenario: same<ScenarioSpec>,
   exercise: same<Exercise>,
-  constant: load('constant', ['rate']),
-  poisson: load('poisson', ['rate']),
-  burst: load('burst', ['size']),
-  ramp: load('ramp', ['fromRate', 'toRate']),
-  closedLoop: load('closed', ['users', 'thinkMs']),
+  constant: createLoadBuilder('constant', ['rate']),
+  poisson: createLoadBuilder('poisson', ['rate']),
+  burst: createLoadBuilder('burst', ['size']),
+  ramp: createLoadBuilder('ramp', ['fromRate', 'toRate']),
+  closedLoop: createLoadBuilder('closed', ['users', 'thinkMs']),
   crash,
   restart: (target: string) => ({
     at: (atMs: number): Fault => ({ kind: 'restart', target, atMs }),
@@ -164,9 +167,9 @@ export const labBuilders: Readonly<Record<string, unknown>> = Object.freeze({
     by,
     ...(withinMs === undefined ? {} : { withinMs }),
   }),
-  always: check('always'),
-  sometimes: check('sometimes'),
-  eventually: check('eventually'),
+  always: createCheckBuilder('always'),
+  sometimes: createCheckBuilder('sometimes'),
+  eventually: createCheckBuilder('eventually'),
   compare,
   sql,
 })

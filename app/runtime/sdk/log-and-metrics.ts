@@ -1,4 +1,4 @@
-/** The words with which a service tells about itself: its log and its own numbers. */
+/** Implements `log`, `console`, and `metric` for services. */
 import type { Instance } from '../../engine/instances/instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import { EventKind } from '../../trace/format.ts'
@@ -16,10 +16,10 @@ import {
   tryNumber,
 } from './validate-arguments.ts'
 
-type Words = Record<string, unknown>
+type SdkBindings = Record<string, unknown>
 
-/** Writes a line of one life's log. */
-function logger(sim: Simulation, instance: Instance) {
+/** Creates the function that writes an instance's log lines to the trace. */
+function createLogger(sim: Simulation, instance: Instance) {
   return (line: number, ...parts: unknown[]): void => {
     if (!instance.alive) return
     const text = formatLogArgs(parts)
@@ -28,11 +28,11 @@ function logger(sim: Simulation, instance: Instance) {
   }
 }
 
-/** Takes a number that a service tells; its name has the service's before it. */
+/** Receives a metric value from a service. The name is prefixed with the name of the service. */
 export type TakeNumber = (kind: 'count' | 'gauge' | 'observe', name: string, value: number) => void
 
-/** When the counted thing happened: an instant of the run, virtual ms. */
-interface Happened {
+/** The event time of a count, in virtual milliseconds since the start of the run. */
+interface EventTime {
   readonly atMs?: number
 }
 
@@ -50,21 +50,21 @@ const sampleRule = numberRule(
   (value) => value >= 0 && value <= maxSample,
   () => 'The nearest number in that range is recorded.',
 )
-/** NaN and Infinity have no place in a histogram. */
+/** A histogram cannot record NaN or Infinity. */
 const recordableRule: Rule = {
   expected: sampleRule.expected,
   accepts: (value) => (tryNumber(value) ?? Number.NaN) < Number.POSITIVE_INFINITY,
 }
 
-/** `metric` of one life, whose numbers go to `take`. */
-export function metricWord(sim: Simulation, instance: Instance, take: TakeNumber): object {
-  const siteOf = (name: string): CallSite => ({ sim, instance, name, line: 0 })
+/** Creates the `metric` object of an instance, which passes its values to `record`. */
+export function metricWord(sim: Simulation, instance: Instance, record: TakeNumber): object {
+  const createSite = (name: string): CallSite => ({ sim, instance, name, line: 0 })
   const qualify = (site: CallSite, name: string) =>
     `${instance.service.name}.${checkArgument(site, 'name', rules.name, name)}`
   return Object.freeze({
-    count: (name: string, by = 1, happened?: Happened) => {
+    count: (name: string, by = 1, happened?: EventTime) => {
       if (!instance.alive) return
-      const site = siteOf('metric.count')
+      const site = createSite('metric.count')
       const metric = qualify(site, name)
       const amount = checkArgument(site, 'by', amountRule, by)
       const atMs = checkOptions(site, countOptions, happened, 'happened')?.atMs
@@ -73,31 +73,29 @@ export function metricWord(sim: Simulation, instance: Instance, take: TakeNumber
         sim.record(EventKind.count, instance.lane, 0, nameId, 0, sim.span, sim.request, amount)
         sim.payload({ atMs })
       }
-      take('count', metric, amount)
+      record('count', metric, amount)
     },
     gauge: (name: string, value: number) => {
       if (!instance.alive) return
-      const site = siteOf('metric.gauge')
-      take('gauge', qualify(site, name), checkArgument(site, 'value', amountRule, value))
+      const site = createSite('metric.gauge')
+      record('gauge', qualify(site, name), checkArgument(site, 'value', amountRule, value))
     },
     observe: (name: string, value: number) => {
       if (!instance.alive) return
-      const site = siteOf('metric.observe')
+      const site = createSite('metric.observe')
       const metric = qualify(site, name)
       checkArgument(site, 'value', recordableRule, value)
       const sample = Number(checkArgument(site, 'value', sampleRule, value))
-      take('observe', metric, Math.min(Math.max(sample, 0), maxSample))
+      record('observe', metric, Math.min(Math.max(sample, 0), maxSample))
     },
   })
 }
 
-/** `log` of one life. */
-export function logWords(sim: Simulation, instance: Instance): Words {
-  const $log = logger(sim, instance)
+export function logWords(sim: Simulation, instance: Instance): SdkBindings {
+  const $log = createLogger(sim, instance)
   return { $log, log: withoutSourceLine($log) }
 }
 
-/** `console` of one life. */
-export const consoleWords = (sim: Simulation, instance: Instance): Words => ({
-  console: consoleOf(logger(sim, instance), () => sim.now / 1000),
+export const consoleWords = (sim: Simulation, instance: Instance): SdkBindings => ({
+  console: consoleOf(createLogger(sim, instance), () => sim.now / 1000),
 })

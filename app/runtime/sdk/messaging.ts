@@ -1,4 +1,6 @@
-/** `publish`, `enqueue`, `subscribe` and `consume` of one life, wherever its broker is. */
+/**
+ * Implements the messaging functions of the SDK, whether the broker is local or on another thread.
+ */
 
 import type { BindingSpec, Declaration, QueueSpec } from '../../engine/broker/declarations.ts'
 import type { ExchangeSpec } from '../../engine/broker/exchanges.ts'
@@ -30,7 +32,7 @@ import {
 
 type Handler = (payload: unknown, message: MessageInfo) => unknown
 type PublishSettings = Omit<Sending, 'name' | 'queue' | 'payload' | 'line'>
-/** As a service gives them. */
+/** The consumer options that service code passes. */
 export interface ConsumeSettings {
   group?: string
   from?: 'start' | 'end'
@@ -40,24 +42,27 @@ export interface ConsumeSettings {
   maxAttempts?: number
   retryDelayMs?: number
 }
-/** What a service asks to be given. */
+/** A request to register a consumer. */
 export interface Taking {
   readonly name: string
-  /** A queue's messages, not a topic's. */
+  /** True for a queue, and false for a topic. */
   readonly queue: boolean
   readonly options: ConsumeSettings
   readonly line: number
   readonly run: Handler
 }
-/** The way to the broker. */
+/** The connection from an instance to the broker. */
 export interface Post {
-  send(what: Sending): Promise<unknown>
-  take(what: Taking): void
-  declare(asked: Declaration, line: number): Promise<unknown>
+  send(request: Sending): Promise<unknown>
+  take(request: Taking): void
+  declare(declaration: Declaration, line: number): Promise<unknown>
 }
 
-/** Field by field: spread out of its options, each message would be of a shape of its own to V8. */
-function sendingOf(
+/**
+ * Copies each field explicitly, because spreading the options would give every message its own V8
+ * hidden class.
+ */
+function createSendRequest(
   name: string,
   queue: boolean,
   payload: unknown,
@@ -79,7 +84,10 @@ function sendingOf(
   }
 }
 
-/** Copies plain data, because the broker reads it later. Other values have had a warning. */
+/**
+ * Copies plain data, because the broker reads it later. Other values have already produced a
+ * warning.
+ */
 function snapshot<T>(value: T): T {
   try {
     return copy(value) as T
@@ -89,10 +97,10 @@ function snapshot<T>(value: T): T {
   }
 }
 
-/** Checks and copies the options of a declaration, which the broker keeps. */
-function copyOptions<T extends object>(site: CallSite, known: OptionRules, given?: T): T {
-  const options = checkOptions(site, known, given) ?? {}
-  // Each option is tried by itself first, so that an error names it.
+/** Validates and copies the options of a declaration, because the broker stores them. */
+function copyOptions<T extends object>(site: CallSite, schema: OptionRules, given?: T): T {
+  const options = checkOptions(site, schema, given) ?? {}
+  // Each option is copied separately first, so that an error can name the option.
   for (const [name, value] of Object.entries(options)) copyArgument(site, `options.${name}`, value)
   return copyArgument(site, 'options', options) as T
 }
@@ -103,37 +111,37 @@ function pickConsumeSettings(options: ConsumeSettings = {}): ConsumeSettings {
   return Object.fromEntries(names.map((name) => [name, options[name]]))
 }
 
-/** The words, over a way to the broker. */
+/** Creates the messaging functions of an instance on top of a broker client. */
 export function messageWords(
   sim: Simulation,
   instance: Instance,
-  post: Post,
+  broker: Post,
 ): Record<string, unknown> {
-  const siteOf = (name: string, line: number): CallSite => ({ sim, instance, name, line })
-  const sender =
-    (word: 'publish' | 'enqueue') =>
+  const createSite = (name: string, line: number): CallSite => ({ sim, instance, name, line })
+  const createSender =
+    (functionName: 'publish' | 'enqueue') =>
     (line: number, to: string, payload?: unknown, settings?: PublishSettings) => {
       if (!instance.alive) return pendingForever()
-      const site = siteOf(word, line)
-      const isQueue = word === 'enqueue'
+      const site = createSite(functionName, line)
+      const isQueue = functionName === 'enqueue'
       const name = checkArgument(site, isQueue ? 'queue' : 'topic', rules.name, to)
       const options = checkOptions(site, publishOptions, settings)
-      const side = sim.crashPoints.pass(instance, word, name, line)
+      const side = sim.crashPoints.pass(instance, functionName, name, line)
       if (side === 1) return pendingForever()
       let sent: Promise<unknown>
       try {
-        sent = post.send(sendingOf(name, isQueue, payload, line, options))
+        sent = broker.send(createSendRequest(name, isQueue, payload, line, options))
       } catch (error) {
         throw explainCopyError(site, 'payload', error)
       }
       if (side === 2) sim.crashPoints.die(instance)
       return sent
     }
-  const taker =
-    (word: 'subscribe' | 'consume') =>
+  const createSubscriber =
+    (functionName: 'subscribe' | 'consume') =>
     (line: number, from: string, ...rest: [ConsumeSettings | Handler, Handler?]) => {
-      const site = siteOf(word, line)
-      const queue = word === 'consume'
+      const site = createSite(functionName, line)
+      const queue = functionName === 'consume'
       const name = checkArgument(site, queue ? 'queue' : 'topic', rules.name, from)
       const [first, second] = rest
       const hasOptions = typeof first !== 'function' && rest.length > 1
@@ -143,40 +151,49 @@ export function messageWords(
         const problem = `options must be the second argument, but received ${describeValue(second)} after the handler.`
         warn(site, 'order', () => `${problem} ${advice}`)
       }
-      const known = queue ? consumeOptions : subscribeOptions
-      const options = pickConsumeSettings(hasOptions ? checkOptions(site, known, first) : {})
-      if (instance.alive) post.take({ name, queue, options, line, run: run as Handler })
+      const schema = queue ? consumeOptions : subscribeOptions
+      const options = pickConsumeSettings(hasOptions ? checkOptions(site, schema, first) : {})
+      if (instance.alive) broker.take({ name, queue, options, line, run: run as Handler })
     }
-  const declarer =
-    <Given extends unknown[]>(word: string, of: (site: CallSite, ...given: Given) => Declaration) =>
-    (line: number, ...given: Given) => {
+  const createDeclarer =
+    <Args extends unknown[]>(
+      functionName: string,
+      buildDeclaration: (site: CallSite, ...given: Args) => Declaration,
+    ) =>
+    (line: number, ...given: Args) => {
       if (!instance.alive) return pendingForever()
-      const site = siteOf(word, line)
-      return post.declare(of(site, ...given), line)
+      const site = createSite(functionName, line)
+      return broker.declare(buildDeclaration(site, ...given), line)
     }
-  const $exchange = declarer('exchange', (site, name: string, options?: ExchangeSpec) => ({
+  const $exchange = createDeclarer('exchange', (site, name: string, options?: ExchangeSpec) => ({
     name: checkArgument(site, 'name', rules.name, name),
-    // The broker refuses a declaration without a type and lists the types in its error.
+    // The broker rejects a declaration without a type and lists the valid types in its error.
     exchange: copyOptions(site, exchangeOptions, options),
   }))
-  const $queue = declarer('queue', (site, name: string, options?: QueueSpec) => ({
+  const $queue = createDeclarer('queue', (site, name: string, options?: QueueSpec) => ({
     name: checkArgument(site, 'name', rules.name, name),
     queue: copyOptions(site, queueOptions, options),
   }))
-  const $bind = declarer('bind', (site, to: string, exchange: string, options?: BindingSpec) => ({
-    name: checkArgument(site, 'to', rules.name, to),
-    bind: checkArgument(site, 'exchange', rules.name, exchange),
-    by: copyOptions(site, bindingOptions, options),
-  }))
-  const $unbind = declarer('unbind', (site, to: string, from: string, options?: BindingSpec) => ({
-    name: checkArgument(site, 'to', rules.name, to),
-    unbind: checkArgument(site, 'exchange', rules.name, from),
-    by: copyOptions(site, bindingOptions, options),
-  }))
-  const $publish = sender('publish')
-  const $enqueue = sender('enqueue')
-  const $subscribe = taker('subscribe')
-  const $consume = taker('consume')
+  const $bind = createDeclarer(
+    'bind',
+    (site, to: string, exchange: string, options?: BindingSpec) => ({
+      name: checkArgument(site, 'to', rules.name, to),
+      bind: checkArgument(site, 'exchange', rules.name, exchange),
+      by: copyOptions(site, bindingOptions, options),
+    }),
+  )
+  const $unbind = createDeclarer(
+    'unbind',
+    (site, to: string, from: string, options?: BindingSpec) => ({
+      name: checkArgument(site, 'to', rules.name, to),
+      unbind: checkArgument(site, 'exchange', rules.name, from),
+      by: copyOptions(site, bindingOptions, options),
+    }),
+  )
+  const $publish = createSender('publish')
+  const $enqueue = createSender('enqueue')
+  const $subscribe = createSubscriber('subscribe')
+  const $consume = createSubscriber('consume')
   return {
     $exchange,
     exchange: withoutSourceLine($exchange),
@@ -197,9 +214,9 @@ export function messageWords(
   }
 }
 
-/** Makes an instance a consumer at the broker of its own simulation. */
-export function take(sim: Simulation, instance: Instance, what: Taking): void {
-  const { name, queue, options, line, run } = what
+/** Registers an instance as a consumer with the broker in the same simulation. */
+export function take(sim: Simulation, instance: Instance, request: Taking): void {
+  const { name, queue, options, line, run } = request
   const { core } = sim.messaging
   const { concurrency = 1, prefetch = concurrency } = options
   const consumer: Omit<Subscriber, 'session' | 'inFlight' | 'closed'> = {
@@ -217,6 +234,6 @@ export function take(sim: Simulation, instance: Instance, what: Taking): void {
     fromStart: options.from === 'start',
   }
   const group = options.group ?? instance.service.name
-  const place = queue ? core.queue(name) : core.bind(name, group, options.from === 'start')
-  sim.messaging.connections.join(instance, { queue: place, consumer })
+  const source = queue ? core.queue(name) : core.bind(name, group, options.from === 'start')
+  sim.messaging.connections.join(instance, { queue: source, consumer })
 }

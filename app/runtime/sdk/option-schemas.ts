@@ -48,7 +48,9 @@ function toSerializable(value: unknown): unknown {
 function recoverBindingHeaders(value: unknown): unknown {
   if (value === null) return undefined
   if (typeof value !== 'object' || toSerializable(value) === value) return value
-  return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, toSerializable(one)]))
+  return Object.fromEntries(
+    Object.entries(value).map(([key, header]) => [key, toSerializable(header)]),
+  )
 }
 
 export const callOptions = defineOptions({ timeoutMs: rules.duration }, { signal: signalAdvice })

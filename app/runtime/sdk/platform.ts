@@ -1,4 +1,4 @@
-/** `platform` of one life: instances started and stopped, wherever the platform is. */
+/** Implements the SDK's `platform` object, whether the platform is local or on another thread. */
 
 import { withSourceLocation } from '../../engine/error-location.ts'
 import type { Instance, Replica, Service } from '../../engine/instances/instance.ts'
@@ -13,18 +13,26 @@ import { checkArgument, checkOptions, type Rule, rules } from './validate-argume
 
 const instanceRule: Rule = { ...rules.string, expected: 'the name of an instance' }
 
-/** The way to the platform. Both answer with the instance's name when it is done. */
+/**
+ * The connection from an instance to the platform. Both methods resolve with the instance's name on
+ * completion.
+ */
 export interface PlatformDesk {
-  start(service: Service, wish: Wish, line: number): Promise<string>
+  start(service: Service, options: Wish, line: number): Promise<string>
   stop(replica: Replica, drainUs: number, line: number): Promise<string>
 }
 
-/** The words, over a way to the platform. */
-export function platformWords(sim: Simulation, instance: Instance, desk: PlatformDesk) {
-  const passing = (word: string, whom: string, line: number, act: () => Promise<string>) => {
-    const side = sim.crashPoints.pass(instance, word, whom, line)
+/** Creates the `platform` object of an instance on top of a platform client. */
+export function platformWords(sim: Simulation, instance: Instance, client: PlatformDesk) {
+  const withCrashPoint = (
+    operation: string,
+    target: string,
+    line: number,
+    action: () => Promise<string>,
+  ) => {
+    const side = sim.crashPoints.pass(instance, operation, target, line)
     if (side === 1) return pendingForever()
-    const done = act()
+    const done = action()
     if (side === 2) sim.crashPoints.die(instance)
     return done
   }
@@ -35,7 +43,9 @@ export function platformWords(sim: Simulation, instance: Instance, desk: Platfor
     const { version, place } = checkOptions(site, startOptions, options) ?? {}
     const service = sim.deployment.service(name)
     checkWish(service, { version, place })
-    return passing('start', name, line, () => desk.start(service, { version, place }, line))
+    return withCrashPoint('start', name, line, () =>
+      client.start(service, { version, place }, line),
+    )
   }
   const $stop = async (line: number, name: string, options?: { drainMs?: number }) => {
     if (!instance.alive) return pendingForever()
@@ -44,7 +54,7 @@ export function platformWords(sim: Simulation, instance: Instance, desk: Platfor
     const replica = sim.deployment.replica(name)
     if (replica === undefined) throw new TypeError(`There is no instance '${name}' to stop`)
     const drainUs = msToUs(checkOptions(site, stopOptions, options)?.drainMs ?? 0)
-    await passing('stop', name, line, () => desk.stop(replica, drainUs, line))
+    await withCrashPoint('stop', name, line, () => client.stop(replica, drainUs, line))
   }
   return {
     platform: Object.freeze({
@@ -56,17 +66,22 @@ export function platformWords(sim: Simulation, instance: Instance, desk: Platfor
   }
 }
 
-/** The platform of an instance's own simulation. */
+/** Creates a client for the platform in the same simulation. */
 export function deskOf(sim: Simulation, instance: Instance): PlatformDesk {
-  const asked = (line: number, ask: (asker: NonNullable<Parameters<typeof launch>[3]>) => void) =>
-    new Promise<string>((resolve, refuse) => {
+  const sendRequest = (
+    line: number,
+    submit: (requester: NonNullable<Parameters<typeof launch>[3]>) => void,
+  ) =>
+    new Promise<string>((resolve, rejectPromise) => {
       const { span, request } = sim
       const reject = (failure: CallFailure) =>
-        refuse(withSourceLocation(new CallError(failure), instance.program, line))
-      ask({ instance, line, span, request, row: 0, resolve, reject })
+        rejectPromise(withSourceLocation(new CallError(failure), instance.program, line))
+      submit({ instance, line, span, request, row: 0, resolve, reject })
     })
   return {
-    start: (service, wish, line) => asked(line, (asker) => launch(sim, service, wish, asker)),
-    stop: (replica, drainUs, line) => asked(line, (asker) => retire(sim, replica, drainUs, asker)),
+    start: (service, options, line) =>
+      sendRequest(line, (requester) => launch(sim, service, options, requester)),
+    stop: (replica, drainUs, line) =>
+      sendRequest(line, (requester) => retire(sim, replica, drainUs, requester)),
   }
 }

@@ -1,4 +1,3 @@
-/** The SDK's `random`, which draws from the stream of one instance. */
 import type { Instance } from '../../engine/instances/instance.ts'
 import { chanceOf } from '../../engine/load/load-generator.ts'
 import type { Simulation } from '../../engine/simulation.ts'
@@ -17,26 +16,28 @@ const itemsRule: Rule = {
   recover: (value) => value,
 }
 
-/** Creates `random` for one life of an instance. */
+/** Creates the SDK's `random` object, which uses the instance's random number generator. */
 export function createRandom(sim: Simulation, instance: Instance): object {
-  const chance = chanceOf(instance.random)
-  const siteOf = (name: string): CallSite => ({ sim, instance, name, line: 0 })
+  const generator = chanceOf(instance.random)
+  const createSite = (name: string): CallSite => ({ sim, instance, name, line: 0 })
   return Object.freeze({
     exponential: (mean: number) =>
-      chance.exponential(checkArgument(siteOf('random.exponential'), 'mean', meanRule, mean)),
+      generator.exponential(
+        checkArgument(createSite('random.exponential'), 'mean', meanRule, mean),
+      ),
     integer: (givenLow: number, givenHigh: number) => {
-      const site = siteOf('random.integer')
+      const site = createSite('random.integer')
       const low = checkArgument(site, 'low', integerRule, givenLow)
       const high = checkArgument(site, 'high', integerRule, givenHigh)
       if (low > high) {
         warn(site, 'range', () => `low must not exceed high, but received ${low} and ${high}.`)
       }
-      return chance.integer(low, high)
+      return generator.integer(low, high)
     },
     pick: (from: readonly unknown[]) => {
-      const site = siteOf('random.pick')
+      const site = createSite('random.pick')
       checkArgument(site, 'from', presentRule, from)
-      return chance.pick(checkArgument(site, 'from', itemsRule, from))
+      return generator.pick(checkArgument(site, 'from', itemsRule, from))
     },
   })
 }

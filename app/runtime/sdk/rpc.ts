@@ -1,4 +1,4 @@
-/** `call` and `handle`. */
+/** Implements the SDK's `call` and `handle` functions. */
 
 import { withSourceLocation } from '../../engine/error-location.ts'
 import type { Call, Handler, Instance, Waiter } from '../../engine/instances/instance.ts'
@@ -21,15 +21,15 @@ import {
   isValidCall,
 } from './validate-rpc-arguments.ts'
 
-/** More calls than a run can hold, and unlike Infinity no object of its own in memory. */
+/** A limit that no run can reach. Unlike Infinity, V8 stores it without a heap allocation. */
 const unlimited = 1_000_000_000
 
-/** What a failed call throws, with the line that sent it. */
-const callError = ({ from, line }: Call, failure: CallFailure) =>
+/** Creates the error for a failed call, located at the line that sent the call. */
+const createCallError = ({ from, line }: Call, failure: CallFailure) =>
   withSourceLocation(new CallError(failure), from!.program, line)
 
-/** Sends a call for whoever waits for its answer. */
-function ask(
+/** Sends a call. The result is delivered to `resolve` or `reject`. */
+function sendCall(
   sim: Simulation,
   instance: Instance,
   line: number,
@@ -78,13 +78,13 @@ function ask(
   const bytes = sim.payload(call.payload)
   call.resolve = resolve
   call.reject = reject
-  call.errorOf = callError
+  call.errorOf = createCallError
   call.line = line
   send(sim, call, target, bytes, options?.timeoutMs === undefined ? -1 : msToUs(options.timeoutMs))
   if (side === 2) sim.crashPoints.die(instance)
 }
 
-type CallWord = (
+type CallFunction = (
   line: number,
   target: string,
   method: string,
@@ -92,20 +92,20 @@ type CallWord = (
   options?: CallSettings,
 ) => unknown
 
-/** `call` as all coroutines of a run have it. */
-export function yieldedCall(sim: Simulation): CallWord {
+/** Creates the coroutine variant of `call`, which all instances of a run share. */
+export function yieldedCall(sim: Simulation): CallFunction {
   return (line, target, method, payload, options) => {
     const handled = sim.handled!
-    ask(sim, handled.at!, line, target, method, payload, options, handled, handled)
+    sendCall(sim, handled.at!, line, target, method, payload, options, handled, handled)
   }
 }
 
-/** These words, of one life. */
+/** Creates `call` and `handle` for an instance. */
 export function callWords(sim: Simulation, instance: Instance): Record<string, unknown> {
-  const $call: CallWord = (line, target, method, payload, options) => {
-    const answer = promise()
-    ask(sim, instance, line, target, method, payload, options, latest.resolve, latest.reject)
-    return answer
+  const $call: CallFunction = (line, target, method, payload, options) => {
+    const response = promise()
+    sendCall(sim, instance, line, target, method, payload, options, latest.resolve, latest.reject)
+    return response
   }
   const register = (
     isCoroutine: boolean,
@@ -144,8 +144,8 @@ export function callWords(sim: Simulation, instance: Instance): Record<string, u
 }
 
 /**
- * Says that a handler takes another's place before that was ever called: nearly always a copied
- * line. Who changes handlers while the service runs means it.
+ * Reports a handler that replaces another one during startup, which is almost always a
+ * copy-and-paste mistake. Replacing a handler after startup is assumed to be intentional.
  */
 export function tellSecond(
   sim: Simulation,

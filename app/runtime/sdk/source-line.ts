@@ -1,13 +1,16 @@
-/** What all words have in common: a twin that knows its line, and silence after a crash. */
+/** Helpers that SDK functions share for source line tracking and for suspending crashed code. */
 
-const nothing = () => {}
+const noop = () => {}
 
-/** For dead code to wait on. A new one each time: a shared one would keep all its waiters. */
-export const pendingForever = () => new Promise<never>(nothing)
+/**
+ * Returns a promise that never settles, to suspend the code of a crashed instance. A shared promise
+ * would retain all of its waiters, so each call creates a new one.
+ */
+export const pendingForever = () => new Promise<never>(noop)
 
-/** The word without a line: what code that was not compiled here calls. */
+/** Wraps a line-tracking SDK function for callers for which the compiler did not supply a line. */
 export function withoutSourceLine<Args extends unknown[], Result>(
-  twin: (line: number, ...args: Args) => Result,
+  withLine: (line: number, ...args: Args) => Result,
 ) {
-  return (...args: Args) => twin(0, ...args)
+  return (...args: Args) => withLine(0, ...args)
 }

@@ -1,13 +1,14 @@
-/** The `state` object: ordinary properties whose changes go into the trace. */
-
 import type { Instance } from '../../engine/instances/instance.ts'
 import { copy, NotPlainDataError } from '../../engine/network/clone-payload.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import { EventKind } from '../../trace/format.ts'
 
-/** An object whose every change, at any depth of plain objects and arrays, is recorded. */
+/**
+ * Creates the SDK's `state` object, which records every change in the trace, including changes to
+ * nested objects and arrays.
+ */
 export function watchedState(sim: Simulation, instance: Instance): object {
-  const note = (path: string, value: unknown) => {
+  const recordChange = (path: string, value: unknown) => {
     if (!instance.alive) return
     const name = sim.recorder.nameOf(path)
     sim.record(EventKind.state, instance.lane, 0, name, 0, sim.span, sim.request, 0)
@@ -31,15 +32,17 @@ export function watchedState(sim: Simulation, instance: Instance): object {
         return watch(value, `${path}${key}.`)
       },
       set(from, key, value) {
-        const kept = copyValue(path, key, value)
-        const countsItself = Array.isArray(from) && key === 'length'
-        // Setting what is there already changes nothing, and would only hide the changes.
-        const same = Object.hasOwn(from, key) && Object.is(Reflect.get(from, key), kept)
-        if (typeof key === 'string' && !countsItself && !same) note(path + key, kept)
-        return Reflect.set(from, key, kept)
+        const stored = copyValue(path, key, value)
+        const isArrayLength = Array.isArray(from) && key === 'length'
+        // Assigning the current value is not recorded, because such events would obscure the real
+        // changes.
+        const isUnchanged = Object.hasOwn(from, key) && Object.is(Reflect.get(from, key), stored)
+        if (typeof key === 'string' && !isArrayLength && !isUnchanged)
+          recordChange(path + key, stored)
+        return Reflect.set(from, key, stored)
       },
       deleteProperty(from, key) {
-        if (typeof key === 'string' && key in from) note(path + key, undefined)
+        if (typeof key === 'string' && key in from) recordChange(path + key, undefined)
         return Reflect.deleteProperty(from, key)
       },
     })

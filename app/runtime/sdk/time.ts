@@ -1,4 +1,4 @@
-/** `sleep` and `work`. */
+/** Implements the SDK's `sleep` and `work` functions. */
 
 import { withSourceLocation } from '../../engine/error-location.ts'
 import type { Instance, Waiter } from '../../engine/instances/instance.ts'
@@ -9,27 +9,33 @@ import { latest, promise } from './deferred.ts'
 import { withoutSourceLine } from './source-line.ts'
 import { checkArgument, rules } from './validate-arguments.ts'
 
-type Word = 'sleep' | 'work'
-/** Has somebody wait: the engine's way, or that of a thread. */
-type Begin<Who> = (sim: Simulation, instance: Instance, ms: number, line: number, who: Who) => void
-type Resolve = typeof latest.resolve
-
-function wait<Who>(
+type WaitKind = 'sleep' | 'work'
+/** Starts a wait. The engine and the worker threads have different implementations. */
+type StartWait<Target> = (
   sim: Simulation,
   instance: Instance,
-  word: Word,
-  begin: Begin<Who>,
+  ms: number,
+  line: number,
+  waiter: Target,
+) => void
+type Resolve = typeof latest.resolve
+
+function wait<Target>(
+  sim: Simulation,
+  instance: Instance,
+  kind: WaitKind,
+  begin: StartWait<Target>,
   line: number,
   givenMs: number,
-  who: Who,
+  waiter: Target,
 ): void {
   if (!instance.alive) return
   const isPositive = typeof givenMs === 'number' && givenMs > 0
-  const ms = isPositive ? givenMs : checkWait({ sim, instance, name: word, line }, givenMs)
-  const side = sim.crashPoints.pass(instance, word, '', line)
+  const ms = isPositive ? givenMs : checkWait({ sim, instance, name: kind, line }, givenMs)
+  const side = sim.crashPoints.pass(instance, kind, '', line)
   if (side === 1) return
-  begin(sim, instance, ms, line, who)
-  if (word === 'work' && ms === Number.POSITIVE_INFINITY) tellEndless(sim, instance, line)
+  begin(sim, instance, ms, line, waiter)
+  if (kind === 'work' && ms === Number.POSITIVE_INFINITY) reportInfiniteWork(sim, instance, line)
   if (side === 2) sim.crashPoints.die(instance)
 }
 
@@ -55,33 +61,34 @@ function checkWait(site: CallSite, ms: number): number {
   return checkArgument(site, 'ms', name === 'sleep' ? rules.delay : rules.duration, ms)
 }
 
-/** An instance has one processor: nothing else ever gets it. */
-function tellEndless(sim: Simulation, instance: Instance, line: number): void {
+/** Reports `work(Infinity)`, which occupies a core of the instance permanently. */
+function reportInfiniteWork(sim: Simulation, instance: Instance, line: number): void {
   const message = `work(Infinity) never ends: ${instance.name} works on nothing else from here on`
   sim.uncaught(withSourceLocation(new RangeError(message), instance.program, line), instance)
 }
 
-/** One of these words as all coroutines of a run have it. */
+/** Creates the coroutine variant of `sleep` or `work`, which all instances of a run share. */
 export function yieldedWait(
   sim: Simulation,
-  word: Word,
-  begin: Begin<Waiter>,
+  kind: WaitKind,
+  begin: StartWait<Waiter>,
 ): (line: number, ms: number) => void {
-  return (line, ms) => wait(sim, sim.handled!.at!, word, begin, line, ms, sim.handled!)
+  return (line, ms) => wait(sim, sim.handled!.at!, kind, begin, line, ms, sim.handled!)
 }
 
-/** These words, of one life. */
+/** Creates `sleep` and `work` for an instance. */
 export function timeWords(
   sim: Simulation,
   instance: Instance,
-  work: Begin<Resolve>,
+  work: StartWait<Resolve>,
 ): Record<string, unknown> {
-  const promised = (word: Word, begin: Begin<Resolve>) => (line: number, ms: number) => {
-    const over = promise()
-    wait(sim, instance, word, begin, line, ms, latest.resolve)
-    return over
-  }
-  const $sleep = promised('sleep', sleep)
-  const $work = promised('work', work)
+  const createAsyncWait =
+    (kind: WaitKind, begin: StartWait<Resolve>) => (line: number, ms: number) => {
+      const done = promise()
+      wait(sim, instance, kind, begin, line, ms, latest.resolve)
+      return done
+    }
+  const $sleep = createAsyncWait('sleep', sleep)
+  const $work = createAsyncWait('work', work)
   return { $sleep, sleep: withoutSourceLine($sleep), $work, work: withoutSourceLine($work) }
 }

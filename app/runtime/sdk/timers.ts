@@ -1,4 +1,4 @@
-/** The SDK's `every` and the timers of Node.js, for one life of an instance. */
+/** Implements the SDK's `every` function and the Node.js timers. */
 import type { Instance } from '../../engine/instances/instance.ts'
 import { msToUs, startTimer, type Timer } from '../../engine/instances/timers.ts'
 import type { Simulation } from '../../engine/simulation.ts'
@@ -23,7 +23,7 @@ interface Schedule {
   readonly identify: (handle: Timeout) => number
 }
 
-let scheduleOf: (handle: Timeout) => Schedule
+let getSchedule: (handle: Timeout) => Schedule
 
 /**
  * The object that `setTimeout`, `setInterval`, and `setImmediate` return. A service is a server and
@@ -40,7 +40,7 @@ class Timeout {
     this.#timer = schedule.start()
   }
   static {
-    scheduleOf = (handle) => handle.#schedule
+    getSchedule = (handle) => handle.#schedule
   }
   ref(): this {
     this.#hasRef = true
@@ -91,7 +91,7 @@ function checkCallback(site: CallSite, callback: unknown): void {
   throw Object.assign(createArgumentError(site, problem), { code: 'ERR_INVALID_ARG_TYPE' })
 }
 
-/** The timers of one life. */
+/** Creates the timer functions for an instance. */
 export function timerWords(sim: Simulation, instance: Instance): Record<string, unknown> {
   Timeout.addDispose()
   const handlesById = new Map<string, Timeout>()
@@ -99,7 +99,7 @@ export function timerWords(sim: Simulation, instance: Instance): Record<string, 
   /** When the last immediate ran, and in which consecutive turn of the event loop. */
   const lastImmediate = { atUs: -1, turn: 0 }
 
-  const siteOf = (name: string, line: number): CallSite => ({ sim, instance, name, line })
+  const createSite = (name: string, line: number): CallSite => ({ sim, instance, name, line })
   const start = (line: number, us: number, task: () => unknown, everyUs = 0, exclusive = false) => {
     const timer: Timer = { task, args: [], everyUs, exclusive, running: false, stopped: false }
     if (instance.alive) startTimer(sim, instance, timer, us, line)
@@ -112,10 +112,10 @@ export function timerWords(sim: Simulation, instance: Instance): Record<string, 
     return id
   }
 
-  const setter =
+  const createSetTimer =
     (name: 'setTimeout' | 'setInterval') =>
     (line: number, callback: Task, delay?: unknown, ...args: unknown[]): Timeout => {
-      const site = siteOf(name, line)
+      const site = createSite(name, line)
       checkCallback(site, callback)
       const us = msToUs(toTimerDelay(site, delay))
       const task = () => Reflect.apply(callback, handle, args)
@@ -128,7 +128,7 @@ export function timerWords(sim: Simulation, instance: Instance): Record<string, 
     }
 
   const $setImmediate = (line: number, callback: Task, ...args: unknown[]): Timeout => {
-    const site = siteOf('setImmediate', line)
+    const site = createSite('setImmediate', line)
     checkCallback(site, callback)
     const startImmediate = () => {
       const turn = lastImmediate.atUs === sim.now ? lastImmediate.turn + 1 : 1
@@ -146,24 +146,28 @@ export function timerWords(sim: Simulation, instance: Instance): Record<string, 
     return handle
   }
 
-  const clearer =
+  const createClearTimer =
     (name: 'clearTimeout' | 'clearInterval' | 'clearImmediate') =>
-    (given?: unknown): void => {
-      const isId = typeof given === 'number' || typeof given === 'string'
-      const handle = isId ? handlesById.get(String(given)) : given
+    (timerOrId?: unknown): void => {
+      const isId = typeof timerOrId === 'number' || typeof timerOrId === 'string'
+      const handle = isId ? handlesById.get(String(timerOrId)) : timerOrId
       if (!(handle instanceof Timeout)) return
-      const { isImmediate } = scheduleOf(handle)
+      const { isImmediate } = getSchedule(handle)
       if (isImmediate === (name === 'clearImmediate')) {
         handle.close()
         return
       }
       const advice = `Use ${isImmediate ? 'clearImmediate' : 'clearTimeout'}() instead.`
       const kind = isImmediate ? 'an immediate' : 'a timeout or an interval'
-      warn(siteOf(name, 0), 'timer', () => `as in Node.js, this does not cancel ${kind}. ${advice}`)
+      warn(
+        createSite(name, 0),
+        'timer',
+        () => `as in Node.js, this does not cancel ${kind}. ${advice}`,
+      )
     }
 
   const $every = (line: number, period: number, task: Task) => {
-    const site = siteOf('every', line)
+    const site = createSite('every', line)
     checkArgument(site, 'task', rules.function, task)
     const ms = checkArgument(site, 'ms', periodRule, period)
     // A period of 0 would stop the clock.
@@ -176,8 +180,8 @@ export function timerWords(sim: Simulation, instance: Instance): Record<string, 
     }
   }
 
-  const $setTimeout = setter('setTimeout')
-  const $setInterval = setter('setInterval')
+  const $setTimeout = createSetTimer('setTimeout')
+  const $setInterval = createSetTimer('setInterval')
   return {
     $every,
     every: withoutSourceLine($every),
@@ -187,9 +191,9 @@ export function timerWords(sim: Simulation, instance: Instance): Record<string, 
     setInterval: withoutSourceLine($setInterval),
     $setImmediate,
     setImmediate: withoutSourceLine($setImmediate),
-    clearTimeout: clearer('clearTimeout'),
-    clearInterval: clearer('clearInterval'),
-    clearImmediate: clearer('clearImmediate'),
+    clearTimeout: createClearTimer('clearTimeout'),
+    clearInterval: createClearTimer('clearInterval'),
+    clearImmediate: createClearTimer('clearImmediate'),
   }
 }
 

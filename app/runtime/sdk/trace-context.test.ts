@@ -2,13 +2,13 @@ import { expect, test } from 'vitest'
 import { once, type Ran, run } from '../../../tests/engine/harness.ts'
 import { contextText } from '../../trace/traceparent.ts'
 
-/** Rows of a kind with the request each is work for. */
-const requestsOf = ({ trace }: Ran, kind: string) =>
+/** Returns the request ID of each event of the given kind. */
+const getRequestIds = ({ trace }: Ran, kind: string) =>
   Array.from({ length: trace.count }, (_, i) => i + 1)
     .filter((row) => trace.kindName(row) === kind)
     .map((row) => trace.request(row))
 
-test('context: what a timer takes up again belongs to the request that stored it', async () => {
+test('attributes work that a timer resumes to the request that stored the context', async () => {
   const stored: (string | null)[] = []
   const ran = await run({
     services: {
@@ -27,15 +27,15 @@ test('context: what a timer takes up again belongs to the request that stored it
     loads: [once('shop', 'buy', { startMs: 1 })],
     endMs: 30,
   })
-  const [request] = requestsOf(ran, 'ack')
+  const [request] = getRequestIds(ran, 'ack')
   expect(request).toBeGreaterThan(0)
-  // The relay's own line after it is nobody's request again.
+  // The relay's log line after `resumeTrace` does not belong to the request.
   for (const kind of ['rejoin', 'publish', 'accept', 'deliver', 'ack'])
-    expect([kind, requestsOf(ran, kind)]).toEqual([kind, [request]])
+    expect([kind, getRequestIds(ran, kind)]).toEqual([kind, [request]])
   expect(ran.logged).toEqual(['10 mailed', '10 sent'])
 })
 
-test('context: without one, or with something else, the work is done all the same', async () => {
+test('runs the body when the context is missing or invalid', async () => {
   const ran = await run({
     services: {
       shop: ({ resumeTrace, traceContext, log }) => {
@@ -47,7 +47,7 @@ test('context: without one, or with something else, the work is done all the sam
     },
   })
   expect(ran.logged).toEqual(['0 1', '0 1', '0 1', '0 1', '0 1', '0 null'])
-  expect(requestsOf(ran, 'rejoin')).toEqual([])
+  expect(getRequestIds(ran, 'rejoin')).toEqual([])
   expect(ran.sim.problem?.message).toBe(
     "TypeError: resumeTrace(): body must be a function, but received 'work'.",
   )

@@ -1,4 +1,6 @@
-/** `traceContext` and `resumeTrace` of one life: what lets stored work stay its request's. */
+/**
+ * Implements `traceContext` and `resumeTrace`, which link deferred work to its original request.
+ */
 import type { Instance } from '../../engine/instances/instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import { EventKind } from '../../trace/format.ts'
@@ -13,7 +15,6 @@ const contextRule: Rule = {
   advise: () => 'The body runs without resuming a trace.',
 }
 
-/** These words. */
 export function contextWords(sim: Simulation, instance: Instance): Record<string, unknown> {
   const traceContext = () =>
     sim.request === 0 ? null : contextText({ request: sim.request, row: sim.span || sim.request })

@@ -48,7 +48,7 @@ export function checkArgument<T>(site: CallSite, argument: string, rule: Rule, v
  */
 export function checkOptions<T extends object>(
   site: CallSite,
-  known: OptionRules,
+  schema: OptionRules,
   options: T | undefined,
   argument = 'options',
 ): T | undefined {
@@ -56,16 +56,16 @@ export function checkOptions<T extends object>(
   if (!isRecord(options)) {
     warn(site, argument, () => {
       const problem = `${argument} must be an object, but received ${describeValue(options)}.`
-      return `${problem} It is ignored. ${listOptions(known)}`
+      return `${problem} It is ignored. ${listOptions(schema)}`
     })
     return options
   }
   for (const name in options) {
-    if (known.rules.has(name) || options[name] === undefined) continue
-    warn(site, `${argument}.${name}`, () => explainUnknownOption(name, known))
+    if (schema.rules.has(name) || options[name] === undefined) continue
+    warn(site, `${argument}.${name}`, () => explainUnknownOption(name, schema))
   }
   let checked = options
-  for (const [name, rule] of known.rules) {
+  for (const [name, rule] of schema.rules) {
     const value = (options as Record<string, unknown>)[name]
     if (value === undefined || rule.accepts(value)) continue
     const used = checkArgument(site, `${argument}.${name}`, rule, value)
@@ -79,9 +79,10 @@ export function isRecord(value: unknown): boolean {
   return objectToString.call(value) === '[object Object]'
 }
 
-function explainUnknownOption(name: string, known: OptionRules): string {
-  const meant = nearest(name, [...known.rules.keys()])
-  const advice = known.advice.get(name) ?? (meant ? `Did you mean '${meant}'?` : listOptions(known))
+function explainUnknownOption(name: string, schema: OptionRules): string {
+  const suggestion = nearest(name, [...schema.rules.keys()])
+  const advice =
+    schema.advice.get(name) ?? (suggestion ? `Did you mean '${suggestion}'?` : listOptions(schema))
   return `the option ${describeValue(name)} is unknown and has no effect. ${advice}`
 }
 
@@ -143,8 +144,9 @@ export function choiceRule(
     accepts: (value) => choices.includes(value as string),
     recover: (value) => (isRecord(value) ? toText(value) : value),
     advise: (value) => {
-      const meant = synonyms.get(value) ?? (isString(value) ? nearest(value, choices) : undefined)
-      return meant === undefined ? '' : `Did you mean '${meant}'?`
+      const suggestion =
+        synonyms.get(value) ?? (isString(value) ? nearest(value, choices) : undefined)
+      return suggestion === undefined ? '' : `Did you mean '${suggestion}'?`
     },
   }
 }
