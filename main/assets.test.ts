@@ -4,7 +4,7 @@ import path from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { assetFor, listAssets, securityHeaders } from './assets.ts'
 
-test('assets: a browser keeps what is named by its content, and never the page', () => {
+test('lets the browser cache content-hashed assets but not the page', () => {
   const root = mkdtempSync(path.join(os.tmpdir(), 'orrery-assets-'))
   onTestFinished(() => rmSync(root, { recursive: true }))
   mkdirSync(path.join(root, 'assets'))
@@ -12,8 +12,8 @@ test('assets: a browser keeps what is named by its content, and never the page',
     writeFileSync(path.join(root, file), '')
   }
   const assets = listAssets(root, () => 'dark')
-  const kept = (url: string) =>
+  const getCacheControl = (url: string) =>
     ({ ...securityHeaders, ...assetFor(assets, url)?.headers })['Cache-Control']
-  expect(['', 'licences.md'].map(kept)).toEqual(['no-store', 'no-store'])
-  expect(kept('assets/index-Ab12.js')).toBe('private, max-age=31536000, immutable')
+  expect(['', 'licences.md'].map(getCacheControl)).toEqual(['no-store', 'no-store'])
+  expect(getCacheControl('assets/index-Ab12.js')).toBe('private, max-age=31536000, immutable')
 })

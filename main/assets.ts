@@ -1,9 +1,12 @@
-/** The window's built files, and the headers they go out with; the same for both hosts. */
+/** Serves the built renderer files and their headers for both the Electron and Node.js hosts. */
 import { readdirSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import path from 'node:path'
 
-/** No inline script, no eval, no other origin; styles inline because the editor makes them. */
+/**
+ * Forbids inline scripts, eval, and other origins. Inline styles are allowed because the editor
+ * needs them.
+ */
 const contentSecurityPolicy = [
   "default-src 'self'",
   "script-src 'self'",
@@ -18,7 +21,7 @@ const contentSecurityPolicy = [
   "frame-ancestors 'none'",
 ].join('; ')
 
-/** On every answer, also on a refusal. */
+/** These headers are sent with every response, including errors. */
 export const securityHeaders: Readonly<Record<string, string>> = {
   'Content-Security-Policy': contentSecurityPolicy,
   'X-Content-Type-Options': 'nosniff',
@@ -28,10 +31,10 @@ export const securityHeaders: Readonly<Record<string, string>> = {
   'Cache-Control': 'no-store',
 }
 
-/** For what is named by its content: a second tab, or a reload, asks only for the page. */
-const keptForGood = 'private, max-age=31536000, immutable'
+/** Content-hashed files are immutable, so a reload or a second tab requests only the page. */
+const immutableCacheControl = 'private, max-age=31536000, immutable'
 
-const types = new Map([
+const contentTypes = new Map([
   ['.html', 'text/html; charset=utf-8'],
   ['.js', 'text/javascript; charset=utf-8'],
   ['.css', 'text/css; charset=utf-8'],
@@ -46,27 +49,29 @@ const types = new Map([
   ['.md', 'text/plain; charset=utf-8'],
 ])
 
-/** A file as it is served. */
 export interface Asset {
-  /** Laid over {@link securityHeaders}. */
+  /** These headers override {@link securityHeaders}. */
   readonly headers: Readonly<Record<string, string>>
   read(): Promise<Buffer>
 }
 
 /**
- * Every file under `root` by its URL path (`assets/index.js`), listed once. A request is looked up
- * here and never becomes a path, so there is nothing to traverse. The page comes in the colours of
- * `theme`, so that it can be painted before its program runs.
+ * Indexes the files under `root` by URL path, such as `assets/index.js`. Requests are looked up in
+ * this map and never become file paths, which prevents path traversal. The current theme is
+ * inserted into the page so that it can be painted before its scripts run.
  */
 export function listAssets(root: string, theme: () => string): ReadonlyMap<string, Asset> {
   const assets = new Map<string, Asset>()
   for (const entry of readdirSync(root, { recursive: true, withFileTypes: true })) {
     if (!entry.isFile()) continue
     const file = path.join(entry.parentPath, entry.name)
-    const type = types.get(path.extname(entry.name)) ?? 'application/octet-stream'
+    const type = contentTypes.get(path.extname(entry.name)) ?? 'application/octet-stream'
     const url = path.relative(root, file).split(path.sep).join('/')
-    const kept = url.startsWith('assets/') && { 'Cache-Control': keptForGood }
-    assets.set(url, { headers: { 'Content-Type': type, ...kept }, read: () => readFile(file) })
+    const cacheHeaders = url.startsWith('assets/') && { 'Cache-Control': immutableCacheControl }
+    assets.set(url, {
+      headers: { 'Content-Type': type, ...cacheHeaders },
+      read: () => readFile(file),
+    })
   }
   const page = assets.get('index.html')
   if (page !== undefined) {
@@ -79,7 +84,7 @@ export function listAssets(root: string, theme: () => string): ReadonlyMap<strin
   return assets
 }
 
-/** The asset for a URL's path below its prefix; the page itself for nothing. */
+/** Returns the asset for a path below the URL prefix. An empty path returns the page. */
 export function assetFor(assets: ReadonlyMap<string, Asset>, urlPath: string): Asset | undefined {
   return assets.get(urlPath === '' ? 'index.html' : urlPath)
 }

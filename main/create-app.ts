@@ -1,4 +1,6 @@
-/** Orrery without a window: catalogue, files, lab processes and handlers, put together once. */
+/**
+ * Wires together the catalogue, storage, lab processes, and handlers, independently of any window.
+ */
 import path from 'node:path'
 import { createWindows, type Host } from '../app/contract/dispatcher.ts'
 import type { LabProcess } from '../app/supervisor/ports.ts'
@@ -15,54 +17,54 @@ import { History } from './storage/run-history.ts'
 import { Study } from './storage/study.ts'
 import { UserFiles } from './storage/user-files.ts'
 
-/** What a host brings. */
 export interface AppOptions {
   readonly version: string
   readonly host: 'electron' | 'node'
   readonly dataFolder: string
   readonly patternsFolder: string
-  /** What the build found the labs to say of themselves. */
+  /** The lab descriptions that the build precomputed. */
   readonly descriptionsFile?: string
   readonly fork: () => LabProcess
 }
 
-/** The running parts behind every window. */
+/** The backend that all windows share. */
 export interface App {
   readonly host: Host
-  /** The colours a reader chose: `dark`, `light`, or `system`. */
+  /** Returns the user's theme, which is `dark`, `light`, or `system`. */
   theme(): string
-  /** Has a window replay these files, also one that is still to come. */
+  /** Queues replay files for a window, including one that has not opened yet. */
   open(files: readonly string[]): void
-  /** Ends lab processes and resolves when everything is on the disk. */
+  /** Stops the lab processes and resolves when all changes are on disk. */
   close(): Promise<void>
-  /** Puts everything on the disk before it returns. */
+  /** Writes all changes synchronously. */
   saveNow(): void
 }
 
-/** Starts what all windows share, also where the data folder can only be read, or not even that. */
+/** Starts the backend. It starts even if the data folder is read-only or unreadable. */
 export function startApp(options: AppOptions): App {
   const { dataFolder } = options
-  const windows = createWindows()
+  const dispatcher = createWindows()
   const unguarded = createSupervisor({ fork: options.fork, clock: realClock })
-  const files = new UserFiles(dataFolder, windows.broadcast)
-  const ownLabs = new OwnLabs(dataFolder, undefined, windows.broadcast)
+  const files = new UserFiles(dataFolder, dispatcher.broadcast)
+  const customLabs = new OwnLabs(dataFolder, undefined, dispatcher.broadcast)
   const replays = new Replays(dataFolder)
-  const say = (message: string, detail: string) => windows.broadcast('notice', { message, detail })
-  const history = new History(dataFolder, undefined, say)
-  const study = new Study(dataFolder, undefined, say)
-  const kept = [files, ownLabs, replays, history, study]
-  const given = new Given(windows.broadcast)
+  const notify = (message: string, detail: string) =>
+    dispatcher.broadcast('notice', { message, detail })
+  const history = new History(dataFolder, undefined, notify)
+  const study = new Study(dataFolder, undefined, notify)
+  const stores = [files, customLabs, replays, history, study]
+  const pendingReplays = new Given(dispatcher.broadcast)
   const catalogue: Catalogue = new Catalogue(
     options.patternsFolder,
     path.join(dataFolder, 'cache', 'descriptions.json'),
     (lab) => supervisor.describe(lab),
-    ownLabs,
+    customLabs,
   )
   const shippedLabs = {
     all: () => catalogue.allShipped().map((lab) => lab.files),
     has: (id: string) => catalogue.shipped(id) !== null,
   }
-  const consent = new Consent(dataFolder, shippedLabs, windows.broadcast)
+  const consent = new Consent(dataFolder, shippedLabs, dispatcher.broadcast)
   const supervisor = guardSupervisor(unguarded, consent)
   if (options.descriptionsFile !== undefined) catalogue.learnFrom(options.descriptionsFile)
   catalogue.readAhead()
@@ -72,21 +74,32 @@ export function startApp(options: AppOptions): App {
     platform: `${process.platform} ${process.arch}`,
     host: options.host,
   }
-  const { broadcast } = windows
+  const { broadcast } = dispatcher
   const handlers = createServices({
-    ...{ catalogue, files, ownLabs, replays, history, given, study, supervisor, about, broadcast },
+    ...{
+      catalogue,
+      files,
+      ownLabs: customLabs,
+      replays,
+      history,
+      given: pendingReplays,
+      study,
+      supervisor,
+      about,
+      broadcast,
+    },
     consent,
   })
   return {
-    host: windows.serve(handlers),
+    host: dispatcher.serve(handlers),
     theme: () => files.preferences.read().theme ?? 'system',
-    open: (files) => void given.open(files),
+    open: (files) => void pendingReplays.open(files),
     close: async () => {
       supervisor.close()
-      await Promise.all([...kept, catalogue].map((it) => it.flush()))
+      await Promise.all([...stores, catalogue].map((store) => store.flush()))
     },
     saveNow: () => {
-      for (const it of kept) it.flushNow()
+      for (const store of stores) store.flushNow()
     },
   }
 }

@@ -21,7 +21,7 @@ async function take(where = folder): Promise<Held> {
   return lock
 }
 
-test('lock: the second start has the first show itself and is told where it is', async () => {
+test('shows the first instance and gives its URL to a second instance', async () => {
   const first = await take()
   let shown = 0
   const show = () => {
@@ -31,18 +31,18 @@ test('lock: the second start has the first show itself and is told where it is',
   expect(await takeLock(folder)).toEqual({ held: false, url: 'http://127.0.0.1:1/t/x/' })
   expect(await takeLock(folder)).toEqual({ held: false, url: 'http://127.0.0.1:1/t/x/' })
   expect(shown).toBe(2)
-  // The token is in there: nobody else on the machine may read it.
+  // The file contains the token, so other users must not be able to read it.
   expect(statSync(path.join(folder, 'instance.json')).mode & 0o077).toBe(0)
 })
 
-test('lock: a second start waits for a first that is just starting', async () => {
+test('makes a second instance wait for a first instance that is still starting', async () => {
   const first = await take()
   const second = takeLock(folder)
   first.ready(null, () => {})
   expect(await second).toEqual({ held: false, url: null })
 })
 
-test('lock: of ten that start at once one gets it', async () => {
+test('grants the lock to one of ten concurrent instances', async () => {
   const starts = Array.from({ length: 10 }, () => takeLock(folder))
   const first = await Promise.any(
     starts.map(async (start) => {
@@ -56,21 +56,21 @@ test('lock: of ten that start at once one gets it', async () => {
   expect((await Promise.all(starts)).filter((lock) => lock.held)).toHaveLength(1)
 })
 
-test('lock: released, it can be taken again; folders do not share one', async () => {
+test('can be taken again after release and is separate for each folder', async () => {
   const first = await take()
   await take(path.join(folder, 'another'))
   first.release()
   await take()
 })
 
-test('lock: two names of one folder are one folder', async () => {
+test('treats two paths to the same folder as one lock', async () => {
   const first = await take()
   first.ready(null, () => {})
   const other = path.join(folder, '..', path.basename(folder), '.')
   expect((await takeLock(other)).held).toBe(false)
 })
 
-test('lock: the first is given the files of a second start', async () => {
+test('passes the files of a second instance to the first', async () => {
   const first = await take()
   const opened = new Promise((resolve) => {
     first.ready(null, () => {}, resolve)

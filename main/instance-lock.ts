@@ -1,12 +1,11 @@
 /**
- * One Orrery for each data folder, by a lock that the operating system gives back however its
- * holder ends: no file to grow stale, no process number to be taken over by somebody else.
+ * Allows one instance per data folder. The operating system releases the lock however the process
+ * ends, so there is no stale lock file or reused process ID to handle.
  *
- * Linux has sockets with a name but no file, Windows named pipes: having the name is having the
- * lock. Elsewhere a socket's file outlives its process, so there the lock is an exclusively
- * opened file. A second start knocks at the socket; the first answers that it is there and shows
- * itself, and is told of the files that the second should open. Where it can be reached is in a
- * file that only its owner may read.
+ * The lock is an abstract socket on Linux and a named pipe on Windows. On other systems, a socket
+ * file outlives its process, so the lock is an exclusively opened file. A second instance connects
+ * to the socket and sends the files to open, and the first instance shows its window. The first
+ * instance's URL is stored in a file that only its owner can read.
  */
 import { createHash } from 'node:crypto'
 import {
@@ -22,129 +21,135 @@ import { createServer, connect as dial, type Server, type Socket } from 'node:ne
 import os from 'node:os'
 import path from 'node:path'
 
-/** A first instance that is not there after this long will not be, ms. */
-const answerMs = 10_000
-/** macOS and the BSDs lock a file while opening it; Node passes flags on it has no name for. */
+/** The time to wait for the first instance to respond. */
+const responseTimeoutMs = 10_000
+/**
+ * `O_EXLOCK` on macOS and BSD locks a file while opening it. Node.js has no constant for it but
+ * passes it through.
+ */
 const exclusiveLock = 0x20
 const nonBlocking = 0x4
 
-/** The lock, held. */
 export interface Held {
   readonly held: true
   /**
-   * Tells where it is reached (null: in a window of its own) and answers second starts: each calls
-   * `show`, and then `open` with the files it was started with.
+   * Publishes the URL (null for a desktop window) and starts accepting later instances. Each one
+   * triggers `show`, and then `open` with its files.
    */
   ready(url: string | null, show: () => void, open?: (files: readonly string[]) => void): void
   release(): void
 }
-/** Somebody else has the lock, and was told to show itself; `url` is where, null for a window. */
+/**
+ * Another instance holds the lock and was asked to show itself. `url` is null for a desktop window.
+ */
 export interface Taken {
   readonly held: false
   readonly url: string | null
 }
 
 /**
- * Takes the lock of a data folder, which is made if it is missing and the disk allows it. Who has
- * it already is given `files`, by their whole paths.
+ * Acquires the lock and creates the data folder if possible. If another instance holds the lock, it
+ * receives `files`, which must be absolute paths.
  */
 export async function takeLock(
   dataFolder: string,
   files: readonly string[] = [],
 ): Promise<Held | Taken> {
-  const real = madeFolder(dataFolder)
-  const instanceFile = path.join(real, 'instance.json')
-  const door = doorOf(real)
-  const closeFile = door.lockFile === null ? () => {} : lockFile(door.lockFile)
-  const server = closeFile && (await listen(door))
+  const realPath = ensureFolder(dataFolder)
+  const instanceFile = path.join(realPath, 'instance.json')
+  const endpoint = getLockEndpoint(realPath)
+  const closeFile = endpoint.lockFile === null ? () => {} : lockFile(endpoint.lockFile)
+  const server = closeFile && (await listen(endpoint))
   if (server === null) {
     closeFile?.()
-    await knock(door.address, files)
+    await notifyFirstInstance(endpoint.address, files)
     return { held: false, url: readUrl(instanceFile) }
   }
-  let answer: (owner: Owner) => void
-  const ready = new Promise<Owner>((resolve) => {
-    answer = resolve
+  let resolveReady: (owner: InstanceCallbacks) => void
+  const ready = new Promise<InstanceCallbacks>((resolve) => {
+    resolveReady = resolve
   })
   server.on('connection', (socket) => {
     socket.on('error', () => {})
     void ready.then(({ show, open }) => {
       show()
-      hear(socket, open)
+      handleSecondInstance(socket, open)
     })
   })
   return {
     held: true,
     ready: (url, show, open = () => {}) => {
-      // Without it a second start shows this one all the same, and only can't tell where it is.
-      tried(() => writeFileSync(instanceFile, `${JSON.stringify({ url })}\n`, { mode: 0o600 }))
-      answer({ show, open })
+      // If this write fails, a second instance still shows this one but cannot print its URL.
+      attempt(() => writeFileSync(instanceFile, `${JSON.stringify({ url })}\n`, { mode: 0o600 }))
+      resolveReady({ show, open })
     },
     release: () => {
-      tried(() => rmSync(instanceFile, { force: true }))
+      attempt(() => rmSync(instanceFile, { force: true }))
       server.close()
       closeFile?.()
     },
   }
 }
 
-/** The folder by its one true name; a disk that refuses it is told by who reads the files. */
-function madeFolder(folder: string): string {
-  tried(() => mkdirSync(folder, { recursive: true, mode: 0o700 }))
-  return tried(() => realpathSync(folder)) ?? folder
+/**
+ * Returns the folder's canonical path. File system errors are reported later by the storage layer.
+ */
+function ensureFolder(folder: string): string {
+  attempt(() => mkdirSync(folder, { recursive: true, mode: 0o700 }))
+  return attempt(() => realpathSync(folder)) ?? folder
 }
 
-/** What `act` answers; undefined where the system refuses it. */
-function tried<T>(act: () => T): T | undefined {
+/** Returns undefined if the operation throws. */
+function attempt<T>(operation: () => T): T | undefined {
   try {
-    return act()
+    return operation()
   } catch {
     return undefined
   }
 }
 
-/** What a second start asks of the first. */
-interface Owner {
+/** The callbacks that a second instance triggers. */
+interface InstanceCallbacks {
   readonly show: () => void
   readonly open: (files: readonly string[]) => void
 }
 
-/** Answers a knock, and takes the files that come in return, if any do. */
-function hear(socket: Socket, open: Owner['open']): void {
-  let said = ''
-  socket.setTimeout(answerMs, () => socket.destroy())
+/** Responds to a second instance and receives the files that it sends, if any. */
+function handleSecondInstance(socket: Socket, open: InstanceCallbacks['open']): void {
+  let received = ''
+  socket.setTimeout(responseTimeoutMs, () => socket.destroy())
   socket.setEncoding('utf8').on('data', (text: string) => {
-    said += text
+    received += text
   })
   socket.once('end', () => {
-    const files = said === '' ? [] : tried(() => JSON.parse(said) as string[])
+    const files = received === '' ? [] : attempt(() => JSON.parse(received) as string[])
     if (files && files.length > 0) open(files)
   })
   socket.write('here\n')
 }
 
-interface Door {
+interface LockEndpoint {
   readonly address: string
-  /** Where a name alone is no lock. */
+  /** Set on platforms where the socket name alone is not a lock. */
   readonly lockFile: string | null
 }
 
-function doorOf(folder: string): Door {
-  // Users may share the name space: the name says whose folder it is.
-  const who = `${process.getuid?.() ?? os.userInfo().username}\0${folder}`
-  const name = `orrery-${createHash('sha256').update(who).digest('hex').slice(0, 32)}`
+function getLockEndpoint(folder: string): LockEndpoint {
+  // Users can share the socket namespace, so the name includes the user.
+  const identity = `${process.getuid?.() ?? os.userInfo().username}\0${folder}`
+  const name = `orrery-${createHash('sha256').update(identity).digest('hex').slice(0, 32)}`
   if (process.platform === 'win32') return { address: `\\\\.\\pipe\\${name}`, lockFile: null }
   if (process.platform === 'linux') return { address: `\0${name}`, lockFile: null }
   return { address: path.join(os.tmpdir(), name), lockFile: path.join(folder, 'lock') }
 }
 
 /**
- * Locks a file by opening it; null if somebody has. Answers how to close it. Where it can't be
- * made, nobody can write what it would protect.
+ * Locks a file by opening it and returns a function that unlocks it, or null if it is already
+ * locked. If the file cannot be created, the folder is not writable and needs no lock.
  */
 function lockFile(file: string): (() => void) | null {
   try {
-    // O_RDWR | O_CREAT are 0x2 and 0x200 there.
+    // `O_RDWR` is 0x2 and `O_CREAT` is 0x200 on these systems.
     const descriptor = openSync(file, 0x2 | 0x200 | exclusiveLock | nonBlocking, 0o600)
     return () => closeSync(descriptor)
   } catch (error) {
@@ -152,25 +157,25 @@ function lockFile(file: string): (() => void) | null {
   }
 }
 
-/** Null if somebody listens there. */
-function listen(door: Door): Promise<Server | null> {
-  // Whoever holds the lock file may clear away a socket whose process is gone.
-  if (door.lockFile !== null) rmSync(door.address, { force: true })
+/** Resolves to null if the address is in use. */
+function listen(endpoint: LockEndpoint): Promise<Server | null> {
+  // The holder of the lock file can safely remove a stale socket.
+  if (endpoint.lockFile !== null) rmSync(endpoint.address, { force: true })
   return new Promise((resolve, reject) => {
     const server = createServer()
     server.once('error', (error: NodeJS.ErrnoException) => {
       if (error.code === 'EADDRINUSE') resolve(null)
       else reject(error)
     })
-    server.listen(door.address, () => resolve(server.unref()))
+    server.listen(endpoint.address, () => resolve(server.unref()))
   })
 }
 
-/** Resolves when the first instance has answered and has the files; rejects when it doesn't. */
-function knock(address: string, files: readonly string[]): Promise<void> {
+/** Resolves when the first instance has responded and received the files, and rejects otherwise. */
+function notifyFirstInstance(address: string, files: readonly string[]): Promise<void> {
   return new Promise((resolve, reject) => {
     const socket = dial(address)
-    socket.setTimeout(answerMs, () =>
+    socket.setTimeout(responseTimeoutMs, () =>
       socket.destroy(new Error('Another Orrery uses this data folder and does not answer.')),
     )
     socket.once('data', () => {

@@ -1,15 +1,18 @@
 #!/usr/bin/env node
-/** `orrery`: opens the app; with a command (`orrery run retry`) it is the command line. */
+/**
+ * The `orrery` executable. It opens the app, or runs the CLI if it is given a command such as
+ * `run`.
+ */
 import { build } from './launcher/build-if-stale.mjs'
 import { start } from './launcher/start.mjs'
 
 const program = new URL('../out/workers/cli.js', import.meta.url).href
-const parameters = process.argv.slice(2)
-const opensApp = parameters.every((word, i) => {
-  const isValue = i > 0 && /^--(port|data)$/.test(parameters[i - 1])
-  return isValue || /^[^-].*\.orrery$/i.test(word) || /^--(web|port|data|no-open)(=|$)/.test(word)
+const args = process.argv.slice(2)
+const opensApp = args.every((arg, i) => {
+  const isValue = i > 0 && /^--(port|data)$/.test(args[i - 1])
+  return isValue || /^[^-].*\.orrery$/i.test(arg) || /^--(web|port|data|no-open)(=|$)/.test(arg)
 })
-if (opensApp) process.exitCode = await start(parameters)
+if (opensApp) process.exitCode = await start(args)
 else {
   process.exitCode = await build('workers')
   if (process.exitCode === 0) await import(program)

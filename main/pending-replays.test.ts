@@ -11,30 +11,30 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
-test('given: each file goes to one window, in order; what can’t be read is said', async () => {
-  const said: unknown[] = []
-  const given = new Given(((event, payload) => void said.push([event, payload])) as Emit)
+test('delivers each file to one window in order and reports unreadable files', async () => {
+  const events: unknown[] = []
+  const pending = new Given(((event, payload) => void events.push([event, payload])) as Emit)
   const file = (name: string, bytes: string | Buffer) => {
     writeFileSync(path.join(folder, name), bytes)
     return path.join(folder, name)
   }
-  const gone = path.join(folder, 'gone.orrery')
-  const picture = file('picture.orrery', Buffer.from([0x89, 0x50, 0xff, 0xfe]))
-  await given.open([file('a.orrery', 'A'), gone, picture, file('b.orrery', 'B')])
-  expect(said).toEqual([
+  const missing = path.join(folder, 'gone.orrery')
+  const image = file('picture.orrery', Buffer.from([0x89, 0x50, 0xff, 0xfe]))
+  await pending.open([file('a.orrery', 'A'), missing, image, file('b.orrery', 'B')])
+  expect(events).toEqual([
     [
       'notice',
-      { message: expect.stringMatching(/^gone\.orrery could not be read: /), detail: gone },
+      { message: expect.stringMatching(/^gone\.orrery could not be read: /), detail: missing },
     ],
-    ['notice', { message: 'picture.orrery is no replay file.', detail: picture }],
+    ['notice', { message: 'picture.orrery is no replay file.', detail: image }],
     ['replayGiven', {}],
   ])
-  expect(given.take()).toEqual({ name: 'a.orrery', text: 'A' })
-  expect(given.take()).toEqual({ name: 'b.orrery', text: 'B' })
-  expect(given.take()).toBeNull()
+  expect(pending.take()).toEqual({ name: 'a.orrery', text: 'A' })
+  expect(pending.take()).toEqual({ name: 'b.orrery', text: 'B' })
+  expect(pending.take()).toBeNull()
 })
 
-test('given: a word is a replay by its ending, and an option is none', () => {
+test('recognizes a replay path by its extension and ignores options', () => {
   expect(['a.orrery', '/r/B.ORRERY', '--x.orrery', 'outbox'].map(isReplayWord)).toEqual([
     true,
     true,

@@ -1,4 +1,3 @@
-/** Replay files that the system hands over: by a double click, or as a word of the command. */
 import { readFile, stat } from 'node:fs/promises'
 import path from 'node:path'
 import type { Emit } from '../app/contract/dispatcher.ts'
@@ -7,40 +6,41 @@ import { textOfFile } from '../app/formats/decode-text.ts'
 import { replayCharacters } from '../app/replay/replay.ts'
 import { reasonOf } from './storage/fs-errors.ts'
 
-/** Whether a word of the command names such a file. */
-export const isReplayWord = (word: string): boolean => /^[^-].*\.orrery$/i.test(word)
+export const isReplayWord = (arg: string): boolean => /^[^-].*\.orrery$/i.test(arg)
 
-/** Files wait here until a window asks for them; each is given to one window, once. */
+/**
+ * Queues replay files that are opened by double-click or from the command line until a window
+ * requests them. Each file is delivered to exactly one window.
+ */
 export class Given {
   readonly #broadcast: Emit
-  readonly #waiting: GivenReplay[] = []
+  readonly #queue: GivenReplay[] = []
 
   constructor(broadcast: Emit) {
     this.#broadcast = broadcast
   }
 
-  /** Reads files and tells the windows; one that can't be read is said in a sentence. */
+  /** Queues the files and emits `replayGiven`. An unreadable file emits a `notice` instead. */
   async open(files: readonly string[]): Promise<void> {
     for (const file of files) {
       const name = path.basename(file)
       try {
         const { size } = await stat(file)
         const text = size > 2 * replayCharacters ? null : textOfFile(await readFile(file))
-        if (text !== null) this.#waiting.push({ name, text })
-        else this.#refuse(`${name} is no replay file.`, file)
+        if (text !== null) this.#queue.push({ name, text })
+        else this.#reportError(`${name} is no replay file.`, file)
       } catch (error) {
-        this.#refuse(`${name} could not be read: ${reasonOf(error)}.`, file)
+        this.#reportError(`${name} could not be read: ${reasonOf(error)}.`, file)
       }
     }
-    if (this.#waiting.length > 0) this.#broadcast('replayGiven', {})
+    if (this.#queue.length > 0) this.#broadcast('replayGiven', {})
   }
 
-  /** The next one, if any waits. */
   take(): GivenReplay | null {
-    return this.#waiting.shift() ?? null
+    return this.#queue.shift() ?? null
   }
 
-  #refuse(message: string, detail: string): void {
+  #reportError(message: string, detail: string): void {
     this.#broadcast('notice', { message, detail })
   }
 }

@@ -1,4 +1,3 @@
-/** Runs under way, each with the window that watches it. */
 import { availableParallelism } from 'node:os'
 import type { Caller } from '../app/contract/dispatcher.ts'
 import { createError } from '../app/contract/errors.ts'
@@ -11,148 +10,164 @@ import type { Known } from '../app/replay/replay.ts'
 import type { JobHandle, Supervisor } from '../app/supervisor/supervisor.ts'
 import { search } from '../app/supervisor/sweep-and-shrink.ts'
 
-/** Each is a process that may take a core and a gigabyte. */
+/** Each run is a process that can use one core and one gigabyte of memory. */
 const maxRuns = 4
-/** Runs that were asked to stop and have not yet: they are gone within the blink of an eye. */
+/**
+ * The limit on runs that were asked to stop but have not exited yet, which normally takes
+ * milliseconds.
+ */
 const maxStopping = 8
 
-/** What finished runs were made with is kept for questions: so many, the oldest go first. */
-const mostAskable = 32
-/** Rows a window shows. */
-const shownRows = 1_000
+/**
+ * The number of finished runs whose specifications are kept for queries. The oldest is evicted
+ * first.
+ */
+const maxFinishedRuns = 32
+const maxQueryRows = 1_000
 
-/** A process has databases of its own, so not more than a small machine bears. */
-const sweepParts = () => Math.max(1, Math.min(8, availableParallelism() - 1))
+/** Each sweep process has its own databases, so the count is limited to suit a small machine. */
+const getSweepProcessCount = () => Math.max(1, Math.min(8, availableParallelism() - 1))
 
-/** Starts and stops runs and brings their reports to their windows. */
+/** Starts and stops runs and forwards each run's reports to the window that started it. */
 export class Runs {
   readonly #supervisor: Supervisor
-  readonly #works = new Map<number, JobHandle<unknown>>()
+  readonly #jobs = new Map<number, JobHandle<unknown>>()
   readonly #stopping = new Set<number>()
-  /** Runs that have ended, with the window that watched them. */
-  readonly #askable = new Map<number, { spec: RunSpec; caller: Caller; known: Known }>()
-  readonly #runsOf = new WeakMap<Caller, Set<number>>()
+  /** Finished runs and the windows that started them. */
+  readonly #finished = new Map<number, { spec: RunSpec; caller: Caller; known: Known }>()
+  readonly #runsByCaller = new WeakMap<Caller, Set<number>>()
 
   constructor(supervisor: Supervisor) {
     this.#supervisor = supervisor
   }
 
-  /** Starts a run; `completed` is called when it ends by itself and without an error. */
-  start(spec: RunSpec, caller: Caller, completed: (done: RunDoneReport) => void): { run: number } {
-    this.#checkRoom()
-    const work = this.#supervisor.run(spec, (report) => {
-      // Before the window hears of it, which may ask at once.
-      if (report.type === 'done') this.#ended(work.id, spec, caller, report)
-      if (report.type === 'done' && report.result.error === null) completed(report)
-      pass(report, work.id, caller)
+  /** Starts a run. `onCompleted` is called if the run finishes without an error. */
+  start(
+    spec: RunSpec,
+    caller: Caller,
+    onCompleted: (done: RunDoneReport) => void,
+  ): { run: number } {
+    this.#checkCapacity()
+    const job = this.#supervisor.run(spec, (report) => {
+      // The run is recorded before the window is notified, because the window may query it
+      // immediately.
+      if (report.type === 'done') this.#recordFinished(job.id, spec, caller, report)
+      if (report.type === 'done' && report.result.error === null) onCompleted(report)
+      forwardReport(report, job.id, caller)
     })
-    return this.#watched(work, caller)
+    return this.#trackJob(job, caller)
   }
 
-  /** Tries an answer; `judged` hears the verdict before its window does. */
+  /** Grades a submission. `onVerdict` is called before the window receives the verdict. */
   judge(
     spec: ExerciseSubmission,
     caller: Caller,
-    judged: (verdict: ExerciseVerdict) => void,
+    onVerdict: (verdict: ExerciseVerdict) => void,
   ): { run: number } {
-    this.#checkRoom()
-    const work = this.#supervisor.judge(spec, (report) => {
+    this.#checkCapacity()
+    const job = this.#supervisor.judge(spec, (report) => {
       if (report.type === 'sweep-progress') caller.emit('judging', report)
       if (report.type !== 'judged') return
-      this.#forget(work.id, caller)
-      judged(report.verdict)
+      this.#untrackJob(job.id, caller)
+      onVerdict(report.verdict)
       caller.emit('judged', report)
     })
-    return this.#watched(work, caller)
+    return this.#trackJob(job, caller)
   }
 
-  /** Starts a search, on all cores but the one the window draws on. */
+  /** Starts a sweep, leaving one core free for the UI. */
   search(spec: SweepSpec, caller: Caller): { run: number } {
-    this.#checkRoom()
-    const work = search(this.#supervisor, spec, sweepParts(), (report) => {
+    this.#checkCapacity()
+    const job = search(this.#supervisor, spec, getSweepProcessCount(), (report) => {
       if (report.type === 'sweep-progress') caller.emit('sweepProgress', report)
       if (report.type !== 'sweep-done') return
-      this.#forget(work.id, caller)
+      this.#untrackJob(job.id, caller)
       caller.emit('sweepDone', report)
     })
-    return this.#watched(work, caller)
+    return this.#trackJob(job, caller)
   }
 
-  #watched(work: JobHandle<unknown>, caller: Caller): { run: number } {
-    this.#works.set(work.id, work)
-    this.#belongs(work.id, caller)
-    return { run: work.id }
+  #trackJob(job: JobHandle<unknown>, caller: Caller): { run: number } {
+    this.#jobs.set(job.id, job)
+    this.#assignToCaller(job.id, caller)
+    return { run: job.id }
   }
 
-  #checkRoom(): void {
+  #checkCapacity(): void {
     if (this.#stopping.size >= maxStopping) {
       throw createError('invalid', 'Runs are still being stopped: press Run again in a moment.')
     }
-    if (this.#works.size - this.#stopping.size >= maxRuns) {
+    if (this.#jobs.size - this.#stopping.size >= maxRuns) {
       throw createError('invalid', `${maxRuns} runs are under way: stop one of them first.`)
     }
   }
 
-  /** Asks a run to end; nothing happens for one that has. */
+  /** Asks a run to stop. This has no effect on a finished run. */
   stop(run: number): void {
-    const work = this.#works.get(run)
-    if (work === undefined) return
+    const job = this.#jobs.get(run)
+    if (job === undefined) return
     this.#stopping.add(run)
-    work.stop()
+    job.stop()
   }
 
-  /** Asks a run that has ended and was this window's. */
-  query(run: number, question: Omit<SqlQuestion, 'rows'>, caller: Caller): Promise<SqlAnswer> {
-    if (this.#works.has(run)) {
+  /** Queries a finished run of the calling window. */
+  query(run: number, query: Omit<SqlQuestion, 'rows'>, caller: Caller): Promise<SqlAnswer> {
+    if (this.#jobs.has(run)) {
       throw createError(
         'invalid',
         'The run is still going: its tables can be asked when it has ended.',
       )
     }
-    const known = this.#askable.get(run)
-    if (known === undefined || known.caller !== caller) {
+    const existing = this.#finished.get(run)
+    if (existing === undefined || existing.caller !== caller) {
       throw createError('not-found', 'This run is no longer known: run it again to ask it.')
     }
-    return this.#supervisor.query(run, known.spec, { ...question, rows: shownRows })
+    return this.#supervisor.query(run, existing.spec, { ...query, rows: maxQueryRows })
   }
 
-  /** What a run that has ended and was this window's was made of, and what it was known by. */
+  /** Returns the specification and identity of a finished run of the calling window. */
   ended(run: number, caller: Caller): { spec: RunSpec; known: Known } {
-    const known = this.#askable.get(run)
-    if (known === undefined || known.caller !== caller) {
+    const existing = this.#finished.get(run)
+    if (existing === undefined || existing.caller !== caller) {
       throw createError('not-found', 'This run is no longer known: run it again to keep it.')
     }
-    return known
+    return existing
   }
 
-  #forget(run: number, caller: Caller): void {
-    this.#works.delete(run)
+  #untrackJob(run: number, caller: Caller): void {
+    this.#jobs.delete(run)
     this.#stopping.delete(run)
-    this.#runsOf.get(caller)?.delete(run)
+    this.#runsByCaller.get(caller)?.delete(run)
   }
 
-  #ended(run: number, spec: RunSpec, caller: Caller, { result, batches }: RunDoneReport): void {
-    this.#forget(run, caller)
+  #recordFinished(
+    run: number,
+    spec: RunSpec,
+    caller: Caller,
+    { result, batches }: RunDoneReport,
+  ): void {
+    this.#untrackJob(run, caller)
     const { fingerprint, events, error } = result
-    this.#askable.set(run, { spec, caller, known: { fingerprint, events, error, batches } })
-    const [oldest] = this.#askable.keys()
-    if (this.#askable.size > mostAskable) this.#askable.delete(oldest!)
+    this.#finished.set(run, { spec, caller, known: { fingerprint, events, error, batches } })
+    const [oldest] = this.#finished.keys()
+    if (this.#finished.size > maxFinishedRuns) this.#finished.delete(oldest!)
   }
 
-  /** A run nobody watches is stopped. */
-  #belongs(run: number, caller: Caller): void {
-    const known = this.#runsOf.get(caller)
-    const runs = known ?? new Set<number>()
-    this.#runsOf.set(caller, runs.add(run))
-    if (known !== undefined) return
+  /** Associates a run with its window so that the run stops when the window closes. */
+  #assignToCaller(run: number, caller: Caller): void {
+    const existing = this.#runsByCaller.get(caller)
+    const runs = existing ?? new Set<number>()
+    this.#runsByCaller.set(caller, runs.add(run))
+    if (existing !== undefined) return
     caller.onGone(() => {
       for (const id of runs) this.stop(id)
-      for (const [id, one] of this.#askable) if (one.caller === caller) this.#askable.delete(id)
+      for (const [id, entry] of this.#finished)
+        if (entry.caller === caller) this.#finished.delete(id)
     })
   }
 }
 
-function pass(report: Report, run: number, { emit }: Caller): void {
+function forwardReport(report: Report, run: number, { emit }: Caller): void {
   if (report.type === 'trace') emit('trace', report)
   else if (report.type === 'progress') emit('progress', report)
   else if (report.type === 'alive') {

@@ -1,8 +1,8 @@
 /**
- * Every call between a window and main, written once. Types, run-time checks, the preload's
- * allow-list, the table of handlers and the reference in ARCHITECTURE.md derive from this file.
+ * Defines every call between a window and the main process. The types, runtime validation, preload
+ * allowlist, handler table, and reference.md are derived from this file.
  *
- * A window imports types from here and nothing else: the checks (and zod) stay in main.
+ * The renderer imports only types from here, so validation (and zod) stays in the main process.
  */
 
 import { z } from 'zod'
@@ -43,76 +43,74 @@ const labSummary = titled('LabSummary', {
   title: z.string(),
   chapter: z.string(),
   summary: z.string(),
-  /** Place in the reading order, from 0: no lab comes before those it builds on. */
+  /** The zero-based position in the reading order. A lab always follows its prerequisites. */
   order: z.int(),
-  /** Ids of the labs it builds on. */
+  /** The IDs of the prerequisite labs. */
   after: z.array(z.string()),
-  /** Null while it is being worked out; then `labChanged` brings it. */
+  /** Null until the description has been computed. A `labChanged` event then delivers it. */
   description: z.nullable(uncheckedSchema<LabDescription>('LabDescription')),
-  /** Why it has no description, for a lab whose own files are at fault. */
+  /** The error in the lab's files that prevents it from being described. */
   problem: z.nullable(uncheckedSchema<Problem>('Problem')),
   progress,
-  /** Ids of its exercises that the reader has solved. */
+  /** The IDs of the exercises that the user has solved. */
   solved: z.array(z.string()),
-  /** The reader has files of their own for it. */
+  /** True if the user has edited files for this lab. */
   edited: z.boolean(),
-  /** The reader made it: all of it may be changed. */
+  /** True for a custom lab, all of whose files are editable. */
   own: z.boolean(),
 })
-/** A lab as the catalogue lists it. */
 export type LabSummary = z.infer<typeof labSummary>
 
 const catalogue = titled('Catalogue', {
-  /** In reading order; `labs` are ids, in reading order. */
+  /** The chapters and their lab IDs, in reading order. */
   chapters: z.array(z.object({ title: z.string(), labs: z.array(z.string()) })),
   labs: z.array(labSummary),
 })
-/** Chapters and labs, in reading order. */
 export type Catalogue = z.infer<typeof catalogue>
 
 const labContents = titled('LabContents', {
-  /** Its description is never null here unless `problem` says why. */
+  /** The description is null here only if `problem` is set. */
   summary: labSummary,
   note: z.object({
     /** The lesson, without its front matter. */
     markdown: z.string(),
-    /** Sections of the courses it covers. */
+    /** The course sections that the lab covers. */
     sources: z.array(z.object({ course: z.string(), section: z.string() })),
     models: z.array(z.string()),
     doesNotModel: z.array(z.string()),
-    /** Name → query: numbers of a run that the text speaks of. */
+    /** The SQL queries that compute the lesson's live numbers, by name. */
     figures: z.record(z.string(), z.string()),
   }),
-  /** Variant → file (`order.ts`) → text, as shipped: whole sets, `pattern` first. */
+  /** The complete shipped source of each variant, by variant and file name. `pattern` is first. */
   variants: z.record(z.string(), files),
-  /** Variant → files whose text is not the pattern's. Empty for `pattern`. */
+  /** The files in which each variant differs from `pattern`. */
   differs: z.record(z.string(), z.array(z.string())),
-  /** `lab.ts` and `checks.ts`, to be read beside the services; all of it in a lab of their own. */
+  /** `lab.ts` and `checks.ts`. For a custom lab, this contains all files. */
   definition: files,
-  /** The reader's own files: file → text. */
+  /** The user's edited files, by file name. */
   edits: files,
-  /** Of those, what the disk refused: it is there until Orrery is closed. */
+  /** The edited files that could not be written to disk. They are lost when Orrery exits. */
   unsaved: z.array(z.string()),
   /** True if the lab or the user's files contain imported code that is not approved. */
   needsConsent: z.boolean().optional(),
-  /** Sentences about what is wrong with its note, cards or folder; empty for a lab as shipped. */
+  /** Errors in the lab's lesson, cards, or folder. Shipped labs have none. */
   faults: z.array(z.string()),
   cards: z.array(z.object({ question: z.string(), answer: z.string() })),
-  /** The reader's own note, Markdown; empty if there is none. */
+  /** The user's note in Markdown, or an empty string. */
   ownNote: z.string(),
   answers: answersToLesson,
   glossary: z.array(z.object({ term: z.string(), meaning: z.string() })),
 })
-/** What the panes of one lab show. */
+/** The data that the UI needs to display one lab. */
 export type LabContents = z.infer<typeof labContents>
 
-const nothing = z.strictObject({})
-const done = z.object({})
+const noParams = z.strictObject({})
+const emptyResult = z.object({})
 
-/** Method → what it takes, what it answers, and what it is for in one sentence. */
+/** The parameter schema, result schema, and description of each method. */
 export const methods = {
   about: {
-    params: nothing,
+    params: noParams,
     result: z.object({
       version: z.string(),
       dataFolder: z.string(),
@@ -122,12 +120,12 @@ export const methods = {
     says: 'Version, data folder, platform and host, for the About box and for bug reports.',
   },
   catalogue: {
-    params: nothing,
+    params: noParams,
     result: catalogue,
     says: 'Chapters and labs in reading order, with progress; answers at once, also on a first start.',
   },
   simulationPage: {
-    params: nothing,
+    params: noParams,
     result: z.object({ markdown: z.string() }),
     says: 'The page about what a run models and what it does not, the same for all labs.',
   },
@@ -139,7 +137,7 @@ export const methods = {
   ...ownLabMethods,
   saveFile: {
     params: z.strictObject({ lab: labId, file: fileName, text: sourceText, baseHash }),
-    result: done,
+    result: emptyResult,
     says: 'Keeps an edited service file; may be called on every key, answers when it is on the disk.',
   },
   resetFile: {
@@ -153,7 +151,7 @@ export const methods = {
   },
   saveNote: {
     params: z.strictObject({ lab: labId, text: sourceText, baseHash }),
-    result: done,
+    result: emptyResult,
     says: "Keeps the reader's own note on a lab; an empty text removes it.",
   },
   markProgress: {
@@ -165,11 +163,11 @@ export const methods = {
   startRun: {
     params: z.strictObject({
       ...whichRun,
-      /** Who executes it; on `threads` it is measured. Default: the simulation. */
+      /** The execution host. `threads` measures real time. Defaults to `simulation`. */
       host: z.enum(['simulation', 'threads']).optional(),
-      /** Record row changes, for the tables pane. */
+      /** Whether to record row changes for the tables pane. */
       history: z.boolean(),
-      /** Exercise to judge as well; its check comes first in the result. */
+      /** An exercise to grade as well. Its check comes first in the result. */
       exercise: exerciseId.optional(),
     }),
     result: z.object({ run: z.int() }),
@@ -177,16 +175,19 @@ export const methods = {
   },
   stopRun: {
     params: z.strictObject({ run: z.int() }),
-    result: done,
+    result: emptyResult,
     says: 'Stops a run; its `done` follows with what there is. Harmless for a run that has ended.',
   },
   ...sweepMethods,
   queryTables: {
     params: z.strictObject({
       run: z.int(),
-      /** Whose tables; null for the run's own: events, messages, calls, … */
+      /**
+       * The service whose tables to query, or null for the run's tables (events, messages, and so
+       * on).
+       */
       service: z.string().min(1).max(100).nullable(),
-      /** Row of the trace after which they are looked at; null for the end of the run. */
+      /** The trace row after which the tables are queried, or null for the end of the run. */
       at: z.int().nonnegative().nullable(),
       sql: z.string().max(100_000),
     }),
@@ -202,20 +203,19 @@ export const methods = {
   ...preferenceMethods,
 } satisfies Record<string, { params: z.ZodType; result: z.ZodType; says: string }>
 
-/** Which run did not complete, and why. */
+/** The reason that a run did not complete. */
 export interface RunProblem {
   readonly run: number
   readonly problem: Problem
 }
-/** A run's heartbeat. */
 export interface Alive {
   readonly run: number
   readonly memoryMb: number
   readonly at: RunPosition | null
-  /** Work, in processor time, since the run last moved, ms. */
+  /** The CPU time used since the run last made progress. */
   readonly stillMs?: number
 }
-/** Which edited file is safe. */
+/** Identifies a file that has been written to disk. */
 export interface FileSaved {
   readonly lab: string
   readonly file: string
@@ -227,17 +227,17 @@ export interface FileConflict extends FileSaved {
   /** The path of the copy that holds the replaced version. */
   readonly copy: string
 }
-/** A sentence for the reader, and what a bug report needs. */
+/** A message for the user, with details for a bug report. */
 export interface Notice {
   readonly message: string
   readonly detail: string
 }
-/** Whether main can be reached. */
+/** The state of the connection to the main process. */
 export interface Connection {
   readonly state: 'open' | 'lost'
 }
 
-/** Event → its payload and when it is sent. Payloads are ours and are not walked at run time. */
+/** The payload and description of each event. Payloads are trusted and not validated at runtime. */
 export const events = {
   trace: {
     payload: uncheckedSchema<TracePart>('TracePart'),
@@ -274,7 +274,7 @@ export const events = {
     says: "A lab's entry in the catalogue changed: described, edited, reset, or progress made.",
   },
   replayGiven: {
-    payload: nothing,
+    payload: noParams,
     says: 'A replay file was opened outside the window: whoever calls `takeReplay` first has it.',
   },
   notice: {
@@ -287,16 +287,11 @@ export const events = {
   },
 } satisfies Record<string, { payload: z.ZodType; says: string }>
 
-/** Name of a method. */
 export type Method = keyof typeof methods
-/** What a caller passes. */
 export type Params<M extends Method> = z.input<(typeof methods)[M]['params']>
-/** What a call answers. */
 export type Result<M extends Method> = z.output<(typeof methods)[M]['result']>
-/** Name of an event. */
 export type Event = keyof typeof events
-/** What an event carries. */
 export type Payload<E extends Event> = z.output<(typeof events)[E]['payload']>
 
-/** Names of all methods: what a preload lets through. */
+/** The allowlist of methods that the preload script forwards. */
 export const methodNames = Object.keys(methods) as readonly Method[]

@@ -1,16 +1,16 @@
 /**
- * A message as bytes: what a WebSocket carries. Plain data comes out as it went in, with what JSON
- * can't say (bytes, bigint, Date, undefined, NaN, −0) put back where it was.
+ * Encodes messages as binary WebSocket frames. Values that JSON cannot represent (bytes, bigint,
+ * Date, undefined, NaN, −0) survive the round trip.
  *
- *     u32 length of the head │ head: JSON, UTF-8 │ bytes of the first attachment │ the next …
+ *     u32 header length │ header (UTF-8 JSON) │ first attachment │ next attachment …
  *
- * The head is `[value, patches]`. Places are listed rather than marked in the value, so that no
- * value of a learner's can be taken for a mark, and decoding costs one `JSON.parse`.
+ * The header is `[value, patches]`. Special values are listed by path instead of tagged inline, so
+ * user data cannot be mistaken for a tag and decoding needs only one `JSON.parse`.
  */
 
-/** Not in the language's own library, though every host has them. */
+/** These globals exist on every host but are not in the ECMAScript type library. */
 declare class TextEncoder {
-  encode(text: string): Uint8Array
+  encode(decoder: string): Uint8Array
 }
 declare class TextDecoder {
   constructor(label: string, options: { fatal: boolean })
@@ -18,24 +18,24 @@ declare class TextDecoder {
 }
 
 type Path = readonly (string | number)[]
-/** Where, what, and for bytes their length, for the others their text. */
+/** The path and type of a special value, followed by its byte length or its text. */
 type Patch =
   | readonly [path: Path, kind: 'bytes', length: number]
   | readonly [path: Path, kind: 'bigint' | 'date' | 'number' | 'undefined', text: string]
 
 const lengthBytes = 4
-/** Deeper than this is refused: it would overflow the stack of who reads it. */
+/** Deeper nesting could overflow the receiver's stack. */
 const maxDepth = 1_000
 
 const utf8 = new TextEncoder()
-const text = new TextDecoder('utf-8', { fatal: true })
+const decoder = new TextDecoder('utf-8', { fatal: true })
 
 class Packer {
   readonly patches: Patch[] = []
   readonly attachments: Uint8Array[] = []
   readonly #path: (string | number)[] = []
 
-  /** The value with nulls for what JSON can't say; copies only what holds such places. */
+  /** Replaces non-JSON values with null. Only containers that hold such values are copied. */
   lift(value: unknown): unknown {
     if (isJson(value)) return value
     switch (typeof value) {
@@ -106,14 +106,14 @@ class Packer {
   }
 }
 
-/** Most of a message is this: told before anything is pushed, called or copied. */
+/** The fast path for primitives, which make up most of a message. */
 function isJson(value: unknown): boolean {
   const type = typeof value
   if (type === 'number') return Number.isFinite(value) && !Object.is(value, -0)
   return type === 'string' || type === 'boolean' || value === null
 }
 
-/** Defines rather than assigns, so that a key named `__proto__` stays a key. */
+/** Uses `defineProperty` so that a key named `__proto__` stays an ordinary key. */
 function define(holder: object, key: string | number, value: unknown): void {
   Object.defineProperty(holder, key, {
     value,
@@ -123,53 +123,53 @@ function define(holder: object, key: string | number, value: unknown): void {
   })
 }
 
-/** Packs plain data. Throws for what is none: a function, a symbol, nesting beyond 1,000. */
+/** Encodes plain data. Throws for a function, a symbol, or more than 1,000 levels of nesting. */
 export function pack(value: unknown): Uint8Array {
   const packer = new Packer()
   const lifted = packer.lift(value)
-  const head = utf8.encode(JSON.stringify([lifted, packer.patches]))
-  const sizeBytes = packer.attachments.reduce((sum, bytes) => sum + bytes.length, head.length)
+  const header = utf8.encode(JSON.stringify([lifted, packer.patches]))
+  const sizeBytes = packer.attachments.reduce((sum, bytes) => sum + bytes.length, header.length)
   const frame = new Uint8Array(lengthBytes + sizeBytes)
-  new DataView(frame.buffer).setUint32(0, head.length, true)
-  frame.set(head, lengthBytes)
-  let at = lengthBytes + head.length
+  new DataView(frame.buffer).setUint32(0, header.length, true)
+  frame.set(header, lengthBytes)
+  let offset = lengthBytes + header.length
   for (const bytes of packer.attachments) {
-    frame.set(bytes, at)
-    at += bytes.length
+    frame.set(bytes, offset)
+    offset += bytes.length
   }
   return frame
 }
 
 /**
- * Unpacks what {@link pack} made. Attachments are views into `frame`. Throws for anything else;
- * the other end may be anybody, so nothing in the frame is believed.
+ * Decodes a frame from {@link encodeMessageFrame}. Attachments are views into `frame`. The frame is
+ * untrusted, and any malformed content throws.
  */
 export function unpack(frame: Uint8Array): unknown {
   const view = new DataView(frame.buffer, frame.byteOffset, frame.byteLength)
-  const headEnd = lengthBytes + view.getUint32(0, true)
-  if (headEnd > frame.length) throw new RangeError('the frame ends inside its head')
-  const head: unknown = JSON.parse(text.decode(frame.subarray(lengthBytes, headEnd)))
-  if (!Array.isArray(head) || head.length !== 2 || !Array.isArray(head[1])) {
+  const headerEnd = lengthBytes + view.getUint32(0, true)
+  if (headerEnd > frame.length) throw new RangeError('the frame ends inside its head')
+  const header: unknown = JSON.parse(decoder.decode(frame.subarray(lengthBytes, headerEnd)))
+  if (!Array.isArray(header) || header.length !== 2 || !Array.isArray(header[1])) {
     throw new TypeError('the head is not a value and its patches')
   }
-  // One holder above the value, so that a patch of the whole is a patch like the others.
-  const root: unknown[] = [head[0]]
-  let at = headEnd
-  for (const patch of head[1] as unknown[]) {
+  // Wrapping the value lets a patch of the root be handled like any other patch.
+  const root: unknown[] = [header[0]]
+  let offset = headerEnd
+  for (const patch of header[1] as unknown[]) {
     const [path, kind, content] = Array.isArray(patch) ? patch : []
     if (!Array.isArray(path)) throw new TypeError('a patch names no place')
     if (kind === 'bytes') {
-      const end = at + Number(content)
-      if (!(end >= at && end <= frame.length)) throw new RangeError('an attachment is cut off')
-      place(root, path, frame.subarray(at, end))
-      at = end
-    } else place(root, path, restored(kind, String(content)))
+      const end = offset + Number(content)
+      if (!(end >= offset && end <= frame.length)) throw new RangeError('an attachment is cut off')
+      applyPatch(root, path, frame.subarray(offset, end))
+      offset = end
+    } else applyPatch(root, path, decodeSpecialValue(kind, String(content)))
   }
-  if (at !== frame.length) throw new RangeError('the frame holds more than its head says')
+  if (offset !== frame.length) throw new RangeError('the frame holds more than its head says')
   return root[0]
 }
 
-function restored(kind: unknown, content: string): unknown {
+function decodeSpecialValue(kind: unknown, content: string): unknown {
   if (kind === 'undefined') return undefined
   if (kind === 'bigint') return BigInt(content)
   if (kind === 'date') return new Date(Number(content))
@@ -177,21 +177,23 @@ function restored(kind: unknown, content: string): unknown {
   throw new TypeError(`a patch is of no known kind: ${String(kind)}`)
 }
 
-/** Only own places that hold null are filled: a path cannot reach a prototype or overwrite data. */
-function place(root: unknown[], path: readonly unknown[], value: unknown): void {
+/**
+ * Fills only own properties that are null, so a path cannot reach a prototype or overwrite data.
+ */
+function applyPatch(root: unknown[], path: readonly unknown[], value: unknown): void {
   let holder: object = root
   let step: string | number = 0
   for (const next of path) {
-    const inner = own(holder, step)
+    const inner = getOwnValue(holder, step)
     if (typeof inner !== 'object' || inner === null) throw new TypeError('a patch leads nowhere')
     holder = inner
     if (typeof next !== 'string' && typeof next !== 'number') throw new TypeError('not a step')
     step = next
   }
-  if (own(holder, step) !== null) throw new TypeError('a patch would overwrite a value')
+  if (getOwnValue(holder, step) !== null) throw new TypeError('a patch would overwrite a value')
   define(holder, step, value)
 }
 
-function own(holder: object, step: string | number): unknown {
+function getOwnValue(holder: object, step: string | number): unknown {
   return Object.getOwnPropertyDescriptor(holder, step)?.value
 }

@@ -1,31 +1,30 @@
-/** Calls about labs of the reader's own, each begun as a copy of another. */
+/** Methods for custom labs, which the user creates by copying another lab. */
 import { z } from 'zod'
 import { baseHash, fileName, labId, sourceText } from '../protocol/schemas.ts'
 
-/** What a lab is made of besides its services, as far as the window shows it. */
+/** The files, other than services, that the UI shows for a lab. */
 export const definitionParts = ['lab.ts', 'checks.ts', 'exercises.ts'] as const
 
-/** A part of such a lab: one of {@link definitionParts}, or `services/order.ts`. */
-const part = z.string().refine((path) => {
+/** One of {@link labDefinitionFiles}, or a service path such as `services/order.ts`. */
+const labFilePath = z.string().refine((path) => {
   if ((definitionParts as readonly string[]).includes(path)) return true
   const [folder, file, ...more] = path.split('/')
   return folder === 'services' && more.length === 0 && fileName.safeParse(file).success
 }, 'must be lab.ts, checks.ts, exercises.ts, or a service as services/order.ts')
 
-const which = z.strictObject({ lab: labId })
+const labParams = z.strictObject({ lab: labId })
 
-/** Its methods. */
 export const ownLabMethods = {
   copyLab: {
-    params: which,
+    params: labParams,
     result: z.object({ lab: labId, folder: z.string() }),
     says: 'Makes a lab of the reader’s own of one there is, with their edits; answers where it lies.',
   },
   saveLabFile: {
     params: z.strictObject({
       lab: labId,
-      file: part,
-      /** Null takes a service out of the lab. */
+      file: labFilePath,
+      /** Null removes the service from the lab. */
       text: sourceText.nullable(),
       baseHash,
     }),
@@ -38,12 +37,12 @@ export const ownLabMethods = {
     says: 'Gives a lab of the reader’s own another title; its id stays.',
   },
   removeLab: {
-    params: which,
+    params: labParams,
     result: z.object({ folder: z.string() }),
     says: 'Moves a lab of the reader’s own into the bin, and answers where it lies there.',
   },
   restoreLab: {
-    params: which,
+    params: labParams,
     result: z.object({}),
     says: 'Takes a lab back out of the bin.',
   },

@@ -1,21 +1,22 @@
-/** Main's side of the contract: calls are checked, handled and answered, for every transport. */
+/**
+ * The main process's side of the contract, which validates and dispatches calls from any transport.
+ */
 import type { z } from 'zod'
 import { type Event, type Method, methodNames, methods, type Payload, type Result } from './api.ts'
 import type { Answer } from './client.ts'
 import { createError, failureOf } from './errors.ts'
 
-/** Sends an event. */
 export type Emit = <E extends Event>(event: E, payload: Payload<E>) => void
 
-/** The window a call came from. */
+/** The window that made a call. */
 export interface Caller {
-  /** To this window only. */
+  /** Sends an event to this window only. */
   readonly emit: Emit
-  /** Runs `task` when the window is gone. */
+  /** Runs `task` when the window disconnects. */
   onGone(task: () => void): void
 }
 
-/** One function for each method. What it throws on purpose is made by `fail`. */
+/** One handler for each method. Handlers report expected failures with `createError`. */
 export type Handlers = {
   [M in Method]: (
     params: z.output<(typeof methods)[M]['params']>,
@@ -23,50 +24,50 @@ export type Handlers = {
   ) => Result<M> | Promise<Result<M>>
 }
 
-/** One window's line to main. */
+/** One window's connection to the main process. */
 export interface Session {
-  /** Answers every call, also a wrong one; never rejects. */
+  /** Responds to every call, including an invalid one, and never rejects. */
   call(method: unknown, params: unknown): Promise<Answer>
-  /** The window is gone. */
+  /** Called when the window disconnects. */
   close(): void
 }
 
-/** What transports serve. */
+/** The server that transports connect to. */
 export interface Host {
   connect(emit: Emit): Session
 }
 
-/** Windows, and the events that go to all of them. */
+/** Tracks the connected windows and broadcasts events to them. */
 export interface Windows {
-  /** To every window; without any, notices wait for the first one. */
+  /** Sends an event to every window. If none is connected, notices are queued for the first one. */
   readonly broadcast: Emit
-  /** Serves the handlers; call once. */
+  /** Starts serving the handlers. Call it once. */
   serve(handlers: Handlers): Host
 }
 
-/** Makes the meeting point of windows and handlers. */
 export function createWindows(): Windows {
-  const emits = new Set<Emit>()
-  const waiting: Payload<'notice'>[] = []
+  const emitters = new Set<Emit>()
+  const queuedNotices: Payload<'notice'>[] = []
   return {
     broadcast: (event, payload) => {
-      if (emits.size === 0 && event === 'notice') waiting.push(payload as Payload<'notice'>)
-      for (const emit of [...emits]) emit(event, payload)
+      if (emitters.size === 0 && event === 'notice')
+        queuedNotices.push(payload as Payload<'notice'>)
+      for (const emit of [...emitters]) emit(event, payload)
     },
     serve: (handlers) => ({
       connect: (emit) => {
-        const tasks: (() => void)[] = []
-        const caller: Caller = { emit, onGone: (task) => void tasks.push(task) }
-        emits.add(emit)
+        const disconnectTasks: (() => void)[] = []
+        const caller: Caller = { emit, onGone: (task) => void disconnectTasks.push(task) }
+        emitters.add(emit)
         return {
           call: async (method, params) => {
-            // A notice is of use only to a window that listens; one that calls does.
-            for (const notice of waiting.splice(0)) emit('notice', notice)
-            return answer(handlers, method, params, caller)
+            // Queued notices are sent on the first call, which shows that the window is listening.
+            for (const notice of queuedNotices.splice(0)) emit('notice', notice)
+            return dispatchCall(handlers, method, params, caller)
           },
           close: () => {
-            emits.delete(emit)
-            for (const task of tasks.splice(0)) task()
+            emitters.delete(emit)
+            for (const task of disconnectTasks.splice(0)) task()
           },
         }
       },
@@ -74,40 +75,42 @@ export function createWindows(): Windows {
   }
 }
 
-async function answer(
+async function dispatchCall(
   handlers: Handlers,
   method: unknown,
   params: unknown,
   caller: Caller,
 ): Promise<Answer> {
   try {
-    const known = methodNames.find((name) => name === method)
-    if (known === undefined) throw createError('invalid', `There is no method ${shown(method)}.`)
-    const checked = methods[known].params.safeParse(params)
+    const methodName = methodNames.find((name) => name === method)
+    if (methodName === undefined)
+      throw createError('invalid', `There is no method ${formatForError(method)}.`)
+    const checked = methods[methodName].params.safeParse(params)
     if (!checked.success) {
       throw createError(
         'invalid',
-        `${known} was called with ${first(checked.error)}.`,
-        shown(params),
+        `${methodName} was called with ${describeFirstIssue(checked.error)}.`,
+        formatForError(params),
       )
     }
-    // One method's checked parameters are that method's; the compiler can't follow the name.
-    const handle = handlers[known] as (params: unknown, caller: Caller) => unknown
-    const made = methods[known].result.safeParse(await handle(checked.data, caller))
-    if (!made.success) throw new Error(`${known} answered ${first(made.error)}`)
-    return { result: made.data }
+    // The parameters match this method, but the compiler cannot correlate them with its name.
+    const handle = handlers[methodName] as (params: unknown, caller: Caller) => unknown
+    const result = methods[methodName].result.safeParse(await handle(checked.data, caller))
+    if (!result.success)
+      throw new Error(`${methodName} answered ${describeFirstIssue(result.error)}`)
+    return { result: result.data }
   } catch (error) {
     return { failure: failureOf(error) }
   }
 }
 
-function first(error: z.ZodError): string {
+function describeFirstIssue(error: z.ZodError): string {
   const issue = error.issues[0]
   const at = issue?.path.length ? ` at ${issue.path.map(String).join('.')}` : ''
   return `what it does not take${at}: ${issue?.message ?? 'unknown'}`
 }
 
-function shown(value: unknown): string {
+function formatForError(value: unknown): string {
   try {
     return (JSON.stringify(value) ?? String(value)).slice(0, 200)
   } catch {

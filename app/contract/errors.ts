@@ -1,21 +1,22 @@
-/** How an error crosses: made here, and only here, on both sides. */
+/** Converts errors to and from the plain data that crosses the process boundary. */
 
-/** Why a call failed, as plain data. */
 export interface Failure {
   /**
-   * `invalid`: the call itself is wrong. `not-found`: no such lab, variant, file or run.
-   * `storage`: the disk refused; nothing was changed. `lost`: main can't be reached, the effect
-   * may have happened. `internal`: a bug of ours. `consent`: the call would run code that the user
-   * has not approved; see `reviewCode`.
+   * - `invalid`: The call is malformed.
+   * - `not-found`: The lab, variant, file, or run does not exist.
+   * - `storage`: A disk operation failed, and nothing was changed.
+   * - `lost`: The main process is unreachable. The call may have taken effect.
+   * - `internal`: Orrery has a bug.
+   * - `consent`: The call would run code that the user has not approved. See `reviewCode`.
    */
   readonly code: 'invalid' | 'not-found' | 'storage' | 'lost' | 'internal' | 'consent'
-  /** A whole sentence for the reader. */
+  /** A complete sentence for the user. */
   readonly message: string
-  /** What a bug report needs; may be empty. */
+  /** Details for a bug report. It may be empty. */
   readonly detail: string
 }
 
-/** The one error a method's handler throws on purpose and a {@link Client} rejects with. */
+/** The error that handlers throw for expected failures and that client calls reject with. */
 export class OrreryError extends Error {
   override readonly name = 'OrreryError'
   readonly code: Failure['code']
@@ -28,12 +29,11 @@ export class OrreryError extends Error {
   }
 }
 
-/** Makes an {@link OrreryError}. */
 export function createError(code: Failure['code'], message: string, detail = ''): OrreryError {
   return new OrreryError({ code, message, detail })
 }
 
-/** Plain data for anything thrown; what was not thrown on purpose is `internal`. */
+/** Converts any thrown value to plain data. Unexpected errors get the code `internal`. */
 export function failureOf(error: unknown): Failure {
   if (error instanceof OrreryError) {
     return { code: error.code, message: error.message, detail: error.detail }

@@ -1,4 +1,4 @@
-/** The part of the contract that is about exercises: answers tried, solutions shown. */
+/** Methods for grading exercise submissions and showing solutions. */
 import { z } from 'zod'
 import type { Change } from '../exercise/solution-diff.ts'
 import type { Judged } from '../protocol/exercise.ts'
@@ -13,13 +13,13 @@ import {
 } from '../protocol/schemas.ts'
 import type { SweepProgress } from '../protocol/sweep.ts'
 
-const which = { lab: labId, exercise: exerciseId }
+const exerciseKey = { lab: labId, exercise: exerciseId }
 
 const result = titled('ExerciseResult', {
-  ...which,
+  ...exerciseKey,
   at: z.iso.datetime(),
   solved: z.boolean(),
-  /** Seeds on which its own run was made. */
+  /** The number of seeds on which the exercise's main run was graded. */
   seeds: z.int().nonnegative(),
   measured: z.array(
     z.object({
@@ -31,19 +31,18 @@ const result = titled('ExerciseResult', {
     }),
   ),
 })
-/** What became of an answer, and what it came to by the exercise's targets. */
+/** The outcome of a submission and its measurements against the exercise's targets. */
 export type ExerciseResult = z.infer<typeof result>
-/** Whether a line of the file is a result. */
 export const isResult = (value: unknown): value is ExerciseResult => result.safeParse(value).success
 
-/** Methods of exercises; `stopRun` ends a trial. */
+/** `stopRun` cancels grading. */
 export const exerciseMethods = {
   judgeExercise: {
     params: z.strictObject({
-      ...which,
-      /** Files laid over the reader's own, saved or not. */
+      ...exerciseKey,
+      /** Files that override the user's files, whether or not they are saved. */
       code: z.record(fileName, sourceText).optional(),
-      /** On how many seeds its own run is made. Default: a few. */
+      /** The number of seeds for the exercise's main run. Defaults to a small number. */
       seeds: z.int().min(1).max(1_000).optional(),
     }),
     result: z.object({ run: z.int() }),
@@ -55,22 +54,21 @@ export const exerciseMethods = {
     says: 'What the reader’s answers to the exercises of a lab came to, the first one first.',
   },
   exerciseSolution: {
-    params: z.strictObject(which),
+    params: z.strictObject(exerciseKey),
     result: z.object({
       changes: z.array(uncheckedSchema<Change>('Change')),
-      /** To the question its task ends with, Markdown; empty where there is none. */
+      /** The Markdown answer to the task's closing question, or an empty string. */
       answer: z.string(),
     }),
     says: 'How an exercise is solved, as a diff of the shipped files, and the answer to its question.',
   },
   markExercise: {
-    params: z.strictObject({ ...which, solved: z.boolean() }),
+    params: z.strictObject({ ...exerciseKey, solved: z.boolean() }),
     result: z.object({ solved: z.array(z.string()), progress }),
     says: 'Keeps that an exercise is solved, or is not; a lab is passed when all of its are.',
   },
 }
 
-/** Events of exercises. */
 export const exerciseEvents = {
   judging: {
     payload: uncheckedSchema<SweepProgress>('SweepProgress'),

@@ -1,22 +1,21 @@
-/** The part of the contract that is about finding. */
+/** The full-text search method. */
 import { z } from 'zod'
 import { labId, uncheckedSchema, variantId } from '../protocol/schemas.ts'
 import type { Place } from '../search/lab-documents.ts'
 import type { Hit } from '../search/search-index.ts'
 
-/** The method; see `methods`. */
 export const findMethods = {
   find: {
     params: z.strictObject({
       query: z.string().max(200),
-      /** The open lab, whose hits come first. */
+      /** The open lab, whose hits rank first. */
       lab: labId.nullable(),
-      /** The code that is shown there: a line of it comes before the same line elsewhere. */
+      /** The visible file. Its lines rank above identical lines elsewhere. */
       shown: z.strictObject({ variant: variantId, file: z.string().max(200) }).optional(),
     }),
     result: z.object({
       hits: z.array(uncheckedSchema<Hit<Place>>('Hit')),
-      /** False while labs are still being read, just after the start: ask again. */
+      /** False while labs are still being indexed after startup. The caller should retry. */
       isWhole: z.boolean(),
     }),
     says: 'Finds in lessons, code, cards, terms and the reader’s own; an empty query reads them anew.',

@@ -1,38 +1,40 @@
-/** Calls about the runs of other days: each is kept as what makes it again. */
+/** Methods for the run history. Each entry stores the inputs that reproduce a run. */
 import { z } from 'zod'
 import { labId, titled } from '../protocol/schemas.ts'
 
-const told = {
-  /** As the window called it. */
+const summaryFields = {
+  /** The title that the UI displayed for the run. */
   title: z.string().min(1).max(300),
-  /** `2 held, 1 failed`. */
+  /** A summary of the check results. */
   verdict: z.string().max(200),
-  /** A check did not hold, or the run broke off. */
+  /** True if a check failed or the run was aborted. */
   failed: z.boolean(),
 }
 
-/** When a run ended, which no other did: its name among those of other days. */
+/** The time at which a run ended, which is its unique key in the history. */
 export const at = z.iso.datetime()
 
 const pastRun = titled('PastRun', {
   at,
-  ...told,
+  ...summaryFields,
   lab: z.string(),
   variant: z.string(),
-  /** It has code of its own over the variant's. */
+  /** True if the run overrides the variant's code. */
   edited: z.boolean(),
   fingerprint: z.string(),
 })
-/** A run of any day, as it is listed. */
 export type PastRun = z.infer<typeof pastRun>
 
-const entry = z.object({ at, ...told, run: z.looseObject({ orrery: z.int(), lab: labId }) })
-/** A line of the file: `run` is a replay file's content, without rows. */
+const entry = z.object({
+  at,
+  ...summaryFields,
+  run: z.looseObject({ orrery: z.int(), lab: labId }),
+})
+/** A line of the history file. `run` is the content of a replay file without rows. */
 export type PastEntry = z.infer<typeof entry>
-/** Whether a line of the file is such a run. */
 export const isPastEntry = (value: unknown): value is PastEntry => entry.safeParse(value).success
 
-/** Its methods; `readReplay` reads such a run by its `at`. */
+/** `readReplay` loads a past run by its `at` timestamp. */
 export const historyMethods = {
   pastRuns: {
     params: z.strictObject({ lab: labId.optional(), most: z.int().positive().optional() }),
@@ -40,7 +42,7 @@ export const historyMethods = {
     says: 'The runs the reader made, of a lab or of all, also on other days; the last first.',
   },
   keepPastRun: {
-    params: z.strictObject({ run: z.int(), ...told }),
+    params: z.strictObject({ run: z.int(), ...summaryFields }),
     result: z.object({}),
     says: 'Keeps what makes a finished run of this window again, in place of the same one before.',
   },

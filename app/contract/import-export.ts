@@ -54,7 +54,7 @@ export type ImportSummary = z.infer<z.ZodObject<typeof importSummary>>
 const bytes = z.custom<Uint8Array>((value) => value instanceof Uint8Array).meta({ title: 'Bytes' })
 const offset = z.int().nonnegative()
 
-/** The methods; see `methods`. A window has at most one export and one import in progress. */
+/** A window has at most one export and one import in progress. */
 export const belongingsMethods = {
   dataFiles: {
     params: z.strictObject({}),

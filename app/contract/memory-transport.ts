@@ -1,11 +1,11 @@
-/** The transport without a wire: window and main in one process, for tests and for embedding. */
+/** An in-process transport for tests and embedding. */
 import type { Transport } from './client.ts'
 import type { Emit, Host } from './dispatcher.ts'
 
-/** Not in the language's own library, though every host has it. */
+/** This global exists on every host but is not in the ECMAScript type library. */
 declare function structuredClone<T>(value: T): T
 
-/** A {@link Transport} to a host in the same process; data is copied, as any wire would. */
+/** Connects to a server in the same process. Data is cloned, as it is by a real transport. */
 export function connectInMemory(host: Host): Transport & { close(): void } {
   let receive: ((event: Parameters<Emit>[0], payload: unknown) => void) | undefined
   const session = host.connect((event, payload) => receive?.(event, structuredClone(payload)))

@@ -1,11 +1,10 @@
-/** The part of the contract that is about preferences. */
 import { z } from 'zod'
 import { json } from '../protocol/schemas.ts'
 
 const theme = z.enum(['dark', 'light', 'system'])
-/** 1 is 100 %. */
+/** A value of 1 means 100%. */
 const zoom = z.number().min(0.5).max(3)
-/** What the preferences file may hold; a key not named here is kept as it is. */
+/** Unknown keys in the preferences file are preserved. */
 export const preferences = z
   .object({
     theme: theme.optional(),
@@ -15,10 +14,8 @@ export const preferences = z
   })
   .catchall(json)
   .meta({ title: 'Preferences' })
-/** What the window remembers: one JSON object, unknown keys included. */
 export type Preferences = z.infer<typeof preferences>
 
-/** The methods; see `methods`. */
 export const preferenceMethods = {
   readPreferences: {
     params: z.strictObject({}),

@@ -1,8 +1,8 @@
-/** Prints the contract as the reference section of ARCHITECTURE.md. */
+/** Generates reference.md from the contract. */
 import { z } from 'zod'
 import { events, methods } from './api.ts'
 
-/** The part of JSON Schema that zod prints our table with. */
+/** The subset of JSON Schema that zod emits for the contract. */
 interface Schema {
   readonly title?: string
   readonly type?: string | readonly string[]
@@ -17,20 +17,20 @@ interface Schema {
   readonly $ref?: string
 }
 
-/** The reference as Markdown, from the table alone. */
 export function reference(): string {
   const types = new Map<string, string>()
-  const shape = (schema: z.ZodType, io: 'input' | 'output') => {
+  const formatSchema = (schema: z.ZodType, io: 'input' | 'output') => {
     const printed = z.toJSONSchema(schema, { io, unrepresentable: 'any', reused: 'inline' })
-    const text = typeText(printed as Schema, types)
+    const text = formatType(printed as Schema, types)
     return text === '{}' ? '' : text
   }
   const methodLines = Object.entries(methods).map(([name, { params, result, says }]) => {
-    const takes = shape(params, 'input')
-    return `| \`${name}\` | ${code(takes)} | ${code(shape(result, 'output'))} | ${says} |`
+    const paramsText = formatSchema(params, 'input')
+    return `| \`${name}\` | ${formatCodeCell(paramsText)} | ${formatCodeCell(formatSchema(result, 'output'))} | ${says} |`
   })
   const eventLines = Object.entries(events).map(
-    ([name, { payload, says }]) => `| \`${name}\` | ${code(shape(payload, 'output'))} | ${says} |`,
+    ([name, { payload, says }]) =>
+      `| \`${name}\` | ${formatCodeCell(formatSchema(payload, 'output'))} | ${says} |`,
   )
   return [
     '# The contract',
@@ -47,44 +47,44 @@ export function reference(): string {
     '',
     '| type | is |',
     '|---|---|',
-    ...[...types].map(([name, text]) => `| \`${name}\` | ${code(text)} |`),
+    ...[...types].map(([name, text]) => `| \`${name}\` | ${formatCodeCell(text)} |`),
     '',
   ].join('\n')
 }
 
-function code(text: string): string {
+function formatCodeCell(text: string): string {
   return text === '' ? '–' : `\`${text.replaceAll('|', '\\|')}\``
 }
 
-function typeText(schema: Schema, types: Map<string, string>): string {
+function formatType(schema: Schema, types: Map<string, string>): string {
   const { title, ...unnamed } = schema
   if (title !== undefined) {
-    // Named types that the table spells out are listed once; the others are the run's own.
-    const spelled = unnamed.type !== undefined || unnamed.oneOf !== undefined
-    if (spelled && !types.has(title)) types.set(title, typeText(unnamed, types))
+    // Named types with a full schema are listed once. Unchecked types appear by name only.
+    const hasDefinition = unnamed.type !== undefined || unnamed.oneOf !== undefined
+    if (hasDefinition && !types.has(title)) types.set(title, formatType(unnamed, types))
     return title
   }
   if (schema.$ref !== undefined) return 'Json'
   if (schema.const !== undefined) return `'${String(schema.const)}'`
   if (schema.enum) return schema.enum.map((value) => `'${String(value)}'`).join(' | ')
   const choices = schema.anyOf ?? schema.oneOf
-  if (choices) return choices.map((choice) => typeText(choice, types)).join(' | ')
+  if (choices) return choices.map((choice) => formatType(choice, types)).join(' | ')
   if (schema.type === 'array') {
-    const item = typeText(schema.items ?? {}, types)
+    const item = formatType(schema.items ?? {}, types)
     return item.includes(' | ') ? `(${item})[]` : `${item}[]`
   }
-  if (schema.type === 'object') return objectText(schema, types)
+  if (schema.type === 'object') return formatObjectType(schema, types)
   return [schema.type ?? 'unknown'].flat().join(' | ').replace('integer', 'number')
 }
 
-function objectText(schema: Schema, types: Map<string, string>): string {
+function formatObjectType(schema: Schema, types: Map<string, string>): string {
   const required = new Set(schema.required)
   const fields = Object.entries(schema.properties ?? {}).map(
-    ([key, value]) => `${key}${required.has(key) ? '' : '?'}: ${typeText(value, types)}`,
+    ([key, value]) => `${key}${required.has(key) ? '' : '?'}: ${formatType(value, types)}`,
   )
   const others = schema.additionalProperties
   if (typeof others === 'object' && Object.keys(others).length > 0) {
-    fields.push(`[key]: ${typeText(others, types)}`)
+    fields.push(`[key]: ${formatType(others, types)}`)
   }
   return fields.length === 0 ? '{}' : `{ ${fields.join(', ')} }`
 }

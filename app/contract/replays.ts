@@ -1,40 +1,37 @@
-/** Calls about kept runs: replay files in the data folder, or from wherever the reader has them. */
+/** Methods for replay files, both in the data folder and opened from elsewhere. */
 import { z } from 'zod'
 import { titled, uncheckedSchema } from '../protocol/schemas.ts'
 import { type Replay, replayCharacters } from '../replay/replay.ts'
 import { at } from './history.ts'
 
 /**
- * A kept run's file. Those kept here are called by their fingerprint, with a number where two that
- * differ have the same; those the reader puts there, as they like.
+ * The name of a saved replay. Orrery names replays by fingerprint and appends a number if two
+ * different replays share one. Files that the user adds can have any name.
  */
 const file = z.string().regex(/^[^./\\:\p{Cc}][^/\\:\p{Cc}]{0,200}\.orrery$/u)
 const text = z.string().max(replayCharacters)
 
-/** Whether a file of the folder can be asked for by its name. */
 export const isReplayFile = (name: string): boolean => file.safeParse(name).success
 
-const keptReplay = titled('KeptReplay', {
+const savedReplay = titled('KeptReplay', {
   file,
   lab: z.string(),
   variant: z.string(),
   scenario: z.string(),
   seed: z.number(),
-  /** It has code of its own over the variant's. */
+  /** True if the run overrides the variant's code. */
   edited: z.boolean(),
   faults: z.int(),
   events: z.int(),
   fingerprint: z.string(),
   savedAtMs: z.number(),
 })
-/** A kept run, as it is listed. */
-export type KeptReplay = z.infer<typeof keptReplay>
+export type KeptReplay = z.infer<typeof savedReplay>
 
-const givenReplay = titled('GivenReplay', { name: z.string(), text: z.string() })
-/** A replay file that the system handed over. */
-export type GivenReplay = z.infer<typeof givenReplay>
+const openedReplay = titled('GivenReplay', { name: z.string(), text: z.string() })
+/** A replay file that was opened from the operating system or the command line. */
+export type GivenReplay = z.infer<typeof openedReplay>
 
-/** The methods; see `methods`. */
 export const replayMethods = {
   replayText: {
     params: z.strictObject({ run: z.int(), rows: z.array(z.string().max(100)) }),
@@ -48,7 +45,7 @@ export const replayMethods = {
   },
   keptReplays: {
     params: z.strictObject({}),
-    result: z.object({ replays: z.array(keptReplay), unread: z.array(z.string()) }),
+    result: z.object({ replays: z.array(savedReplay), unread: z.array(z.string()) }),
     says: 'Kept replay files, the last first, and the names of those that could not be read.',
   },
   readReplay: {
@@ -58,7 +55,7 @@ export const replayMethods = {
   },
   takeReplay: {
     params: z.strictObject({}),
-    result: z.object({ replay: givenReplay.nullable() }),
+    result: z.object({ replay: openedReplay.nullable() }),
     says: 'The next replay file that was opened outside the window; to one window, once.',
   },
   removeReplay: {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { standing } from './stall-message.ts'
 
-test('standing: a run that has worked at one event for long is told with its line', () => {
+test('reports the source line of a run that has spent a long time on one event', () => {
   const at = {
     run: 1,
     events: 9,

@@ -1,16 +1,16 @@
-/** Where a run stands that has not moved for a while: its reader may know whether that is right. */
+/** Reports where a run has stalled, so that the user can decide whether to stop it. */
 import type { RunPosition } from '../protocol/run.ts'
 
-/** Work without a sign that the run goes on, after which its reader is told, ms. */
-const quietMs = 3_000
+/** The CPU time without progress after which a stall is reported. */
+const stallThresholdMs = 3_000
 
 /**
- * A sentence's beginning such as "order.ts:31 has been at one event for 5 s"; '' while the run
- * moves. `stillMs`: work since it last did, all of it processor time.
+ * Returns a clause that names the stalled source line, or an empty string while the run makes
+ * progress. `stillMs` is the CPU time since the last progress.
  */
-export function standing(at: RunPosition | null, stillMs: number): string {
-  if (at === null || at.instance === '' || stillMs < quietMs) return ''
-  const file = `${at.instance.split('#')[0]}.ts`
-  const place = at.line > 0 ? `${file}:${at.line}` : file
-  return `${place} has been at one event for ${Math.floor(stillMs / 1_000)} s`
+export function standing(position: RunPosition | null, stillMs: number): string {
+  if (position === null || position.instance === '' || stillMs < stallThresholdMs) return ''
+  const file = `${position.instance.split('#')[0]}.ts`
+  const location = position.line > 0 ? `${file}:${position.line}` : file
+  return `${location} has been at one event for ${Math.floor(stillMs / 1_000)} s`
 }

@@ -1,18 +1,18 @@
-/** The part of the contract that is about what is asked: by cards, and by lessons. */
+/** Methods for flashcards and for the prediction questions in lessons. */
 import { z } from 'zod'
 import { exerciseId, labId, titled, whichRun } from '../protocol/schemas.ts'
 
 const { lab: _, base: __, ...schedule } = whichRun
 const brokenRun = titled('BrokenRun', {
-  /** Variant, scenario, seed, knobs, faults and the reader’s code: all that makes the run. */
+  /** The variant, scenario, seed, knobs, faults, and user code that reproduce the run. */
   ...schedule,
   exercise: exerciseId.optional(),
-  /** Row of the trace at which the question is asked. */
+  /** The trace row that the question refers to. */
   event: z.int().nonnegative(),
-  /** Name of the check that fails later. */
+  /** The name of the check that fails later in the run. */
   check: z.string().max(1_000),
 })
-/** A run in which something broke, as a card keeps it. */
+/** A failing run that is attached to a card. */
 export type BrokenRun = z.infer<typeof brokenRun>
 
 const review = titled('Review', {
@@ -25,35 +25,31 @@ const question = z.string().min(1).max(1_000)
 const card = titled('StudyCard', {
   lab: labId,
   question,
-  /** Markdown. */
+  /** The answer in Markdown. */
   answer: z.string().max(20_000),
-  /** Of a card that the reader made. */
+  /** Present only on custom cards. */
   run: brokenRun.optional(),
 })
-/** A card, and the lab it is from. */
 export type StudyCard = z.infer<typeof card>
 
-/** Whether a line of the file is a review. */
 export const isReview = (value: unknown): value is z.infer<typeof review> =>
   review.safeParse(value).success
 
-/** Whether a line of the file is a card. */
 export const isCard = (value: unknown): value is StudyCard => card.safeParse(value).success
 
-const words = z.string().min(1).max(2_000)
-/** What a reader said, in the answers' own words. */
+const answerText = z.string().min(1).max(2_000)
+/** Answers are stored by their text. */
 export const lessonAnswer = titled('LessonAnswer', {
-  /** Null: they read on without an answer. */
-  said: words.nullable(),
-  /** The answer that the run showed to be right; null where none did. */
-  shown: words.nullable(),
+  /** The user's answer, or null if the user skipped the question. */
+  said: answerText.nullable(),
+  /** The answer that the run confirmed, or null if it confirmed none. */
+  shown: answerText.nullable(),
 })
-/** What a reader said to a question of a lesson. */
+/** The user's answer to a prediction question in a lesson. */
 export type LessonAnswer = z.infer<typeof lessonAnswer>
-/** Words of a lesson's question → what was said to it. */
+/** Answers by question text. */
 export const answersToLesson = z.record(z.string(), lessonAnswer)
 
-/** Methods of cards, and of a lesson's questions. */
 export const studyMethods = {
   study: {
     params: z.strictObject({}),
@@ -83,8 +79,8 @@ export const studyMethods = {
   saveAnswer: {
     params: z.strictObject({
       lab: labId,
-      /** Its words. */
-      question: words,
+      /** The text of the question. */
+      question: answerText,
       answer: lessonAnswer.nullable(),
     }),
     result: z.object({}),

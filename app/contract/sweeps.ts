@@ -1,25 +1,25 @@
-/** The part of the contract that is about searches for what breaks. */
+/** Methods for sweeps, which search for a schedule that makes a check fail. */
 import { z } from 'zod'
 import { uncheckedSchema, whichRun } from '../protocol/schemas.ts'
 import type { SweepDone, SweepProgress } from '../protocol/sweep.ts'
 
-const few = z.int().min(1).max(8)
-const many = z.int().min(1).max(10_000_000)
+const smallCount = z.int().min(1).max(8)
+const largeCount = z.int().min(1).max(10_000_000)
 
-/** Methods of searches; `stopRun` ends one. */
+/** `stopRun` cancels a sweep. */
 export const sweepMethods = {
   startSweep: {
     params: z.strictObject({
       ...whichRun,
       mode: z.enum(['seeds', 'crash-points', 'messages', 'orders', 'mix', 'comparisons']),
-      seeds: many,
-      /** Most faults at once. */
-      bound: few.optional(),
-      /** How late a message is, or how long it waits for others. */
-      delayMs: many.optional(),
-      /** Most schedules that are tried. */
-      max: many.optional(),
-      /** Only what concerns these; default all. */
+      seeds: largeCount,
+      /** The maximum number of faults in one run. */
+      bound: smallCount.optional(),
+      /** How long a message is delayed, or how long it waits to be reordered. */
+      delayMs: largeCount.optional(),
+      /** The maximum number of schedules to try. */
+      max: largeCount.optional(),
+      /** Restricts the sweep to these services. Defaults to all services. */
       services: z.array(z.string().min(1).max(100)).max(100).optional(),
       /** `calls` crashes instances only at their SDK calls. The default is `all`. */
       crashes: z.enum(['all', 'calls']).optional(),
@@ -29,7 +29,6 @@ export const sweepMethods = {
   },
 }
 
-/** Events of searches. */
 export const sweepEvents = {
   sweepProgress: {
     payload: uncheckedSchema<SweepProgress>('SweepProgress'),

@@ -1,15 +1,17 @@
-/** Reads `cards.md`: questions as `## ` headings, answers below them. */
+/**
+ * Parses `cards.md`, in which each `## ` heading is a question and the text below it is the answer.
+ */
 
 import { normalizeText } from './normalize-text.ts'
 import { type Parsed, parsed } from './parse-result.ts'
 
-/** A question and its answer, both Markdown. */
+/** The question and answer are Markdown. */
 export interface Card {
   readonly question: string
   readonly answer: string
 }
 
-/** Takes the text of a `cards.md` apart, or says everything that is wrong with it. */
+/** Returns the cards, or every error in the file. */
 export function parseCards(text: string): Parsed<readonly Card[]> {
   const problems: string[] = []
   const [before, ...sections] = normalizeText(text).split(/^##[ \t\u00A0]+/m)

@@ -24,7 +24,7 @@ const files = {
   'publish-first/order.ts': 'first O',
 }
 
-test('variants: the pattern first, each a whole set of files', () => {
+test('lists the pattern variant first and gives each variant a complete set of files', () => {
   expect(variantsOf(files)).toEqual(['pattern', 'naive', 'publish-first'])
   expect(servicesOf(files, 'pattern')).toEqual({ 'order.ts': 'O', 'shipping.ts': 'S' })
   expect(servicesOf(files, 'naive')).toEqual({ 'order.ts': 'naive O', 'shipping.ts': 'S' })
@@ -35,18 +35,18 @@ test('variants: the pattern first, each a whole set of files', () => {
   expect(differingFiles(files, 'pattern')).toEqual([])
 })
 
-test('lab folder: a file named after several services is the program of each', () => {
+test('uses a file that is named after several services for each of them', () => {
   expect(oneForEach({ 'services/cart,coupon.ts': 'C', 'services/order.ts': 'O' })).toEqual({
     'services/cart.ts': 'C',
     'services/coupon.ts': 'C',
     'services/order.ts': 'O',
   })
-  // What has no place in a lab is still told of by its own name.
-  const strange = { 'a,b.txt': '', 'Cart,coupon.ts': '' }
-  expect(oneForEach(strange)).toEqual(strange)
+  // An invalid file keeps its name so that it can be reported.
+  const invalidFiles = { 'a,b.txt': '', 'Cart,coupon.ts': '' }
+  expect(oneForEach(invalidFiles)).toEqual(invalidFiles)
 })
 
-test('lab folder: a file may be another version of its service, or of several', () => {
+test('accepts versioned files for one or several services', () => {
   const versioned = oneForEach({ ...files, 'services/order,shipping@v2.ts': '2' })
   expect(Object.keys(servicesOf(versioned, 'naive')!)).toEqual([
     'order.ts',
@@ -65,7 +65,7 @@ test('lab folder: a file may be another version of its service, or of several', 
   ])
 })
 
-test('lab folder: what is missing or has no place is a sentence', () => {
+test('reports missing and unexpected files', () => {
   expect(folderProblems(files)).toEqual([])
   const { 'cards.md': _cards, ...rest } = files
   expect(folderProblems({ ...rest, 'naive/mail.ts': '', 'notes.txt': '' })).toEqual([
@@ -77,7 +77,7 @@ test('lab folder: what is missing or has no place is a sentence', () => {
   expect(folderProblems({})).toContain('there is no service in services/.')
 })
 
-test('cards: questions and answers, and what is wrong with them', () => {
+test('parses cards and reports their errors', () => {
   expect(parseCards('# Cards\n\n## Why?\n\nBecause.\n\nAnd so.\n## What?\nThat.')).toEqual({
     ok: true,
     value: [
@@ -96,7 +96,7 @@ test('cards: questions and answers, and what is wrong with them', () => {
   expect(parseCards('').ok).toBe(false)
 })
 
-test('glossary: terms and meanings', () => {
+test('parses glossary terms and definitions', () => {
   expect(parseGlossary('# Glossary\n## Broker\nTakes messages.\n')).toEqual({
     ok: true,
     value: [{ term: 'Broker', meaning: 'Takes messages.' }],
@@ -109,7 +109,7 @@ test('glossary: terms and meanings', () => {
 
 const lab = (id: string, chapter: string, ...after: string[]) => ({ id, chapter, after })
 
-test('order: what is built upon comes first, else by chapter and id', () => {
+test('orders labs by prerequisites, then by chapter and ID', () => {
   const ordered = readingOrder([
     lab('retry', 'Reliability'),
     lab('outbox', 'Workflows and transactions', 'queue'),
@@ -117,8 +117,8 @@ test('order: what is built upon comes first, else by chapter and id', () => {
     lab('balancer', 'Traffic'),
   ])
   if (!ordered.ok) throw new Error(ordered.problems.join('\n'))
-  expect(ordered.value.map((it) => it.id)).toEqual(['balancer', 'retry', 'queue', 'outbox'])
-  expect(chaptersOf(ordered.value).map((it) => [it.title, it.labs])).toEqual([
+  expect(ordered.value.map((item) => item.id)).toEqual(['balancer', 'retry', 'queue', 'outbox'])
+  expect(chaptersOf(ordered.value).map((item) => [item.title, item.labs])).toEqual([
     ['Traffic', ['balancer']],
     ['Messaging and streams', ['queue']],
     ['Workflows and transactions', ['outbox']],
@@ -126,7 +126,7 @@ test('order: what is built upon comes first, else by chapter and id', () => {
   ])
 })
 
-test('order: cycles and unknown names are sentences', () => {
+test('reports cycles and unknown names in the reading order', () => {
   expect(
     readingOrder([lab('a', 'Data', 'c'), lab('b', 'Data', 'a'), lab('c', 'Data', 'b')]),
   ).toEqual({ ok: false, problems: ['These labs wait for one another: a → c → b → a.'] })
@@ -139,7 +139,7 @@ test('order: cycles and unknown names are sentences', () => {
   })
 })
 
-test('names: the nearest is offered, a far one is not', () => {
+test('suggests a similar name but not an unrelated one', () => {
   expect(nearest('naiev', ['pattern', 'naive'])).toBe('naive')
   expect(nearest('outbox', ['load-balancer', 'transactional-outbox'])).toBe('transactional-outbox')
   expect(nearest('zzzz', ['pattern', 'naive'])).toBeUndefined()
@@ -147,7 +147,7 @@ test('names: the nearest is offered, a far one is not', () => {
   expect(suggestAlternatives('x', [])).toBe('there are none.')
 })
 
-test('order: a chapter begins with what most labs build on', () => {
+test('starts a chapter with the lab that the most labs depend on', () => {
   const labs = [lab('acid', 'Data'), lab('indexing', 'Data'), lab('olap', 'Big data', 'indexing')]
   const value = [{ id: 'indexing' }, { id: 'acid' }, { id: 'olap' }]
   expect(readingOrder(labs)).toMatchObject({ value })

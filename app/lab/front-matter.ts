@@ -1,26 +1,24 @@
 /**
- * The head of a note: `key: value` lines between two `---` lines. A value may be a text, a list
- * in brackets, or `- item` lines below its key; an item may be a text or `{ name: value, … }`. An
- * item's text may go on, indented, on the lines below.
- * It is the part of YAML that notes need, and what it does not know it refuses.
+ * Parses a lesson's front matter, which consists of `key: value` lines between two `---` lines. A
+ * value is a string, a bracketed list, or `- item` lines below its key. An item is a string or `{
+ * name: value, … }`, and its text can continue on indented lines.
+ *
+ * This is the subset of YAML that lessons need. Other syntax is rejected.
  */
 
 import { normalizeText } from './normalize-text.ts'
 import { type Parsed, parsed } from './parse-result.ts'
 
-/** A list's item: a text, or named texts. */
 export type Item = string | ReadonlyMap<string, string>
-/** Key → text or list. */
 export type FrontMatter = ReadonlyMap<string, string | readonly Item[]>
 
-/** The head and what follows it, with the line (from 1) on which that begins. */
+/** The front matter, the body, and the one-based line on which the body starts. */
 export interface Headed {
   readonly head: FrontMatter
   readonly body: string
   readonly bodyLine: number
 }
 
-/** Takes a note's text apart. */
 export function parseFrontMatter(text: string): Parsed<Headed> {
   const lines = normalizeText(text).split('\n')
   const start = lines.findIndex((line) => line.trim() !== '')
@@ -37,7 +35,7 @@ export function parseFrontMatter(text: string): Parsed<Headed> {
   if (end < 0) {
     return fail(`the front matter that begins on line ${start + 1} has no closing --- line.`)
   }
-  const reader = new HeadReader()
+  const reader = new FrontMatterParser()
   for (let i = start + 1; i < end; i++) reader.line(lines[i]!, i + 1)
   const body = lines.slice(end + 1).join('\n')
   return parsed({ head: reader.head, body, bodyLine: end + 2 }, reader.problems)
@@ -46,51 +44,51 @@ export function parseFrontMatter(text: string): Parsed<Headed> {
 const isDelimiter = (line: string): boolean => line.trimEnd() === '---'
 const fail = (problem: string): Parsed<Headed> => ({ ok: false, problems: [problem] })
 
-class HeadReader {
+class FrontMatterParser {
   readonly head = new Map<string, string | Item[]>()
   readonly problems: string[] = []
-  /** The list that `- item` lines are added to. */
+  /** The list that `- item` lines are appended to. */
   #list: Item[] | null = null
   /** The item that indented `name: value` lines are added to. */
   #item: Map<string, string> | null = null
-  /** Adds a line to the item's last text. */
-  #goOn: ((line: string) => void) | null = null
+  /** Appends a continuation line to the item's last string. */
+  #appendLine: ((line: string) => void) | null = null
 
-  line(line: string, number: number): void {
+  line(line: string, lineNumber: number): void {
     if (line.trim() === '' || line.trimStart().startsWith('#')) return
     const item = /^\s*- (.*)$/.exec(line)
-    if (item !== null) this.#addItem(item[1]!.trim(), number)
-    else if (/^\s/.test(line)) this.#addField(line.trim(), number)
-    else this.#addKey(line, number)
+    if (item !== null) this.#addItem(item[1]!.trim(), lineNumber)
+    else if (/^\s/.test(line)) this.#addField(line.trim(), lineNumber)
+    else this.#addKey(line, lineNumber)
   }
 
-  #addKey(line: string, number: number): void {
+  #addKey(line: string, lineNumber: number): void {
     const [, key, rest] = /^([A-Za-z]\w*):\s*(.*)$/.exec(line) ?? []
     if (key === undefined) {
-      this.problems.push(`line ${number}: expected "key: value", found "${line}".`)
+      this.problems.push(`line ${lineNumber}: expected "key: value", found "${line}".`)
       return
     }
-    if (this.head.has(key)) this.problems.push(`line ${number}: "${key}" is there twice.`)
+    if (this.head.has(key)) this.problems.push(`line ${lineNumber}: "${key}" is there twice.`)
     const value = rest!.trim()
     this.#item = null
-    this.#goOn = null
+    this.#appendLine = null
     this.#list = null
     if (value === '') {
       this.#list = []
       this.head.set(key, this.#list)
-    } else if (value.startsWith('[')) this.head.set(key, this.#inline(value, number))
-    else this.head.set(key, unquoted(value))
+    } else if (value.startsWith('[')) this.head.set(key, this.#parseInlineList(value, lineNumber))
+    else this.head.set(key, unquote(value))
   }
 
-  #addItem(text: string, number: number): void {
+  #addItem(text: string, lineNumber: number): void {
     if (this.#list === null) {
-      this.problems.push(`line ${number}: an item without a "key:" line above it.`)
+      this.problems.push(`line ${lineNumber}: an item without a "key:" line above it.`)
       return
     }
     this.#item = null
-    this.#goOn = null
-    const field = fieldOf(text)
-    if (text.startsWith('{')) this.#list.push(this.#fields(text, number))
+    this.#appendLine = null
+    const field = parseField(text)
+    if (text.startsWith('{')) this.#list.push(this.#parseFields(text, lineNumber))
     else if (field === null) this.#addText(this.#list, text)
     else {
       this.#item = new Map()
@@ -100,49 +98,49 @@ class HeadReader {
   }
 
   #addText(list: Item[], text: string): void {
-    const at = list.push(unquoted(text)) - 1
-    this.#goOn = (line) => {
+    const at = list.push(unquote(text)) - 1
+    this.#appendLine = (line) => {
       list[at] += ` ${line}`
     }
   }
 
   #set(item: Map<string, string>, [name, value]: [string, string]): void {
     item.set(name, value)
-    this.#goOn = (line) => item.set(name, `${item.get(name)} ${line}`)
+    this.#appendLine = (line) => item.set(name, `${item.get(name)} ${line}`)
   }
 
-  #addField(text: string, number: number): void {
-    const field = fieldOf(text)
+  #addField(text: string, lineNumber: number): void {
+    const field = parseField(text)
     if (this.#item !== null && field !== null) this.#set(this.#item, field)
-    else if (this.#goOn !== null) this.#goOn(text)
-    else this.problems.push(`line ${number}: "${text}" belongs to no item.`)
+    else if (this.#appendLine !== null) this.#appendLine(text)
+    else this.problems.push(`line ${lineNumber}: "${text}" belongs to no item.`)
   }
 
-  #inline(text: string, number: number): Item[] {
+  #parseInlineList(text: string, lineNumber: number): Item[] {
     if (!text.endsWith(']')) {
-      this.problems.push(`line ${number}: the list is not closed with ].`)
+      this.problems.push(`line ${lineNumber}: the list is not closed with ].`)
       return []
     }
     const inner = text.slice(1, -1).trim()
     if (inner === '') return []
-    return split(inner).map((part) =>
-      part.startsWith('{') ? this.#fields(part, number) : unquoted(part),
+    return splitAtCommas(inner).map((part) =>
+      part.startsWith('{') ? this.#parseFields(part, lineNumber) : unquote(part),
     )
   }
 
-  #fields(text: string, number: number): Map<string, string> {
+  #parseFields(text: string, lineNumber: number): Map<string, string> {
     const fields = new Map<string, string>()
     if (!text.endsWith('}')) {
-      this.problems.push(`line ${number}: the item is not closed with }.`)
+      this.problems.push(`line ${lineNumber}: the item is not closed with }.`)
       return fields
     }
     let last = ''
-    for (const part of split(text.slice(1, -1))) {
-      const field = fieldOf(part)
-      // A comma within a text: what follows it belongs to the text.
+    for (const part of splitAtCommas(text.slice(1, -1))) {
+      const field = parseField(part)
+      // The comma was part of a value, so the remainder belongs to that value.
       if (field === null && last !== '') fields.set(last, `${fields.get(last)}, ${part}`)
       else if (field === null) {
-        this.problems.push(`line ${number}: expected "name: value" in "${part}".`)
+        this.problems.push(`line ${lineNumber}: expected "name: value" in "${part}".`)
       } else {
         fields.set(...field)
         last = field[0]
@@ -152,19 +150,19 @@ class HeadReader {
   }
 }
 
-/** A name is one lower-case word, so that a sentence with a colon in it stays a text. */
-function fieldOf(text: string): [string, string] | null {
+/** A field name is one word that starts in lowercase, so a sentence with a colon stays a string. */
+function parseField(text: string): [string, string] | null {
   const match = /^([a-z][A-Za-z]*):\s+(.+)$/.exec(text)
-  return match === null ? null : [match[1]!, unquoted(match[2]!.trim())]
+  return match === null ? null : [match[1]!, unquote(match[2]!.trim())]
 }
 
-function unquoted(text: string): string {
+function unquote(text: string): string {
   const match = /^(["'])(.*)\1$/.exec(text)
   return match === null ? text : match[2]!
 }
 
-/** Splits at commas that are not within quotes, brackets or braces. */
-function split(text: string): string[] {
+/** Splits at commas that are outside quotes, brackets, and braces. */
+function splitAtCommas(text: string): string[] {
   const parts: string[] = []
   let depth = 0
   let quote = ''

@@ -1,24 +1,24 @@
-/** Which files of a lab's folder make up which variant. Paths are relative, with `/`. */
+/** Resolves the files in a lab folder into variants. Paths are relative and use `/`. */
 import { firstVersion } from '../trace/target-names.ts'
 import { formatList } from './suggestions.ts'
 
-/** Path in the lab's folder (`services/order.ts`) → text. */
+/** File contents by path within the lab folder, such as `services/order.ts`. */
 export type Files = Readonly<Record<string, string>>
 
-/** The variant that is the lesson; the others are named after their folders. */
+/** The variant that implements the pattern. Other variants are named after their folders. */
 export const patternVariant = 'pattern'
-/** What every lab's folder holds besides services and variants. */
+/** The files that every lab has in addition to its services and variants. */
 export const labParts = ['note.md', 'lab.ts', 'checks.ts', 'exercises.ts', 'cards.md'] as const
 
-const folderOf = (path: string) => (path.includes('/') ? path.slice(0, path.indexOf('/')) : '')
-const within = (path: string) => path.slice(path.indexOf('/') + 1)
-/** `order.ts`, or `order@v2.ts`: another version of the same service. */
+const getTopFolder = (path: string) => (path.includes('/') ? path.slice(0, path.indexOf('/')) : '')
+const stripTopFolder = (path: string) => path.slice(path.indexOf('/') + 1)
+/** Matches a service file such as `order.ts`, or a version of it such as `order@v2.ts`. */
 const isService = (path: string) =>
   /^[a-z][a-z0-9-]*\/[a-z][a-z0-9-]*(?:@[a-z0-9-]+)?\.ts$/.test(path)
 
 /**
- * Returns the service files that a path stands for: `cart,coupon@v2.ts` stands for `cart@v2.ts` and
- * `coupon@v2.ts`. The path may begin with one folder. Any other path stands for itself.
+ * Expands a shared file name, so that `cart,coupon@v2.ts` becomes `cart@v2.ts` and `coupon@v2.ts`.
+ * The path can start with one folder. Any other path is returned unchanged.
  */
 export function expandFileName(path: string): readonly string[] {
   const [, folder = '', names = '', version = ''] =
@@ -27,49 +27,52 @@ export function expandFileName(path: string): readonly string[] {
 }
 
 /**
- * Returns the files with one entry for each service: `services/cart,coupon.ts` is the program of
- * both. A service's own file takes precedence over a shared one.
+ * Returns one entry per service, so that `services/cart,coupon.ts` supplies the code of both. A
+ * service's own file takes precedence over a shared one.
  */
 export function oneForEach(files: Files): Files {
-  const each = Object.entries(files).flatMap(([path, text]) =>
+  const entries = Object.entries(files).flatMap(([path, text]) =>
     expandFileName(path).map((name) => [name, Object.hasOwn(files, name) ? files[name]! : text]),
   )
-  return Object.fromEntries(each)
+  return Object.fromEntries(entries)
 }
 
-/** The versions of a service among the names of programs, `shop` and `shop@v2`; the first first. */
+/**
+ * Lists a service's versions, given program names such as `shop` and `shop@v2`. The initial version
+ * is first.
+ */
 export function versionsOf(programs: readonly string[], service: string): readonly string[] {
   const others = programs.filter((name) => name.startsWith(`${service}@`))
   return [firstVersion, ...others.map((name) => name.slice(service.length + 1)).sort()]
 }
 
-/** Names of a lab's variants: `pattern` first, the others by name. */
+/** Lists `pattern` first and the other variants alphabetically. */
 export function variantsOf(files: Files): readonly string[] {
-  const folders = new Set(Object.keys(files).filter(isService).map(folderOf))
+  const folders = new Set(Object.keys(files).filter(isService).map(getTopFolder))
   folders.delete('services')
   return [patternVariant, ...[...folders].sort()]
 }
 
-/** The files in one folder of a lab: `order.ts` → text, by name. */
+/** Returns the service files in one folder, sorted by name. */
 function folder(files: Files, name: string): Record<string, string> {
   const entries = Object.entries(files).filter(
-    ([path]) => isService(path) && folderOf(path) === name,
+    ([path]) => isService(path) && getTopFolder(path) === name,
   )
   entries.sort(([a], [b]) => (a < b ? -1 : 1))
-  return Object.fromEntries(entries.map(([path, text]) => [within(path), text]))
+  return Object.fromEntries(entries.map(([path, text]) => [stripTopFolder(path), text]))
 }
 
 /**
- * The service files of a variant, whole: the pattern's, with the variant's own and then edited
- * ones in place of their namesakes. Null for a variant the lab does not have.
+ * Returns all service files of a variant. The variant's files override the pattern's, and edited
+ * files override both. Returns null for an unknown variant.
  */
 export function servicesOf(files: Files, variant: string, edited: Files = {}): Files | null {
   if (!variantsOf(files).includes(variant)) return null
-  const own = variant === patternVariant ? {} : folder(files, variant)
-  return { ...folder(files, 'services'), ...own, ...oneForEach(edited) }
+  const overrides = variant === patternVariant ? {} : folder(files, variant)
+  return { ...folder(files, 'services'), ...overrides, ...oneForEach(edited) }
 }
 
-/** The files in which a variant differs from the pattern. */
+/** Lists the files in which a variant differs from the pattern. */
 export function differingFiles(files: Files, variant: string): readonly string[] {
   const pattern = folder(files, 'services')
   return Object.entries(servicesOf(files, variant) ?? {})
@@ -94,27 +97,27 @@ function findMiscased(files: Files, part: string): string | undefined {
   return part in files ? undefined : Object.keys(files).find((path) => path.toLowerCase() === part)
 }
 
-/** Explains that one of {@link labParts} is missing. */
+/** Explains that one of {@link requiredLabFiles} is missing. */
 export function describeMissingPart(files: Files, part: string): string {
   const miscased = findMiscased(files, part)
   if (miscased === undefined) return `${part} is missing.`
   return `${miscased} is not read because file names are case-sensitive. Rename it to ${part}.`
 }
 
-/** Everything that is wrong with a lab's folder, in sentences; contents are not judged. */
+/** Lists the errors in a lab's folder structure. It does not parse the files. */
 export function folderProblems(files: Files): readonly string[] {
   const problems: string[] = []
   const services = folder(files, 'services')
   for (const part of labParts) if (!(part in files)) problems.push(describeMissingPart(files, part))
   if (Object.keys(services).length === 0) problems.push('there is no service in services/.')
   for (const [path, text] of Object.entries(files)) {
-    const name = within(path)
+    const name = stripTopFolder(path)
     if (text.includes('\uFFFD')) problems.push(`${path} is not saved as UTF-8.`)
     if (isService(path)) {
       const first = name.replace(/@.*/, '.ts')
       if (first !== name && !(first in services))
         problems.push(`${path} is a version of ${first}, which is missing.`)
-      if (folderOf(path) !== 'services' && !(name in services)) {
+      if (getTopFolder(path) !== 'services' && !(name in services)) {
         const names = formatList(Object.keys(services))
         problems.push(`${path} takes the place of no service: services/ has ${names}.`)
       }

@@ -30,7 +30,7 @@ const words = 'not prose [9]'
 {topology}
 `
 
-test('note: head, blocks, footnotes and words are taken apart', () => {
+test('parses the front matter, blocks, footnotes, and word count', () => {
   const read = parseNote(note)
   if (!read.ok) throw new Error(read.problems.join('\n'))
   const { markdown, blocks, ...rest } = read.value
@@ -47,7 +47,7 @@ test('note: head, blocks, footnotes and words are taken apart', () => {
     doesNotModel: [],
     figures: { stillOut: "select count(*) from calls where outcome = 'pending'" },
     footnotes: [1, 2],
-    // One · The breaker opens [2], then [1] closes; see [the paper](…) and [2].
+    // The counted words are the heading and the one paragraph.
     words: 13,
   })
   expect(markdown.startsWith('# One\n')).toBe(true)
@@ -65,12 +65,12 @@ test('note: head, blocks, footnotes and words are taken apart', () => {
   ])
 })
 
-test('note: every fault is a sentence', () => {
-  const wrong = note
+test('reports every error in a lesson', () => {
+  const invalidNote = note
     .replace('summary:', 'sumary:')
     .replace('show=latency', 'sohw=latency ???')
     .replace('{topology}', '{topolgy}')
-  const read = parseNote(wrong)
+  const read = parseNote(invalidNote)
   expect(read).toEqual({
     ok: false,
     problems: [
@@ -86,21 +86,21 @@ test('note: every fault is a sentence', () => {
   })
 })
 
-test('note: a figure is one name and its query', () => {
+test('requires each figure to have one name and one query', () => {
   const read = (figures: string) => {
-    const answer = parseNote(note.replace(/figures:\n( {2}.*\n)+/, figures))
-    return answer.ok ? answer.value.figures : answer.problems
+    const result = parseNote(note.replace(/figures:\n( {2}.*\n)+/, figures))
+    return result.ok ? result.value.figures : result.problems
   }
-  const refusal = 'each of "figures" is "- name: select …", its name one word of letters.'
+  const expectedError = 'each of "figures" is "- name: select …", its name one word of letters.'
   expect(read('')).toEqual({})
-  expect(read('figures:\n  - 2nd: select 1\n')).toEqual([refusal])
-  expect(read('figures:\n  - one: select 1\n    two: select 2\n')).toEqual([refusal])
+  expect(read('figures:\n  - 2nd: select 1\n')).toEqual([expectedError])
+  expect(read('figures:\n  - one: select 1\n    two: select 2\n')).toEqual([expectedError])
   expect(read('figures:\n  - one: select 1\n  - one: select 2\n')).toEqual([
     '"one" is there twice in "figures".',
   ])
 })
 
-test('front matter: what it does not know it refuses', () => {
+test('rejects unsupported front matter syntax', () => {
   expect(parseFrontMatter('# No head\n')).toEqual({
     ok: false,
     problems: ['the note does not begin with front matter between two --- lines.'],
@@ -117,6 +117,6 @@ test('front matter: what it does not know it refuses', () => {
   })
 })
 
-test('note: footnotes in code are those in comments', () => {
+test('finds code footnotes only in comments', () => {
   expect(codeFootnotes('const a = b[3] // [2] why\n// [1] and\n  list[4]')).toEqual([1, 2])
 })

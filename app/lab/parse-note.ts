@@ -1,40 +1,40 @@
-/** Reads a lab's note: its head, its live blocks, the footnotes it refers to, its length. */
+/**
+ * Parses a lab's lesson into its front matter, live blocks, footnote references, and word count.
+ */
 import { type FrontMatter, type Item, parseFrontMatter } from './front-matter.ts'
 import { type Parsed, parsed } from './parse-result.ts'
 import { suggestAlternatives } from './suggestions.ts'
 
-/** A section of a course that a lab covers. */
 export interface Source {
   readonly course: string
   readonly section: string
 }
 
-/** `{run scenario="outage" show="latency"}`: a pane of the lab in the text. */
+/** A pane that is embedded in the lesson, such as `{run scenario="outage" show="latency"}`. */
 export interface Block {
   readonly name: 'run' | 'topology' | 'sequence' | 'table'
   readonly settings: ReadonlyMap<string, string>
-  /** Line in the note's file, from 1. */
+  /** The one-based line in the lesson file. */
   readonly line: number
 }
 
-/** A note, taken apart. */
 export interface Note {
   readonly title: string
   readonly summary: string
   readonly chapter: string
-  /** Ids of the labs this one builds on. */
+  /** The IDs of the prerequisite labs. */
   readonly after: readonly string[]
   readonly sources: readonly Source[]
   readonly models: readonly string[]
   readonly doesNotModel: readonly string[]
-  /** Name → query: numbers of a run that the text speaks of. */
+  /** The SQL queries that compute the lesson's live numbers, by name. */
   readonly figures: Readonly<Record<string, string>>
-  /** The lesson, without its head. */
+  /** The lesson without its front matter. */
   readonly markdown: string
   readonly blocks: readonly Block[]
-  /** Numbers of the footnotes the prose refers to, each once, ascending. */
+  /** The distinct footnote numbers in the prose, in ascending order. */
   readonly footnotes: readonly number[]
-  /** Words of prose; code and blocks are not counted. */
+  /** The number of words of prose, excluding code and live blocks. */
   readonly words: number
 }
 
@@ -48,7 +48,7 @@ const keys = [
   'doesNotModel',
   'figures',
 ]
-/** What each block may set. */
+/** The settings that each block accepts. */
 const blockSettings: Record<Block['name'], readonly string[]> = {
   run: ['scenario', 'variant', 'show', 'seed', 'knobs'],
   topology: ['scenario', 'variant', 'at'],
@@ -56,68 +56,68 @@ const blockSettings: Record<Block['name'], readonly string[]> = {
   table: ['scenario', 'variant', 'service', 'name', 'at'],
 }
 
-/** Takes the text of a `note.md` apart, or says everything that is wrong with it. */
+/** Parses `note.md` and returns the lesson, or every error in the file. */
 export function parseNote(text: string): Parsed<Note> {
-  const headed = parseFrontMatter(text)
-  if (!headed.ok) return headed
-  const { head, body, bodyLine } = headed.value
+  const document = parseFrontMatter(text)
+  if (!document.ok) return document
+  const { head, body, bodyLine } = document.value
   const problems: string[] = []
   for (const key of head.keys()) {
     if (!keys.includes(key))
       problems.push(`unknown key "${key}": ${suggestAlternatives(key, keys)}`)
   }
   const blocks = readBlocks(body, bodyLine, problems)
-  const prose = proseOf(body)
+  const prose = extractProse(body)
   const note: Note = {
-    title: textOf(head, 'title', problems),
-    summary: textOf(head, 'summary', problems),
-    chapter: textOf(head, 'chapter', problems),
-    after: textsOf(head, 'after', problems),
-    sources: sourcesOf(head, problems),
-    models: textsOf(head, 'models', problems),
-    doesNotModel: textsOf(head, 'doesNotModel', problems),
-    figures: figuresOf(head, problems),
+    title: readString(head, 'title', problems),
+    summary: readString(head, 'summary', problems),
+    chapter: readString(head, 'chapter', problems),
+    after: readStrings(head, 'after', problems),
+    sources: readSources(head, problems),
+    models: readStrings(head, 'models', problems),
+    doesNotModel: readStrings(head, 'doesNotModel', problems),
+    figures: readFigures(head, problems),
     markdown: body.trim(),
     blocks,
-    footnotes: numbersIn(prose, /\[(\d+)\](?![(:\d])/g),
+    footnotes: findNumbers(prose, /\[(\d+)\](?![(:\d])/g),
     words: prose.split(/\s+/).filter((word) => /[\p{L}\p{N}]/u.test(word)).length,
   }
   return parsed(note, problems)
 }
 
-/** Numbers of the footnotes `// [1] …` in a file's comments, each once, ascending. */
+/** Returns the distinct numbers of `// [1]` markers in source comments, in ascending order. */
 export function codeFootnotes(source: string): readonly number[] {
-  return numbersIn(source, /\/\/.*?\[(\d+)\]/g)
+  return findNumbers(source, /\/\/.*?\[(\d+)\]/g)
 }
 
-function numbersIn(text: string, pattern: RegExp): readonly number[] {
+function findNumbers(text: string, pattern: RegExp): readonly number[] {
   const numbers = new Set<number>()
   for (const match of text.matchAll(pattern)) numbers.add(Number(match[1]))
   return [...numbers].sort((a, b) => a - b)
 }
 
-function textOf(head: FrontMatter, key: string, problems: string[]): string {
+function readString(head: FrontMatter, key: string, problems: string[]): string {
   const value = head.get(key)
   if (typeof value === 'string') return value
   problems.push(`"${key}" is missing from the front matter, or is not one line of text.`)
   return ''
 }
 
-function itemsOf(head: FrontMatter, key: string): readonly Item[] {
+function readItems(head: FrontMatter, key: string): readonly Item[] {
   const value = head.get(key) ?? []
   return typeof value === 'string' ? [value] : value
 }
 
-function textsOf(head: FrontMatter, key: string, problems: string[]): readonly string[] {
-  return itemsOf(head, key).flatMap((item) => {
+function readStrings(head: FrontMatter, key: string, problems: string[]): readonly string[] {
+  return readItems(head, key).flatMap((item) => {
     if (typeof item === 'string') return [item]
     problems.push(`"${key}" is a list of texts; put quotes around one with a colon in it.`)
     return []
   })
 }
 
-function sourcesOf(head: FrontMatter, problems: string[]): readonly Source[] {
-  return itemsOf(head, 'sources').map((item) => {
+function readSources(head: FrontMatter, problems: string[]): readonly Source[] {
+  return readItems(head, 'sources').map((item) => {
     const course = typeof item === 'string' ? '' : (item.get('course') ?? '')
     const section = typeof item === 'string' ? '' : (item.get('section') ?? '')
     if (course === '' || section === '') {
@@ -127,9 +127,9 @@ function sourcesOf(head: FrontMatter, problems: string[]): readonly Source[] {
   })
 }
 
-function figuresOf(head: FrontMatter, problems: string[]): Readonly<Record<string, string>> {
+function readFigures(head: FrontMatter, problems: string[]): Readonly<Record<string, string>> {
   const figures = new Map<string, string>()
-  for (const item of itemsOf(head, 'figures')) {
+  for (const item of readItems(head, 'figures')) {
     const fields = typeof item === 'string' ? [] : [...item]
     if (fields.length !== 1) {
       problems.push('each of "figures" is "- name: select …", its name one word of letters.')
@@ -142,7 +142,7 @@ function figuresOf(head: FrontMatter, problems: string[]): Readonly<Record<strin
   return Object.fromEntries(figures)
 }
 
-/** Lines outside fenced code, with their numbers from 0. */
+/** Yields the lines outside fenced code blocks, with their zero-based indexes. */
 export function* textLines(body: string): Generator<[line: string, index: number]> {
   let fence = ''
   for (const [index, line] of body.split('\n').entries()) {
@@ -153,7 +153,7 @@ export function* textLines(body: string): Generator<[line: string, index: number
   }
 }
 
-function proseOf(body: string): string {
+function extractProse(body: string): string {
   const lines: string[] = []
   for (const [line] of textLines(body)) {
     if (!line.trim().startsWith('{')) lines.push(line.replace(/`[^`]*`/g, 'code'))
@@ -168,9 +168,11 @@ function readBlocks(body: string, bodyLine: number, problems: string[]): readonl
     const match = /^\{(\w[\w-]*)(.*)\}$/.exec(line.trim())
     if (match === null) continue
     const [, name, rest] = match as unknown as [string, string, string]
-    const at = `line ${bodyLine + index}`
+    const location = `line ${bodyLine + index}`
     if (!names.includes(name)) {
-      problems.push(`${at}: no block is called "${name}": ${suggestAlternatives(name, names)}`)
+      problems.push(
+        `${location}: no block is called "${name}": ${suggestAlternatives(name, names)}`,
+      )
       continue
     }
     const block = name as Block['name']
@@ -178,13 +180,14 @@ function readBlocks(body: string, bodyLine: number, problems: string[]): readonl
     const pattern = /\s+([\w-]+)=(?:"([^"]*)"|([^\s"]+))/g
     for (const [, key, quoted, plain] of rest.matchAll(pattern))
       settings.set(key!, quoted ?? plain!)
-    const left = rest.replace(pattern, '').trim()
-    if (left !== '') problems.push(`${at}: a block's settings are name="value", found "${left}".`)
+    const remainder = rest.replace(pattern, '').trim()
+    if (remainder !== '')
+      problems.push(`${location}: a block's settings are name="value", found "${remainder}".`)
     for (const key of settings.keys()) {
       const valid = blockSettings[block]
       if (!valid.includes(key)) {
         problems.push(
-          `${at}: {${block}} has no setting "${key}": ${suggestAlternatives(key, valid)}`,
+          `${location}: {${block}} has no setting "${key}": ${suggestAlternatives(key, valid)}`,
         )
       }
     }

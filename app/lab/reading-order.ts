@@ -1,4 +1,4 @@
-/** The order in which labs are read: what a lab builds on comes before it. */
+/** Orders labs so that prerequisites come first. */
 
 import { type Parsed, parsed } from './parse-result.ts'
 import { suggestAlternatives } from './suggestions.ts'
@@ -17,23 +17,21 @@ export const chapters = [
   'Capstone',
 ] as const
 
-/** What the order depends on. */
 export interface Placed {
   readonly id: string
   readonly chapter: string
   readonly after: readonly string[]
 }
 
-/** A chapter and the ids of its labs, in reading order. */
+/** A chapter and the IDs of its labs, in reading order. */
 export interface Chapter {
   readonly title: string
   readonly labs: readonly string[]
 }
 
 /**
- * Sorts labs so that each comes after those it builds on; among those that may come next, the
- * earlier chapter goes first, then the one that more labs build on, then the id. Unknown ids and
- * cycles are sentences.
+ * Sorts labs topologically by prerequisite. Ties are broken by chapter, then by the number of
+ * dependent labs (highest first), and then by ID. Unknown IDs and cycles are reported as problems.
  */
 export function readingOrder<T extends Placed>(labs: readonly T[]): Parsed<readonly T[]> {
   const problems: string[] = []
@@ -53,26 +51,29 @@ export function readingOrder<T extends Placed>(labs: readonly T[]): Parsed<reado
     }
   }
   if (problems.length > 0) return { ok: false, problems }
-  const builtOn = ({ id }: T) => labs.filter(({ after }) => after.includes(id)).length
-  const waiting = [...labs].sort(
-    (a, b) => place(a) - place(b) || builtOn(b) - builtOn(a) || (a.id < b.id ? -1 : 1),
+  const countDependents = ({ id }: T) => labs.filter(({ after }) => after.includes(id)).length
+  const remaining = [...labs].sort(
+    (a, b) =>
+      getChapterIndex(a) - getChapterIndex(b) ||
+      countDependents(b) - countDependents(a) ||
+      (a.id < b.id ? -1 : 1),
   )
-  const placed: T[] = []
+  const ordered: T[] = []
   const done = new Set<string>()
-  while (waiting.length > 0) {
-    const next = waiting.findIndex((lab) => lab.after.every((id) => done.has(id)))
+  while (remaining.length > 0) {
+    const next = remaining.findIndex((lab) => lab.after.every((id) => done.has(id)))
     if (next < 0) {
-      problems.push(`These labs wait for one another: ${cycleIn(waiting).join(' → ')}.`)
+      problems.push(`These labs wait for one another: ${findCycle(remaining).join(' → ')}.`)
       break
     }
-    const [lab] = waiting.splice(next, 1) as [T]
+    const [lab] = remaining.splice(next, 1) as [T]
     done.add(lab.id)
-    placed.push(lab)
+    ordered.push(lab)
   }
-  return parsed(placed, problems)
+  return parsed(ordered, problems)
 }
 
-/** Chapters that have labs, with these in the order given. */
+/** Groups labs by chapter, preserving their order and omitting empty chapters. */
 export function chaptersOf(ordered: readonly Placed[]): readonly Chapter[] {
   return chapters
     .map((title) => ({
@@ -82,10 +83,10 @@ export function chaptersOf(ordered: readonly Placed[]): readonly Chapter[] {
     .filter((chapter) => chapter.labs.length > 0)
 }
 
-const place = (lab: Placed) => (chapters as readonly string[]).indexOf(lab.chapter)
+const getChapterIndex = (lab: Placed) => (chapters as readonly string[]).indexOf(lab.chapter)
 
-/** One cycle among labs that all wait for one of themselves: `a → b → a`. */
-function cycleIn(labs: readonly Placed[]): readonly string[] {
+/** Returns one cycle, such as `a → b → a`. Every lab in `labs` must depend on a lab in `labs`. */
+function findCycle(labs: readonly Placed[]): readonly string[] {
   const byId = new Map(labs.map((lab) => [lab.id, lab]))
   const path: string[] = []
   let id = labs[0]!.id

@@ -1,14 +1,14 @@
-/** Sentences that refuse a name and tell the valid ones. */
+/** Builds the part of an error message that lists valid names and suggests the closest one. */
 
-/** `a, b and c`, for sentences. */
+/** Formats a list as `a, b and c`. */
 export function formatList(words: readonly string[]): string {
   if (words.length < 2) return words.join('')
   return `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`
 }
 
 /**
- * The word that was most likely meant: the nearest by edit distance (a swap of neighbours counts
- * as one edit), if it is near enough to be a slip.
+ * Returns the candidate with the smallest edit distance, if it is close enough to be a typo.
+ * Swapping adjacent characters counts as one edit.
  */
 export function nearest(word: string, words: readonly string[]): string | undefined {
   const allowed = Math.max(1, Math.floor(word.length / 3))
@@ -22,7 +22,7 @@ export function nearest(word: string, words: readonly string[]): string | undefi
     }
   }
   if (best !== undefined) return best
-  // Half a word is no slip but says clearly what was meant.
+  // A substring is not a typo, but it still identifies the intended name.
   return word.length >= 3 ? words.find((candidate) => candidate.includes(word)) : undefined
 }
 
@@ -45,10 +45,10 @@ function editDistance(a: string, b: string): number {
   return previous[b.length]!
 }
 
-/** `there are a and b. Did you mean a?`: the second half of a sentence that refuses a name. */
+/** Returns a clause such as `there are a and b. Did you mean a?` for an unknown name. */
 export function suggestAlternatives(word: string, words: readonly string[]): string {
-  const meant = nearest(word, words)
-  const suggestion = meant === undefined ? '' : ` Did you mean ${meant}?`
+  const closest = nearest(word, words)
+  const suggestion = closest === undefined ? '' : ` Did you mean ${closest}?`
   if (words.length === 0) return 'there are none.'
   return `there ${words.length === 1 ? 'is' : 'are'} ${formatList(words)}.${suggestion}`
 }

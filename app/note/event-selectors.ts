@@ -1,68 +1,73 @@
-/** What a note may say of an instant: `crash:order`, `call:billing.capture`, `breaker=open`. */
+/**
+ * Defines the selectors in a lesson's event links, such as `crash:order`, `call:billing.capture`,
+ * and `breaker=open`.
+ */
 import { EventKind, type KindCode } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
 
-/** A word of the grammar: which rows it may mean, and by which names each of them is called. */
+/** The event kinds that a selector matches, and the names by which it can address each row. */
 export interface Word {
   readonly kinds: readonly KindCode[]
-  /** None for a row that the word does not mean. */
+  /** Returns an empty list for a row that the selector does not match. */
   readonly names: (trace: TraceReader, row: number) => readonly string[]
 }
 
-type Names = Word['names']
-const word = (kinds: readonly KindCode[], names: Names): Word => ({ kinds, names })
+type NameResolver = Word['names']
+const createSelector = (kinds: readonly KindCode[], names: NameResolver): Word => ({ kinds, names })
 
-/** Instance and service, and of a link both its ends. */
-const parties: Names = (trace, row) => {
+/** Returns the instance and service names, for both ends in the case of a network link. */
+const getLaneNames: NameResolver = (trace, row) => {
   const lanes = [trace.lane(trace.instance(row)), trace.lane(trace.peer(row))]
   return lanes.flatMap(({ name, service }) => [name, service]).filter((name) => name !== '')
 }
 
-/** Whom the platform was asked to start or stop. */
-const other: Names = (trace, row) => {
+/** Returns the instance that the platform was asked to start or stop. */
+const getPeerNames: NameResolver = (trace, row) => {
   const { name, service } = trace.lane(trace.peer(row))
   return [name, service]
 }
 
-const named: Names = (trace, row) => [trace.name(row)]
+const getEventName: NameResolver = (trace, row) => [trace.name(row)]
 
-/** `charge` and `payments.charge`, where `lane` says who is called. */
-const method =
-  (lane: 'instance' | 'peer'): Names =>
+/** Returns names such as `charge` and `payments.charge`. `lane` selects the callee's column. */
+const createMethodResolver =
+  (lane: 'instance' | 'peer'): NameResolver =>
   (trace, row) => {
     const name = trace.name(row)
     return [name, `${trace.lane(trace[lane](row)).service}.${name}`]
   }
 
-/** Where no network lies between, a load has its answer in the instant in which it leaves. */
-const answered: Names = (trace, row) => {
-  if (trace.kind(row) === EventKind.resume) return method('peer')(trace, row)
+/** Without a network hop, a load receives the response at the moment of the `reply` event. */
+const getResponseNames: NameResolver = (trace, row) => {
+  if (trace.kind(row) === EventKind.resume) return createMethodResolver('peer')(trace, row)
   const { kind } = trace.lane(trace.peer(row))
   const request = trace.request(row)
-  const isThere = kind === 'load' && request > 0 && trace.kind(request) === EventKind.arrive
-  return isThere ? method('instance')(trace, row) : []
+  const isDirectReply = kind === 'load' && request > 0 && trace.kind(request) === EventKind.arrive
+  return isDirectReply ? createMethodResolver('instance')(trace, row) : []
 }
 
-/** What an error's payload says. */
-const said = (trace: TraceReader, row: number, field: 'code' | 'name'): unknown =>
+const getErrorField = (trace: TraceReader, row: number, field: 'code' | 'name'): unknown =>
   (trace.payload(row) as Readonly<Record<string, unknown>> | null | undefined)?.[field]
 
-const rejected = (code: string): Word => {
-  const called = method('peer')
-  return word([EventKind.reject], (trace, row) =>
-    said(trace, row, 'code') === code ? called(trace, row) : [],
+const createRejectionSelector = (code: string): Word => {
+  const getCalleeNames = createMethodResolver('peer')
+  return createSelector([EventKind.reject], (trace, row) =>
+    getErrorField(trace, row, 'code') === code ? getCalleeNames(trace, row) : [],
   )
 }
 
-const failed: Names = (trace, row) => {
-  const error = said(trace, row, 'name')
-  return [...method('instance')(trace, row), ...(typeof error === 'string' ? [error] : [])]
+const getFailureNames: NameResolver = (trace, row) => {
+  const error = getErrorField(trace, row, 'name')
+  return [
+    ...createMethodResolver('instance')(trace, row),
+    ...(typeof error === 'string' ? [error] : []),
+  ]
 }
 
-/** An instance that joins: it has not died before. */
-const joined: Names = (trace, row) => {
+/** Matches a newly started instance, but not one that restarts after a crash. */
+const getStartedNames: NameResolver = (trace, row) => {
   const lane = trace.instance(row)
-  // It may have asked others before it was ready.
+  // The instance may have called other services before it became ready.
   let restart = trace.parent(row)
   while (
     restart !== 0 &&
@@ -75,65 +80,67 @@ const joined: Names = (trace, row) => {
     if (trace.kind(before) === EventKind.crash) return []
     if (trace.kind(before) === EventKind.stop) break
   }
-  return parties(trace, row)
+  return getLaneNames(trace, row)
 }
 
-/** Tables that a statement names behind certain words: a statement of its own, or within `with`. */
-const statement = (behind: string, of = /^/): Word => {
-  const pattern = new RegExp(`${behind}\\s+(?:only\\s+)?("[^"]+"|[\\w.]+)`, 'gi')
-  return word([EventKind.query], (trace, row) => {
+/** Matches the tables that follow a SQL keyword, in a top-level statement or inside `with`. */
+const createSqlSelector = (keyword: string, statementPattern = /^/): Word => {
+  const pattern = new RegExp(`${keyword}\\s+(?:only\\s+)?("[^"]+"|[\\w.]+)`, 'gi')
+  return createSelector([EventKind.query], (trace, row) => {
     const sql = trace.name(row).trim()
-    const tables = of.test(sql) ? [...sql.matchAll(pattern)].map(([, table]) => table!) : []
+    const tables = statementPattern.test(sql)
+      ? [...sql.matchAll(pattern)].map(([, table]) => table!)
+      : []
     return tables.map((table) => table.replaceAll('"', ''))
   })
 }
 
-const committed: Names = (trace, row) =>
-  trace.name(row).trim().toLowerCase() === 'commit' ? parties(trace, row) : []
+const getCommitNames: NameResolver = (trace, row) =>
+  trace.name(row).trim().toLowerCase() === 'commit' ? getLaneNames(trace, row) : []
 
-/** All words that stand before a colon, but for `check`. */
+/** All selectors that precede a colon, except `check`. */
 export const words: ReadonlyMap<string, Word> = new Map([
-  ['crash', word([EventKind.crash], parties)],
-  ['restart', word([EventKind.restart], parties)],
-  ['start', word([EventKind.ready], joined)],
-  ['launch', word([EventKind.launch], other)],
-  ['drain', word([EventKind.drain], other)],
-  ['stop', word([EventKind.stop], parties)],
-  ['pause', word([EventKind.pause], parties)],
-  ['unpause', word([EventKind.unpause], parties)],
-  ['slow', word([EventKind.slow], parties)],
-  ['unslow', word([EventKind.unslow], parties)],
-  ['partition', word([EventKind.partition], parties)],
-  ['heal', word([EventKind.heal], parties)],
-  ['drop', word([EventKind.drop], named)],
-  ['duplicate', word([EventKind.duplicate], named)],
-  ['delay', word([EventKind.delay], named)],
-  ['call', word([EventKind.send, EventKind.arrive], method('peer'))],
-  ['answer', word([EventKind.resume, EventKind.reply], answered)],
-  ['timeout', rejected('timeout')],
-  ['refused', rejected('refused')],
-  ['lost', rejected('lost')],
-  ['fail', word([EventKind.fail, EventKind.nack], failed)],
-  ['publish', word([EventKind.publish], named)],
-  ['deliver', word([EventKind.deliver], named)],
-  ['dead', word([EventKind.deadLetter], named)],
-  ['copy', word([EventKind.route], named)],
-  ['assign', word([EventKind.assign], parties)],
-  ['select', statement(String.raw`(?<!delete\s+)\b(?:from|join)`, /^(?:select|with)\b/i)],
-  ['insert', statement(String.raw`(?:^|\()\s*insert\s+into`)],
-  ['update', statement(String.raw`(?:^|\()\s*update`)],
-  ['delete', statement(String.raw`(?:^|\()\s*delete\s+from`)],
-  ['commit', word([EventKind.query], committed)],
+  ['crash', createSelector([EventKind.crash], getLaneNames)],
+  ['restart', createSelector([EventKind.restart], getLaneNames)],
+  ['start', createSelector([EventKind.ready], getStartedNames)],
+  ['launch', createSelector([EventKind.launch], getPeerNames)],
+  ['drain', createSelector([EventKind.drain], getPeerNames)],
+  ['stop', createSelector([EventKind.stop], getLaneNames)],
+  ['pause', createSelector([EventKind.pause], getLaneNames)],
+  ['unpause', createSelector([EventKind.unpause], getLaneNames)],
+  ['slow', createSelector([EventKind.slow], getLaneNames)],
+  ['unslow', createSelector([EventKind.unslow], getLaneNames)],
+  ['partition', createSelector([EventKind.partition], getLaneNames)],
+  ['heal', createSelector([EventKind.heal], getLaneNames)],
+  ['drop', createSelector([EventKind.drop], getEventName)],
+  ['duplicate', createSelector([EventKind.duplicate], getEventName)],
+  ['delay', createSelector([EventKind.delay], getEventName)],
+  ['call', createSelector([EventKind.send, EventKind.arrive], createMethodResolver('peer'))],
+  ['answer', createSelector([EventKind.resume, EventKind.reply], getResponseNames)],
+  ['timeout', createRejectionSelector('timeout')],
+  ['refused', createRejectionSelector('refused')],
+  ['lost', createRejectionSelector('lost')],
+  ['fail', createSelector([EventKind.fail, EventKind.nack], getFailureNames)],
+  ['publish', createSelector([EventKind.publish], getEventName)],
+  ['deliver', createSelector([EventKind.deliver], getEventName)],
+  ['dead', createSelector([EventKind.deadLetter], getEventName)],
+  ['copy', createSelector([EventKind.route], getEventName)],
+  ['assign', createSelector([EventKind.assign], getLaneNames)],
+  ['select', createSqlSelector(String.raw`(?<!delete\s+)\b(?:from|join)`, /^(?:select|with)\b/i)],
+  ['insert', createSqlSelector(String.raw`(?:^|\()\s*insert\s+into`)],
+  ['update', createSqlSelector(String.raw`(?:^|\()\s*update`)],
+  ['delete', createSqlSelector(String.raw`(?:^|\()\s*delete\s+from`)],
+  ['commit', createSelector([EventKind.query], getCommitNames)],
 ])
 
-/** `breaker=open`: a name in `state`, and the value it takes. */
+/** Creates the selector for `breaker=open`, which matches a `state` key that takes a value. */
 export function stateWord(name: string): Word {
-  return word([EventKind.state], (trace, row) =>
+  return createSelector([EventKind.state], (trace, row) =>
     trace.name(row) === name ? [String(trace.payload(row))] : [],
   )
 }
 
-/** Faults at which a run is entered where no instant of it is named. */
+/** The faults at which a link opens a run if it names no event. */
 export const firstFaults: readonly KindCode[] = [
   EventKind.crash,
   EventKind.partition,
@@ -143,5 +150,8 @@ export const firstFaults: readonly KindCode[] = [
   EventKind.duplicate,
   EventKind.delay,
 ]
-/** See {@link firstFaults}; one from outside goes before a service's own. */
+/**
+ * The fallback for {@link entryFaultKinds}. An external request takes precedence over an internal
+ * one.
+ */
 export const firstRequests: readonly KindCode[] = [EventKind.send, EventKind.arrive]

@@ -1,30 +1,33 @@
-/** Words of the glossary in running text. */
 import type { Inline } from './inline-types.ts'
 
-/** Finds words of the glossary, each once. */
+/** Finds the first occurrence of each glossary term in a lesson. */
 export class TermFinder {
-  readonly #left: Map<string, string>
+  readonly #remainingTerms: Map<string, string>
 
   constructor(terms: readonly string[]) {
-    this.#left = new Map(terms.map((term) => [term.toLowerCase(), term]))
+    this.#remainingTerms = new Map(terms.map((term) => [term.toLowerCase(), term]))
   }
 
-  /** The text, with what was found in it marked. */
+  /** Splits text into plain text and glossary terms. */
   mark(text: string): readonly Inline[] {
     if (text === '') return []
     let first: { at: number; length: number; key: string } | null = null
     const lower = text.toLowerCase()
-    for (const key of this.#left.keys()) {
-      const at = wordAt(lower, key)
-      // Of two that begin at one place the longer is meant: "circuit breaker", not "circuit".
-      if (at >= 0 && (!first || at < first.at || (at === first.at && key.length > first.length))) {
-        first = { at, length: key.length, key }
+    for (const key of this.#remainingTerms.keys()) {
+      const position = findWord(lower, key)
+      // If two terms start at the same position, the longer one wins ("circuit breaker" over
+      // "circuit").
+      if (
+        position >= 0 &&
+        (!first || position < first.at || (position === first.at && key.length > first.length))
+      ) {
+        first = { at: position, length: key.length, key }
       }
     }
     if (!first) return [{ kind: 'text', text }]
-    const term = this.#left.get(first.key)!
-    this.#left.delete(first.key)
-    // A plural is marked whole.
+    const term = this.#remainingTerms.get(first.key)!
+    this.#remainingTerms.delete(first.key)
+    // The match includes a plural suffix.
     const plural = /^(?:es|s)(?![\p{L}\p{N}])/u.exec(text.slice(first.at + first.length))
     const end = first.at + first.length + (plural?.[0].length ?? 0)
     return [
@@ -35,12 +38,17 @@ export class TermFinder {
   }
 }
 
-function wordAt(text: string, word: string): number {
+function findWord(text: string, word: string): number {
   const letter = /[\p{L}\p{N}]/u
-  for (let at = text.indexOf(word); at >= 0; at = text.indexOf(word, at + 1)) {
-    const before = text[at - 1] ?? ''
-    const after = text.slice(at + word.length).replace(/^(?:es|s)(?![\p{L}\p{N}])/u, '')[0] ?? ''
-    if (!letter.test(before) && !letter.test(after)) return at
+  for (
+    let position = text.indexOf(word);
+    position >= 0;
+    position = text.indexOf(word, position + 1)
+  ) {
+    const before = text[position - 1] ?? ''
+    const after =
+      text.slice(position + word.length).replace(/^(?:es|s)(?![\p{L}\p{N}])/u, '')[0] ?? ''
+    if (!letter.test(before) && !letter.test(after)) return position
   }
   return -1
 }

@@ -1,21 +1,19 @@
-/** A text as HTML for other programs: what leads into the window stays as its words. */
+/** Renders lesson Markdown as HTML for other programs. In-app links become plain text. */
 
 import type { Inline } from './inline-types.ts'
 import type { Block } from './parse-blocks.ts'
 
 const inlineTags = { strong: 'b', emphasis: 'i', struck: 's' } as const
 
-/** Running text as HTML. */
 export function inlineHtml(inside: readonly Inline[]): string {
-  return inside.map(inline).join('')
+  return inside.map(renderInline).join('')
 }
 
-/** Blocks as HTML. */
 export function blocksHtml(blocks: readonly Block[]): string {
-  return blocks.map(block).join('')
+  return blocks.map(renderBlock).join('')
 }
 
-/** Text between tags, or in an attribute's quotes. */
+/** Escapes text for use in element content or a quoted attribute. */
 export function escaped(text: string): string {
   return text
     .replaceAll('&', '&amp;')
@@ -24,7 +22,7 @@ export function escaped(text: string): string {
     .replaceAll('"', '&quot;')
 }
 
-function inline(part: Inline): string {
+function renderInline(part: Inline): string {
   switch (part.kind) {
     case 'strong':
     case 'emphasis':
@@ -35,7 +33,7 @@ function inline(part: Inline): string {
     case 'code':
       return `<code>${escaped(part.text)}</code>`
     case 'link':
-      // A place in the window is none elsewhere.
+      // An in-app link has no target outside Orrery.
       if (part.href.startsWith('#')) return inlineHtml(part.inside)
       return `<a href="${escaped(part.href)}">${inlineHtml(part.inside)}</a>`
     case 'instant':
@@ -49,29 +47,29 @@ function inline(part: Inline): string {
   }
 }
 
-function block(one: Block): string {
-  switch (one.kind) {
+function renderBlock(block: Block): string {
+  switch (block.kind) {
     case 'heading':
-      return `<h3>${inlineHtml(one.inside)}</h3>`
+      return `<h3>${inlineHtml(block.inside)}</h3>`
     case 'paragraph':
-      return `<p>${inlineHtml(one.inside)}</p>`
+      return `<p>${inlineHtml(block.inside)}</p>`
     case 'code':
-      return `<pre><code>${escaped(one.text)}</code></pre>`
+      return `<pre><code>${escaped(block.text)}</code></pre>`
     case 'list': {
-      const tag = one.ordered ? 'ol' : 'ul'
-      const items = one.items.map((item) => `<li>${listed(item)}</li>`)
+      const tag = block.ordered ? 'ol' : 'ul'
+      const items = block.items.map((item) => `<li>${renderListItem(item)}</li>`)
       return `<${tag}>${items.join('')}</${tag}>`
     }
     case 'quote':
-      return `<blockquote>${blocksHtml(one.blocks)}</blockquote>`
+      return `<blockquote>${blocksHtml(block.blocks)}</blockquote>`
     case 'question': {
-      const answers = one.answers.map(({ inside }) => `<li>${inlineHtml(inside)}</li>`)
-      return `<blockquote>${blocksHtml(one.asked)}<ol>${answers.join('')}</ol></blockquote>`
+      const answers = block.answers.map(({ inside }) => `<li>${inlineHtml(inside)}</li>`)
+      return `<blockquote>${blocksHtml(block.asked)}<ol>${answers.join('')}</ol></blockquote>`
     }
     case 'table': {
       const row = (cells: readonly (readonly Inline[])[], tag: 'th' | 'td') =>
         `<tr>${cells.map((cell) => `<${tag}>${inlineHtml(cell)}</${tag}>`).join('')}</tr>`
-      const rows = [row(one.head, 'th'), ...one.rows.map((cells) => row(cells, 'td'))]
+      const rows = [row(block.head, 'th'), ...block.rows.map((cells) => row(cells, 'td'))]
       return `<table>${rows.join('')}</table>`
     }
     case 'rule':
@@ -81,8 +79,8 @@ function block(one: Block): string {
   }
 }
 
-/** An item of one line stands without a paragraph around it. */
-function listed(item: readonly Block[]): string {
+/** Renders a list item without wrapping its first paragraph in `<p>`. */
+function renderListItem(item: readonly Block[]): string {
   const [first, ...others] = item
   if (first?.kind !== 'paragraph') return blocksHtml(item)
   return inlineHtml(first.inside) + blocksHtml(others)

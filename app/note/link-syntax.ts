@@ -1,32 +1,35 @@
-/** Addresses in a note's links: `(@scenario/variant/what:whom)` an instant of a run. */
+/** Parses event link addresses, which have the form `@scenario/variant/selector:target`. */
 
-/** A run as a note names it. What is absent is the lab's to fill. */
+/** A run as a lesson names it. The lab supplies defaults for missing fields. */
 export interface RunName {
   readonly scenario?: string
   readonly variant?: string
   readonly seed?: number
-  /** As written: their types are the lab's. */
+  /** The raw values. The lab's definition determines their types. */
   readonly knobs: Readonly<Record<string, string>>
 }
 
-/** `@scenario/variant?knob=value/what:whom,n`, taken apart and not yet understood. */
+/** A parsed but unresolved address of the form `@scenario/variant?knob=value/selector:target,n`. */
 export interface InstantAddress {
-  /** Null: the run that is on the stage. */
+  /** Null refers to the current run. */
   readonly run: RunName | null
-  /** `crash:order,2`; empty where only a run is named. */
+  /** A selector such as `crash:order,2`. It is empty if the address names only a run. */
   readonly what: string
 }
 
-/** Takes the address of an instant apart; null for any other. */
+/** Returns null if `href` is not an event link. */
 export function instantAddress(href: string): InstantAddress | null {
   if (!href.startsWith('@')) return null
-  const named = /^@([\w-]+)\/([\w-]+)(?:\?([^/]*))?(?:\/(.*))?$/.exec(href)
-  if (named === null) return { run: null, what: href.slice(1) }
-  const [, scenario, variant, settings = '', what = ''] = named
-  return { run: { scenario: scenario!, variant: variant!, knobs: knobsIn(settings) }, what }
+  const match = /^@([\w-]+)\/([\w-]+)(?:\?([^/]*))?(?:\/(.*))?$/.exec(href)
+  if (match === null) return { run: null, what: href.slice(1) }
+  const [, scenario, variant, settings = '', what = ''] = match
+  return {
+    run: { scenario: scenario!, variant: variant!, knobs: parseKnobSettings(settings) },
+    what,
+  }
 }
 
-/** The run that a live block's settings name. */
+/** Returns the run that a live block's settings name. */
 export function runNamed({
   scenario,
   variant,
@@ -37,17 +40,17 @@ export function runNamed({
     ...(scenario === undefined ? {} : { scenario }),
     ...(variant === undefined ? {} : { variant }),
     ...(seed === undefined ? {} : { seed: Number(seed) }),
-    knobs: knobsIn(knobs),
+    knobs: parseKnobSettings(knobs),
   }
 }
 
-/** `rate=100, mode=fast`, or the same with `&`, as knob → value. */
-function knobsIn(text: string): Readonly<Record<string, string>> {
+/** Parses knob settings such as `rate=100, mode=fast`. The separator can also be `&`. */
+function parseKnobSettings(text: string): Readonly<Record<string, string>> {
   const pairs = text.matchAll(/([\w-]+)=([^,&\s]+)/g)
   return Object.fromEntries([...pairs].map(([, name, value]) => [name!, value!]))
 }
 
-/** A heading or a check's name as an address writes it: `every-sale-ends`. */
+/** Converts a heading or check name to the form used in addresses, such as `every-sale-ends`. */
 export function slugOf(text: string): string {
   return text
     .toLowerCase()

@@ -1,46 +1,44 @@
-/** The links of a note's file that speak of runs: what each is, and where it stands. */
+/** Finds the event links and live numbers in a lesson, and their source positions. */
 import { textLines } from '../lab/parse-note.ts'
 import type { Inline } from './inline-types.ts'
 import type { Block, Question } from './parse-blocks.ts'
 
-/** A link to an instant or to a number. */
+/** An event link or a live number. */
 export type RunLink = Extract<Inline, { kind: 'number' | 'instant' }>
 
-/** A link in its file. */
 export interface PlacedLink {
   readonly link: RunLink
-  /** Place of its `[`, and its line, from 1. */
+  /** The offset of the link's `[`. The line number is one-based. */
   readonly at: number
   readonly line: number
-  /** `=stillOut`, `@crash:order`. */
+  /** An address such as `=stillOut` or `@crash:order`. */
   readonly address: string
 }
 
 type Part = Block | Inline
 
-/** Every link of a text to an instant or a number, from top to bottom. */
+/** Returns every event link and live number in document order. */
 export function linksOf(file: string, parts: readonly Part[]): readonly PlacedLink[] {
-  const written = [...withoutCode(file).matchAll(/\]\(([@=][^\s)]*)(?=\)|\s+")/g)]
-  return [...linksIn(parts)].flatMap((link, nth) => {
-    const found = written[nth]
-    if (found === undefined) return []
-    const at = file.lastIndexOf('[', found.index)
-    return [{ link, at, line: lineOf(file, at), address: found[1]! }]
+  const matches = [...blankOutCode(file).matchAll(/\]\(([@=][^\s)]*)(?=\)|\s+")/g)]
+  return [...linksIn(parts)].flatMap((link, index) => {
+    const match = matches[index]
+    if (match === undefined) return []
+    const at = file.lastIndexOf('[', match.index)
+    return [{ link, at, line: lineOf(file, at), address: match[1]! }]
   })
 }
 
-/** Line of a place in a text, from 1. */
+/** Returns the one-based line number of an offset. */
 export const lineOf = (text: string, at: number): number => text.slice(0, at).split('\n').length
 
-/** The same of a part of it, without their places. */
+/** Yields the event links and live numbers without their source positions. */
 export function* linksIn(parts: readonly Part[]): Generator<RunLink> {
   for (const part of parts) {
     if (part.kind === 'number' || part.kind === 'instant') yield part
-    else yield* linksIn(within(part))
+    else yield* linksIn(getChildren(part))
   }
 }
 
-/** All questions of a text. */
 export function questionsOf(parts: readonly Part[]): readonly Question[] {
   return parts.flatMap((block) => {
     if (block.kind === 'question') return [block]
@@ -49,7 +47,7 @@ export function questionsOf(parts: readonly Part[]): readonly Question[] {
   })
 }
 
-function within(part: Part): readonly Part[] {
+function getChildren(part: Part): readonly Part[] {
   switch (part.kind) {
     case 'list':
       return part.items.flat()
@@ -64,8 +62,8 @@ function within(part: Part): readonly Part[] {
   }
 }
 
-/** A note's file with blanks in place of code: every place stays where it is. */
-function withoutCode(file: string): string {
+/** Replaces code with spaces, which preserves all offsets. */
+function blankOutCode(file: string): string {
   const lines = file.split('\n').map((line) => ' '.repeat(line.length))
   for (const [line, index] of textLines(file)) {
     lines[index] = line.replace(/`[^`]*`/g, (code) => ' '.repeat(code.length))
@@ -73,19 +71,18 @@ function withoutCode(file: string): string {
   return lines.join('\n')
 }
 
-/** What was meant as a link and is none in Markdown: it would stand in the text as it is. */
+/** An intended link that Markdown renders as literal text because its address contains a space. */
 export interface Spaced {
   readonly at: number
   readonly text: string
-  /** With its spaces. */
+  /** The address, including its spaces. */
   readonly address: string
   readonly problem: string
 }
 
-/** Every address with a space in it. */
 export function spacedAddresses(file: string): readonly Spaced[] {
   const pattern = /\[([^\]]*)\]\(([@=][^\s)"]*)\s+([^\s)"][^)"]*)\)/g
-  return [...withoutCode(file).matchAll(pattern)].map(({ index: at, 1: text, 2: a, 3: b }) => {
+  return [...blankOutCode(file).matchAll(pattern)].map(({ index: at, 1: text, 2: a, 3: b }) => {
     const advice = a!.startsWith('@')
       ? `write \`(${a}:${b!.replace(/\s+/g, '-')})\`.`
       : 'a name has no spaces.'

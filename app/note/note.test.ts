@@ -8,15 +8,15 @@ import { type ResolvedRun, runInWords } from './resolve-run.ts'
 import type { MakeRun } from './run-cache.ts'
 import { provedNote, withNumbers } from './verify-note.ts'
 
-/** Numbers of a text with the run each belongs to: `21 outage/pattern`. */
-const owners = (markdown: string) =>
+/** Lists each live number with its run, such as `21 outage/pattern`. */
+const listNumberRuns = (markdown: string) =>
   [...linksIn(parseBlocks(markdown))].flatMap((link) => {
     if (link.kind === 'instant') return []
     const { scenario = '?', variant = '?' } = link.run ?? {}
     return [`${link.text} ${link.run ? `${scenario}/${variant}` : 'nobody’s'}`]
   })
 
-test('numbers: belong to the run that was named last, by a link or a live block', () => {
+test('assigns a number to the run that a link or live block named last', () => {
   const text = `
 [1](=a) before any.
 
@@ -40,9 +40,9 @@ test('numbers: belong to the run that was named last, by a link or a live block'
 {run}
 [10](=a)
 `
-  expect(owners(text)).toEqual([
+  expect(listNumberRuns(text)).toEqual([
     '1 nobody’s',
-    // A paragraph's run is there from its first word on.
+    // A paragraph's first run applies from the start of the paragraph.
     '2 crash/pattern',
     '3 crash/pattern',
     '4 brown-out/naive',
@@ -55,25 +55,25 @@ test('numbers: belong to the run that was named last, by a link or a live block'
   ])
 })
 
-test('numbers: a later run in a paragraph is that paragraph’s only', () => {
+test('limits a second run in a paragraph to that paragraph', () => {
   const text = '[a](@one/x) [1](=a), [b](@two/x) [2](=a).\n\n[3](=a)'
-  expect(owners(text)).toEqual(['1 one/x', '2 two/x', '3 one/x'])
+  expect(listNumberRuns(text)).toEqual(['1 one/x', '2 two/x', '3 one/x'])
 })
 
-test('form: a value is written as the text was, with its digits and unit', () => {
-  const as = (text: string, is: number | string, unit = '') => writtenAs(text, { is, unit })
-  expect(as('1.2 s', 1_234.5)).toBe('1.2 s')
-  expect(as('50 ms', 49.6)).toBe('50 ms')
-  expect(as('3 min', 180, 's')).toBe('3 min')
-  expect(as('12 %', 11.7)).toBe('12 %')
-  expect(as('60', 1_204)).toBe('1,204')
-  expect(as('6000', 12_040)).toBe('12040')
-  expect(as('1,000 pages', 999)).toBe('999 pages')
-  expect(as('weighted', 'round robin')).toBe('round robin')
+test('formats a value with the precision and unit of the original text', () => {
+  const format = (text: string, is: number | string, unit = '') => writtenAs(text, { is, unit })
+  expect(format('1.2 s', 1_234.5)).toBe('1.2 s')
+  expect(format('50 ms', 49.6)).toBe('50 ms')
+  expect(format('3 min', 180, 's')).toBe('3 min')
+  expect(format('12 %', 11.7)).toBe('12 %')
+  expect(format('60', 1_204)).toBe('1,204')
+  expect(format('6000', 12_040)).toBe('12040')
+  expect(format('1,000 pages', 999)).toBe('999 pages')
+  expect(format('weighted', 'round robin')).toBe('round robin')
   expect(writtenAs('1 s', { is: 1_100, unit: 'ms' }, 'all')).toBe('1.1 s')
-  // Something is not nothing.
-  expect(as('1.2 s', 12)).toBe('0.012 s')
-  expect(as('5', 0)).toBe('0')
+  // A nonzero value is never rounded to zero.
+  expect(format('1.2 s', 12)).toBe('0.012 s')
+  expect(format('5', 0)).toBe('0')
   expect(canStandFor('sixty', { is: 60, unit: '' })).toBe(false)
   expect(canStandFor('about 60', { is: 60, unit: '' })).toBe(false)
 })
@@ -93,7 +93,7 @@ const lab = {
 const writer = new TraceWriter()
 writer.row('crash', { lane: 'order' })
 
-/** A run in which order dies. Every query answers its own text, cut at commas into rows. */
+/** A run in which `order` crashes. Each query returns its own text, split into rows at commas. */
 const run = {
   trace: writer.reader(),
   result: {
@@ -109,38 +109,38 @@ const run = {
   }),
 } as unknown as Awaited<ReturnType<MakeRun>>
 
-const fileOf = (text: string, figures = '') =>
+const buildNote = (text: string, figures = '') =>
   `---\ntitle: T\nsummary: S\nchapter: C\nmodels: []\n${figures}---\n{run scenario="outage"}\n\n${text}\n`
 
-async function proved(text: string, figures = ''): Promise<readonly string[]> {
-  const file = fileOf(text, figures)
-  const made: ResolvedRun[] = []
-  const proofs = await provedNote(file, lab, async (meant) => {
-    made.push(meant)
+async function verify(text: string, figures = ''): Promise<readonly string[]> {
+  const file = buildNote(text, figures)
+  const requestedRuns: ResolvedRun[] = []
+  const assertions = await provedNote(file, lab, async (resolvedRun) => {
+    requestedRuns.push(resolvedRun)
     return run
   })
-  expect(new Set(made.map(runInWords)).size).toBeLessThanOrEqual(1)
-  return proofs.map(({ line, problem }) => `${line}: ${problem ?? 'true'}`)
+  expect(new Set(requestedRuns.map(runInWords)).size).toBeLessThanOrEqual(1)
+  return assertions.map(({ line, problem }) => `${line}: ${problem ?? 'true'}`)
 }
 
-test('proof: knobs, metrics, checks and figures are compared with the run', async () => {
+test('verifies knobs, metrics, checks, and figures against the run', async () => {
   const figures = 'figures:\n  - still: 21\n  - gone: 292\n'
   const text = `After [1 s](=openMs) the worst
 wait is [1.2 s](=shoppers.checkout.max); [4](=check:a-sale) of
 [21](=still).`
-  expect(await proved(text, figures)).toEqual([
+  expect(await verify(text, figures)).toEqual([
     '8: `gone` is in the head and nowhere in the text.',
     '12: true',
     '13: true',
     '13: true',
     '14: true',
   ])
-  expect(await proved('Only [60](=still).', 'figures:\n  - still: 21\n')).toEqual([
+  expect(await verify('Only [60](=still).', 'figures:\n  - still: 21\n')).toEqual([
     '11: The note says 60, the run 21 (`still`, outage, pattern, seed 7).',
   ])
 })
 
-test('proof: what can be no number is a sentence', async () => {
+test('reports each number that cannot be resolved', async () => {
   const figures = 'figures:\n  - three: 1,2,3\n  - none: none\n  - bad: bad\n'
   const text = `[1](=three) [1](=none) [1](=bad) [sixty](=shoppers.checkout.count)
 
@@ -153,7 +153,7 @@ test('proof: what can be no number is a sentence', async () => {
 [gone](@outage/niave) [1](=openMs)
 
 [gone](@outage/naive?opnMs=1) [1](=openMs)`
-  expect(await proved(text, figures)).toMatchInlineSnapshot(`
+  expect(await verify(text, figures)).toMatchInlineSnapshot(`
     [
       "13: \`three\` gives 3 rows: one value is needed.",
       "13: \`none\` gives nothing (null): one value is needed.",
@@ -177,10 +177,10 @@ test('proof: what can be no number is a sentence', async () => {
   `)
 })
 
-test('proof: a note can be written with the numbers of its runs', async () => {
+test('updates a lesson with the numbers from its runs', async () => {
   const text = (max: string, count: string) =>
     `\`[0](=shoppers.checkout.max)\` is code; [${max}](=shoppers.checkout.max), [0](=unknown), [${count}](=shoppers.checkout.count).`
-  const file = fileOf(text('0.0 s', 'sixty'))
-  const proofs = await provedNote(file, lab, async () => run)
-  expect(withNumbers(file, proofs)).toBe(fileOf(text('1.2 s', '30')))
+  const file = buildNote(text('0.0 s', 'sixty'))
+  const assertions = await provedNote(file, lab, async () => run)
+  expect(withNumbers(file, assertions)).toBe(buildNote(text('1.2 s', '30')))
 })

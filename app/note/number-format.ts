@@ -1,22 +1,22 @@
-/** Numbers as a note writes them: `1,204`, `12 %`, `1.2 s`. */
+/** Formats a lesson's live numbers, such as `1,204`, `12%`, and `1.2 s`. */
 
-/** A number of a run, or a knob's chosen word. */
+/** A number from a run, or the selected option of a knob. */
 export interface Value {
   readonly is: number | string
-  /** Of a knob, or `ms`; empty if it has none, or none is known. */
+  /** The knob's unit or `ms`. It is empty if there is no known unit. */
   readonly unit: string
 }
 
-/** How a note writes a number: another run's is written the same way. */
-interface Form {
+/** The format of a number in a lesson, which is reused for values from other runs. */
+interface NumberFormat {
   readonly decimals: number
-  /** Whether thousands are set apart. */
+  /** Whether the number has thousands separators. */
   readonly isGrouped: boolean
-  /** What follows the digits, with the space in front of it. */
+  /** The text after the digits, including any leading space. */
   readonly unit: string
 }
 
-const timesMs: ReadonlyMap<string, number> = new Map([
+const msPerUnit: ReadonlyMap<string, number> = new Map([
   ['µs', 0.001],
   ['ms', 1],
   ['s', 1_000],
@@ -24,22 +24,22 @@ const timesMs: ReadonlyMap<string, number> = new Map([
   ['h', 3_600_000],
 ])
 
-/** Null for a text that is no number. */
-function formOf(text: string): Form | null {
+/** Returns null if the text is not a number. */
+function parseNumberFormat(text: string): NumberFormat | null {
   const match = /^[-−]?(\d{1,3}(?:,\d{3})+|\d+)(?:\.(\d+))?(\s*\D.*)?$/.exec(text)
   if (match === null) return null
-  const [, whole, part = '', unit = ''] = match
-  return { decimals: part.length, isGrouped: whole!.length < 4 || whole!.includes(','), unit }
+  const [, whole, fraction = '', unit = ''] = match
+  return { decimals: fraction.length, isGrouped: whole!.length < 4 || whole!.includes(','), unit }
 }
 
-/** Whether a text can stand for a value: a number has digits, a word is itself. */
+/** Returns whether the text can represent the value. A numeric value requires numeric text. */
 export function canStandFor(text: string, { is }: Value): boolean {
-  return typeof is === 'string' || formOf(text) !== null
+  return typeof is === 'string' || parseNumberFormat(text) !== null
 }
 
 /**
- * A value as `text` would write it: with its unit, and to as many digits, or with all that it has.
- * A time is in ms where nothing else is known of it.
+ * Formats a value with the unit of `text`, and with either its precision or full precision. A
+ * duration without a known unit is assumed to be in milliseconds.
  */
 export function writtenAs(
   text: string,
@@ -47,14 +47,19 @@ export function writtenAs(
   digits: 'as many' | 'all' = 'as many',
 ): string {
   if (typeof is === 'string') return is
-  const form = formOf(text) ?? { decimals: Number.isInteger(is) ? 0 : 1, isGrouped: true, unit: '' }
-  const wanted = timesMs.get(form.unit.trim())
-  const value = wanted === undefined ? is : (is * (timesMs.get(unit) ?? 1)) / wanted
-  const rounded = value.toFixed(form.decimals)
-  const isLost = Number(rounded) === 0 && value !== 0
-  // Two digits rather than a nothing that is something.
-  const shown = digits === 'all' ? String(value) : isLost ? String(+value.toPrecision(2)) : rounded
-  const [whole, part] = shown.split('.') as [string, string?]
-  const apart = form.isGrouped ? whole.replace(/\B(?=(\d{3})+$)/g, ',') : whole
-  return `${apart}${part === undefined ? '' : `.${part}`}${form.unit}`
+  const format = parseNumberFormat(text) ?? {
+    decimals: Number.isInteger(is) ? 0 : 1,
+    isGrouped: true,
+    unit: '',
+  }
+  const targetUnitMs = msPerUnit.get(format.unit.trim())
+  const value = targetUnitMs === undefined ? is : (is * (msPerUnit.get(unit) ?? 1)) / targetUnitMs
+  const rounded = value.toFixed(format.decimals)
+  const roundsToZero = Number(rounded) === 0 && value !== 0
+  // A nonzero value that would round to zero is shown with two significant digits.
+  const digitsText =
+    digits === 'all' ? String(value) : roundsToZero ? String(+value.toPrecision(2)) : rounded
+  const [whole, fraction] = digitsText.split('.') as [string, string?]
+  const groupedDigits = format.isGrouped ? whole.replace(/\B(?=(\d{3})+$)/g, ',') : whole
+  return `${groupedDigits}${fraction === undefined ? '' : `.${fraction}`}${format.unit}`
 }

@@ -1,4 +1,7 @@
-/** A note as a tree of our own: Markdown parsed, live blocks and footnotes found, no HTML kept. */
+/**
+ * Parses lesson Markdown into a tree that includes live blocks and footnotes. Raw HTML becomes
+ * text.
+ */
 import { lexer, type Token, type Tokens } from 'marked'
 import { TermFinder } from './glossary-terms.ts'
 import type { Inline } from './inline-types.ts'
@@ -7,10 +10,9 @@ import { inlinesFrom, plainly, type Reader } from './parse-inline.ts'
 import type { EventLink } from './resolve-instant.ts'
 import { type Live, Story } from './run-context.ts'
 
-/** A piece of a note, as high as it needs. */
 export type Block =
-  | ({ readonly kind: 'heading'; readonly level: number; readonly id: string } & Running)
-  | ({ readonly kind: 'paragraph' } & Running)
+  | ({ readonly kind: 'heading'; readonly level: number; readonly id: string } & InlineContainer)
+  | ({ readonly kind: 'paragraph' } & InlineContainer)
   | { readonly kind: 'code'; readonly language: string; readonly text: string }
   | {
       readonly kind: 'list'
@@ -19,7 +21,7 @@ export type Block =
       readonly items: readonly (readonly Block[])[]
     }
   | { readonly kind: 'quote'; readonly blocks: readonly Block[] }
-  /** A quotation that ends with two to four numbered answers. */
+  /** A block quote that ends with two to four numbered answers. */
   | ({ readonly kind: 'question' } & Question)
   | {
       readonly kind: 'table'
@@ -28,46 +30,48 @@ export type Block =
     }
   | { readonly kind: 'rule' }
   | Live
-/** What a note asks before it goes on: the run decides which answer is right. */
+/** A prediction question. The run determines which answer is correct. */
 export interface Question {
   readonly asked: readonly Block[]
   readonly answers: readonly Answer[]
 }
-/** An answer; the right one is a link to an instant that happens. */
+/** The correct answer links to an event that occurs in the run. */
 export interface Answer {
   readonly inside: readonly Inline[]
   readonly at: EventLink | null
 }
-interface Running {
+interface InlineContainer {
   readonly inside: readonly Inline[]
 }
 
-/** Takes Markdown apart. Terms are marked where they first occur, if a glossary is given. */
+/** Parses Markdown and marks the first occurrence of each glossary term in `terms`. */
 export function parseBlocks(markdown: string, terms: readonly string[] = []): Block[] {
-  return blocksFrom(lexer(markdown), { terms: new TermFinder(terms), story: new Story() })
+  return convertBlocks(lexer(markdown), { terms: new TermFinder(terms), story: new Story() })
 }
 
-/** A card, taken apart. */
 export interface CardText {
   readonly question: readonly Inline[]
   readonly answer: readonly Block[]
 }
 
 /**
- * Takes a card apart. It is read as one paragraph: the answer speaks of the question's run, and
- * goes on from the instant at which that stands.
+ * Parses a card as a single paragraph, so that the answer's links use the question's run and
+ * continue from the question's last event.
  */
 export function parseCard({ question, answer }: { question: string; answer: string }): CardText {
-  const reader = { terms: new TermFinder([]), story: new Story() }
+  const context = { terms: new TermFinder([]), story: new Story() }
   const heading = lexer(`## ${question}`)[0] as Tokens.Heading
   const rest = lexer(answer)
-  return reader.story.paragraph([heading, ...rest], () => ({
-    question: inlinesFrom(heading.tokens, reader),
-    answer: blocksFrom(rest, reader),
+  return context.story.paragraph([heading, ...rest], () => ({
+    question: inlinesFrom(heading.tokens, context),
+    answer: convertBlocks(rest, context),
   }))
 }
 
-/** A text without the section of that heading, and the section; which is empty if there is none. */
+/**
+ * Splits off the section with the given heading ID. The section is empty if there is no such
+ * heading.
+ */
 export function takenOut(
   blocks: readonly Block[],
   id: string,
@@ -82,28 +86,28 @@ export function takenOut(
   return [[...blocks.slice(0, start), ...blocks.slice(end)], blocks.slice(start, end)]
 }
 
-/** Takes one line of Markdown apart: a title, a cell, a task. */
+/** Parses one line of Markdown, such as a title, a table cell, or a task. */
 export function parseInline(markdown: string): readonly Inline[] {
   const [first] = parseBlocks(markdown)
   return first && 'inside' in first ? first.inside : [{ kind: 'text', text: markdown }]
 }
 
-function blocksFrom(tokens: readonly Token[], reader: Reader): Block[] {
-  return tokens.flatMap((token) => blockFrom(token, reader))
+function convertBlocks(tokens: readonly Token[], context: Reader): Block[] {
+  return tokens.flatMap((token) => convertBlock(token, context))
 }
 
-function blockFrom(token: Token, reader: Reader): Block[] {
+function convertBlock(token: Token, context: Reader): Block[] {
   switch (token.type) {
     case 'heading': {
       const heading = token as Tokens.Heading
-      const inside = reader.story.paragraph(heading.tokens, () =>
-        inlinesFrom(heading.tokens, plainly(reader)),
+      const inside = context.story.paragraph(heading.tokens, () =>
+        inlinesFrom(heading.tokens, plainly(context)),
       )
       return [{ kind: 'heading', level: heading.depth, id: slugOf(heading.text), inside }]
     }
     case 'paragraph':
     case 'text':
-      return paragraphFrom(token as Tokens.Paragraph, reader)
+      return convertParagraph(token as Tokens.Paragraph, context)
     case 'code': {
       const { lang, text } = token as Tokens.Code
       return [{ kind: 'code', language: lang ?? '', text }]
@@ -115,100 +119,102 @@ function blockFrom(token: Token, reader: Reader): Block[] {
           kind: 'list',
           ordered,
           start: start === '' ? 1 : start,
-          items: items.map((item) => blocksFrom(item.tokens, reader)),
+          items: items.map((item) => convertBlocks(item.tokens, context)),
         },
       ]
     }
     case 'blockquote':
-      return [quoteFrom(token as Tokens.Blockquote, reader)]
+      return [convertQuote(token as Tokens.Blockquote, context)]
     case 'table':
-      return [tableFrom(token as Tokens.Table, reader)]
+      return [convertTable(token as Tokens.Table, context)]
     case 'hr':
       return [{ kind: 'rule' }]
     case 'html':
-      return paragraphFrom(plain(token.raw), reader)
+      return convertParagraph(createTextParagraph(token.raw), context)
     default:
       return []
   }
 }
 
-function quoteFrom({ tokens }: Tokens.Blockquote, reader: Reader): Block {
-  return reader.story.paragraph(tokens, () => {
+function convertQuote({ tokens }: Tokens.Blockquote, context: Reader): Block {
+  return context.story.paragraph(tokens, () => {
     const end = tokens.findLastIndex(({ type }) => type !== 'space')
     const list = tokens[end] as Tokens.List | undefined
-    const isQuestion = list?.type === 'list' && list.ordered && isAnswers(list.items)
-    if (!isQuestion) return { kind: 'quote', blocks: blocksFrom(tokens, reader) }
-    const asked = blocksFrom(tokens.slice(0, end), reader)
-    const answers = list.items.map((item) => reader.story.branch(() => answerFrom(item, reader)))
+    const isQuestion = list?.type === 'list' && list.ordered && isAnswerList(list.items)
+    if (!isQuestion) return { kind: 'quote', blocks: convertBlocks(tokens, context) }
+    const asked = convertBlocks(tokens.slice(0, end), context)
+    const answers = list.items.map((item) =>
+      context.story.branch(() => convertAnswer(item, context)),
+    )
     return { kind: 'question', asked, answers }
   })
 }
 
-/** Two to four, each a line of text. */
-function isAnswers(items: readonly Tokens.ListItem[]): boolean {
+/** A question has two to four answers, each of which is one line of text. */
+function isAnswerList(items: readonly Tokens.ListItem[]): boolean {
   const isLine = ({ tokens }: Tokens.ListItem) => tokens.length === 1 && tokens[0]!.type === 'text'
   return items.length >= 2 && items.length <= 4 && items.every(isLine)
 }
 
-function answerFrom({ tokens }: Tokens.ListItem, reader: Reader): Answer {
-  const inside = inlinesFrom(tokens, plainly(reader))
-  return { inside, at: firstInstant(inside) }
+function convertAnswer({ tokens }: Tokens.ListItem, context: Reader): Answer {
+  const inside = inlinesFrom(tokens, plainly(context))
+  return { inside, at: findFirstEventLink(inside) }
 }
 
-function firstInstant(inside: readonly Inline[]): EventLink | null {
+function findFirstEventLink(inside: readonly Inline[]): EventLink | null {
   for (const part of inside) {
     const at =
-      part.kind === 'instant' ? part.at : 'inside' in part ? firstInstant(part.inside) : null
+      part.kind === 'instant' ? part.at : 'inside' in part ? findFirstEventLink(part.inside) : null
     if (at !== null) return at
   }
   return null
 }
 
-/** A row is a paragraph. */
-function tableFrom({ header, rows }: Tokens.Table, reader: Reader): Block {
-  const rowFrom = (row: readonly Tokens.TableCell[]) =>
-    reader.story.paragraph(
+/** Each row is treated as a paragraph. */
+function convertTable({ header, rows }: Tokens.Table, context: Reader): Block {
+  const convertRow = (row: readonly Tokens.TableCell[]) =>
+    context.story.paragraph(
       row.flatMap(({ tokens }) => tokens),
-      () => row.map(({ tokens }) => inlinesFrom(tokens, reader)),
+      () => row.map(({ tokens }) => inlinesFrom(tokens, context)),
     )
-  return { kind: 'table', head: rowFrom(header), rows: rows.map(rowFrom) }
+  return { kind: 'table', head: convertRow(header), rows: rows.map(convertRow) }
 }
 
-function plain(text: string): Tokens.Paragraph {
+function createTextParagraph(text: string): Tokens.Paragraph {
   const token: Tokens.Text = { type: 'text', raw: text, text, escaped: false }
   return { type: 'paragraph', raw: text, text, tokens: [token] }
 }
 
-/** A paragraph; its lines that are live blocks become blocks between what stands around them. */
-function paragraphFrom(token: Tokens.Paragraph, reader: Reader): Block[] {
+/** Parses a paragraph, splitting it at any line that is a live block. */
+function convertParagraph(token: Tokens.Paragraph, context: Reader): Block[] {
   const lines = token.raw.trim().split('\n')
   if (!lines.some((line) => liveFrom(line) !== null)) {
-    const tokens = token.tokens ?? plain(token.text).tokens
-    const inside = reader.story.paragraph(tokens, () => inlinesFrom(tokens, reader))
+    const tokens = token.tokens ?? createTextParagraph(token.text).tokens
+    const inside = context.story.paragraph(tokens, () => inlinesFrom(tokens, context))
     return [{ kind: 'paragraph', inside }]
   }
   const blocks: Block[] = []
   let text: string[] = []
-  const close = () => {
-    if (text.length > 0) blocks.push(...blocksFrom(lexer(text.join('\n')), reader))
+  const flushText = () => {
+    if (text.length > 0) blocks.push(...convertBlocks(lexer(text.join('\n')), context))
     text = []
   }
   for (const line of lines) {
     const live = liveFrom(line)
     if (live === null) text.push(line)
     else {
-      close()
-      const at = reader.story.live(live.name, live.settings)
+      flushText()
+      const at = context.story.live(live.name, live.settings)
       blocks.push({ ...live, at })
     }
   }
-  close()
+  flushText()
   return blocks
 }
 
 const liveNames: ReadonlySet<string> = new Set(['run', 'topology', 'sequence', 'table'])
 
-/** A line that is nothing but a live block. */
+/** Returns null unless the entire line is a live block. */
 export function liveFrom(line: string): Omit<Live, 'at'> | null {
   const match = /^\{(\w+)((?:\s+[\w-]+=(?:"[^"]*"|[^\s"]+))*)\s*\}$/.exec(line.trim())
   if (!match || !liveNames.has(match[1]!)) return null

@@ -8,13 +8,13 @@ import type { MakeRun } from './run-cache.ts'
 import { provedCards, provedNote } from './verify-note.ts'
 
 /**
- * Two customers buy; the second's seat is slow to come, and payments is cut off:
+ * Two customers buy seats. The second reservation times out, and payments is partitioned.
  *
  *     1 ready order   2 buy A   3 buy B   4 A: reserve   5 B: reserve   6 A: answer
  *     7 partition   8 B: reserve lost   9 B: timeout   10 B: release   11 A: charge
  *     12 breaker open   13 crash order   14 restart   15 ready   16 join   17 ready order#2
  */
-function traced(): Traced {
+function createTracedRun(): Traced {
   const trace = new TraceWriter()
   trace.lane('buyers', 'load')
   trace.row('ready', { lane: 'order' })
@@ -63,7 +63,7 @@ function traced(): Traced {
   return { trace: trace.reader(), result: { scenario: 'rush', checks } }
 }
 
-const run = traced()
+const run = createTracedRun()
 const lab = {
   variants: ['pattern'],
   scenarios: [{ id: 'rush', variant: 'pattern', seed: 1 }],
@@ -72,25 +72,28 @@ const lab = {
   checks: run.result.checks,
 } as unknown as LabDescription
 
-/** Where the links of a paragraph lead. */
-const places = (paragraph: string) =>
+/** Resolves the links in a paragraph. */
+const resolveLinks = (paragraph: string) =>
   [...linksIn(parseBlocks(paragraph))].flatMap((link) =>
     link.kind === 'instant' ? [placeOf(link.at, lab, run)] : [],
   )
-const links = (...whats: readonly string[]) => places(whats.map((it) => `[x](@${it})`).join(' '))
+const resolveSelectors = (...selectors: readonly string[]) =>
+  resolveLinks(selectors.map((text) => `[x](@${text})`).join(' '))
 
-test('instants: the next after the one before, in its request if there is one', () => {
-  expect(links('rush/pattern/call:reserve', 'answer:reserve', 'call:charge')).toEqual([4, 6, 11])
-  expect(links('rush/pattern/call:reserve,2', 'timeout:reserve', 'call:release')).toEqual([
-    5, 9, 10,
+test('resolves a link to the next matching event, preferring the same request', () => {
+  expect(resolveSelectors('rush/pattern/call:reserve', 'answer:reserve', 'call:charge')).toEqual([
+    4, 6, 11,
   ])
-  // Nothing of B's request follows but another's.
-  expect(links('rush/pattern/timeout', 'call:charge')).toEqual([9, 11])
-  // A run that is named again is told from its beginning.
-  expect(links('call:charge', 'rush/pattern/call:reserve')).toEqual([11, 4])
+  expect(
+    resolveSelectors('rush/pattern/call:reserve,2', 'timeout:reserve', 'call:release'),
+  ).toEqual([5, 9, 10])
+  // Request B has no later match, so the link resolves to another request.
+  expect(resolveSelectors('rush/pattern/timeout', 'call:charge')).toEqual([9, 11])
+  // Naming the run again restarts the search from its beginning.
+  expect(resolveSelectors('call:charge', 'rush/pattern/call:reserve')).toEqual([11, 4])
 })
 
-test('instants: the answer to a request from outside, with and without a network between', () => {
+test('finds the response to an external request with and without a network hop', () => {
   const trace = new TraceWriter()
   trace.lane('buyers', 'load')
   const near = trace.row('arrive', { lane: 'buyers', peer: 'order', name: 'buy' })
@@ -106,8 +109,8 @@ test('instants: the answer to a request from outside, with and without a network
   ])
 })
 
-test('instants: every word finds its event', () => {
-  const found = (what: string) => links(what)[0]
+test('resolves every selector', () => {
+  const found = (what: string) => resolveSelectors(what)[0]
   expect(
     Object.fromEntries(
       [
@@ -147,8 +150,10 @@ test('instants: every word finds its event', () => {
   })
 })
 
-test('instants: what does not happen is a sentence, and what follows is found all the same', () => {
-  expect(links('crash:order', 'call:reserve', 'crashed', 'start')).toMatchInlineSnapshot(`
+test('reports an event that does not occur and still resolves later links', () => {
+  expect(
+    resolveSelectors('crash:order', 'call:reserve', 'crashed', 'start'),
+  ).toMatchInlineSnapshot(`
     [
       13,
       "\`call:reserve\` happens only before \`crash:order\`, the link in front of it: tell it first, or count (\`call:reserve,1\`).",
@@ -165,7 +170,7 @@ test('instants: what does not happen is a sentence, and what follows is found al
       'pause:order',
       'check:all',
       'check:it-rains',
-    ].map((what) => links(what)[0]),
+    ].map((what) => resolveSelectors(what)[0]),
   ).toMatchInlineSnapshot(`
     [
       "\`breaker=opened\` does not happen: \`breaker\` was open.",
@@ -179,7 +184,7 @@ test('instants: what does not happen is a sentence, and what follows is found al
   `)
 })
 
-test('instants: a run is entered at the first fault that meets it at work, or deep in a request', () => {
+test('opens a run at the first fault after a request, or at the deepest point of a request', () => {
   const drawnRun = (faults: string) => ({
     ...run,
     trace: drawn(`
@@ -200,7 +205,7 @@ test('instants: a run is entered at the first fault that meets it at work, or de
   expect([place('1600 order crash'), place('1600 order log')]).toEqual([8, 6])
 })
 
-test('instants: a run without a fault begins at its first request from outside', () => {
+test('opens a run without faults at its first external request', () => {
   const trace = new TraceWriter()
   trace.lane('buyers', 'load')
   trace.row('ready', { lane: 'order' })
@@ -211,41 +216,41 @@ test('instants: a run without a fault begins at its first request from outside',
   expect(link?.kind === 'instant' && placeOf(link.at, lab, quiet)).toBe(3)
 })
 
-async function proved(text: string): Promise<readonly string[]> {
+async function verify(text: string): Promise<readonly string[]> {
   const file = `---\ntitle: T\nsummary: S\nchapter: C\n---\n${text}\n`
   const makeRun = (async () => run) as unknown as MakeRun
-  const proofs = await provedNote(file, lab, makeRun)
-  return proofs.map(({ line, event, problem }) => `${line}: ${problem ?? event}`)
+  const assertions = await provedNote(file, lab, makeRun)
+  return assertions.map(({ line, event, problem }) => `${line}: ${problem ?? event}`)
 }
 
-test('questions: the run decides which answer is right', async () => {
+test('determines the correct answer from the run', async () => {
   const ask = (...answers: readonly string[]) =>
-    `> [Cut off](@rush/pattern/partition). **And then?**\n${answers.map((it, at) => `> ${at + 1}. ${it}\n`).join('')}`
-  // Each answer is looked for behind the question, not behind the answer above it.
-  expect(await proved(ask('Nothing', '[It dies](@crash:order)'))).toEqual(['6: 7', '8: 13'])
-  expect(await proved(ask('[It opens](@breaker=open)', '[Closes](@breaker=closed)'))).toEqual([
+    `> [Cut off](@rush/pattern/partition). **And then?**\n${answers.map((text, at) => `> ${at + 1}. ${text}\n`).join('')}`
+  // Each answer is resolved from the question, not from the previous answer.
+  expect(await verify(ask('Nothing', '[It dies](@crash:order)'))).toEqual(['6: 7', '8: 13'])
+  expect(await verify(ask('[It opens](@breaker=open)', '[Closes](@breaker=closed)'))).toEqual([
     '6: 7',
     '7: 12',
     '8: null',
   ])
-  expect(await proved(ask('Nothing', 'Something'))).toEqual([
+  expect(await verify(ask('Nothing', 'Something'))).toEqual([
     '6: 7',
     '6: No answer is a link: which one does the run prove?',
   ])
-  expect(await proved(ask('[Dies](@crash:order)', '[Opens](@breaker=open)'))).toEqual([
+  expect(await verify(ask('[Dies](@crash:order)', '[Opens](@breaker=open)'))).toEqual([
     '6: 7',
     '7: 13',
     '7: Two answers are links, and both come true: `@crash:order`, `@breaker=open`.',
     '8: 12',
   ])
-  // Five of them, or a list within a list, are an ordinary quotation.
+  // A quote with five answers or only one is an ordinary block quote.
   expect(parseBlocks(ask('a', 'b', 'c', 'd', 'e'))[0]?.kind).toBe('quote')
   expect(parseBlocks('> 1. a')[0]?.kind).toBe('quote')
 })
 
-test('proof: instants need a run, and a title that is a pane', async () => {
+test('requires an event link to have a run and a valid pane title', async () => {
   expect(
-    await proved(
+    await verify(
       '[a](@crash:order)\n\n[a](@rush/pattern "Waits") [b](@crash "Wait") [c](@end "tables")',
     ),
   ).toEqual([
@@ -256,8 +261,8 @@ test('proof: instants need a run, and a title that is a pane', async () => {
   ])
 })
 
-test('cards: the answer goes on where the question stands', async () => {
-  const proofs = await provedCards(
+test("resolves the links in a card's answer from the question's last event", async () => {
+  const assertions = await provedCards(
     `## First
 
 None.
@@ -274,7 +279,7 @@ So.
     lab,
     (async () => run) as unknown as MakeRun,
   )
-  expect(proofs.map(({ line, event, problem }) => `${line}: ${problem ?? event}`)).toEqual([
+  expect(assertions.map(({ line, event, problem }) => `${line}: ${problem ?? event}`)).toEqual([
     '5: 5',
     '5: 9',
     '7: 10',

@@ -1,4 +1,4 @@
-/** Finds the events of a run that a note's links name. */
+/** Resolves a lesson's event links to rows of a trace. */
 import { formatList, suggestAlternatives } from '../lab/suggestions.ts'
 import type { LabDescription } from '../protocol/lab-description.ts'
 import type { RunResult } from '../protocol/run.ts'
@@ -8,132 +8,144 @@ import { firstFaults, firstRequests, stateWord, type Word, words } from './event
 import type { RunName } from './link-syntax.ts'
 import { checkOf } from './resolve-number.ts'
 
-/** `[killed](@crash:order)`: an instant of a run. */
+/** A link to an event of a run, such as `[killed](@crash:order)`. */
 export interface EventLink {
-  /** Null where no run was named so far. */
+  /** Null if the text has not named a run yet. */
   readonly run: RunName | null
-  /** `crash:order,2`; empty for where a run is best entered: see {@link beginningOf}. */
+  /** A selector such as `crash:order,2`. If it is empty, {@link findEntryRow} chooses the event. */
   readonly what: string
-  /** The link's title: the pane to look at. */
+  /** The pane to show, which is taken from the link's title. */
   readonly pane: string | null
-  /** The one before it in its paragraph and of the same run. */
+  /** The previous link to the same run in the same paragraph. */
   readonly after: EventLink | null
 }
 
-/** A finished run whose whole trace is there. */
+/** A finished run with its complete trace. */
 export interface Traced {
   readonly trace: TraceReader
   readonly result: Pick<RunResult, 'checks' | 'scenario'>
 }
 
-/** The row of an event, or a sentence about why there is none. */
+/** The row of the event, or an error message. */
 export type Place = number | string
 
-type Known = Pick<LabDescription, 'checks'>
+type LabChecks = Pick<LabDescription, 'checks'>
 
-/** Where the story stands: at a row, in a request; 0 for none. */
-interface Standing {
+/** The row and request that the previous links reached. Zero means none. */
+interface Cursor {
   readonly row: number
   readonly request: number
 }
 
 /**
- * The event that is meant: the next after the one before it in its paragraph, in the same request
- * if that has one, else in any. `,n` is the nth of the run, wherever it stands.
+ * Returns the next matching event after the previous link in the paragraph, preferring one in the
+ * same request. A `,n` suffix selects the nth match in the entire run instead.
  */
-export function placeOf(instant: EventLink, lab: Known, run: Traced): Place {
-  return found(instant, reached(instant.after, lab, run), lab, run)
+export function placeOf(link: EventLink, lab: LabChecks, run: Traced): Place {
+  return resolveFromCursor(link, computeCursor(link.after, lab, run), lab, run)
 }
 
-function found(instant: EventLink, from: Standing, lab: Known, run: Traced): Place {
-  const place = meantRow(instant, from, lab, run)
-  return typeof place === 'number' ? carriedOut(run.trace, place) : place
+function resolveFromCursor(link: EventLink, from: Cursor, lab: LabChecks, run: Traced): Place {
+  const row = findSelectedRow(link, from, lab, run)
+  return typeof row === 'number' ? findExecutionRow(run.trace, row) : row
 }
 
-/** Rows within which a database answers. */
-const nearRows = 10_000
+/** The maximum number of rows to scan for a related event. */
+const maxScanRows = 10_000
 
-/** A statement is shown where its database has carried it out, if it has. */
-function carriedOut(trace: TraceReader, row: number): number {
+/** Maps a query to the row at which the database executed it, if there is one. */
+function findExecutionRow(trace: TraceReader, row: number): number {
   if (row === 0 || trace.kind(row) !== EventKind.query) return row
-  const last = Math.min(trace.count, row + nearRows)
+  const last = Math.min(trace.count, row + maxScanRows)
   for (let at = row + 1; at <= last; at++) {
     if (trace.kind(at) === EventKind.execute && trace.parent(at) === row) return at
   }
   return row
 }
 
-function meantRow({ what, after }: EventLink, from: Standing, lab: Known, run: Traced): Place {
+function findSelectedRow(
+  { what, after }: EventLink,
+  from: Cursor,
+  lab: LabChecks,
+  run: Traced,
+): Place {
   const { trace } = run
-  if (what === '') return beginningOf(trace)
+  if (what === '') return findEntryRow(trace)
   if (what === 'end') return trace.count
-  if (what.startsWith('check:')) return witnessOf(what.slice('check:'.length), lab, run)
+  if (what.startsWith('check:')) return findWitnessRow(what.slice('check:'.length), lab, run)
   const counted = /^(.*),(\d+)$/.exec(what)
-  const [, named = what, count] = counted ?? []
-  const meant = meaningOf(named)
-  if (typeof meant === 'string') return meant
-  const rows = rowsNamed(trace, meant)
-  if (rows.length === 0) return neverSeen(trace, named, meant)
+  const [, selectorText = what, count] = counted ?? []
+  const parsed = parseSelector(selectorText)
+  if (typeof parsed === 'string') return parsed
+  const rows = findMatchingRows(trace, parsed)
+  if (rows.length === 0) return describeNoMatch(trace, selectorText, parsed)
   if (count !== undefined) {
     return rows[Number(count) - 1] ?? `\`${what}\` does not happen: there are ${rows.length}.`
   }
   const next = rows.filter((row) => row > from.row)
-  const isSame = (row: number) => from.request > 0 && requestOf(trace, row) === from.request
+  const isSame = (row: number) => from.request > 0 && getRequestRow(trace, row) === from.request
   const same = next.find(isSame)
-  return same ?? next[0] ?? onlyBefore(named, after!)
+  return same ?? next[0] ?? describeEarlierMatch(selectorText, after!)
 }
 
-/** Where the links up to that one have led; one that does not happen leads nowhere. */
-function reached(instant: EventLink | null, lab: Known, run: Traced): Standing {
-  if (instant === null) return { row: 0, request: 0 }
-  const before = reached(instant.after, lab, run)
-  const row = found(instant, before, lab, run)
+/** Returns the position after resolving the links up to `link`. Unresolved links are skipped. */
+function computeCursor(link: EventLink | null, lab: LabChecks, run: Traced): Cursor {
+  if (link === null) return { row: 0, request: 0 }
+  const before = computeCursor(link.after, lab, run)
+  const row = resolveFromCursor(link, before, lab, run)
   if (typeof row === 'string') return before
-  return { row, request: requestOf(run.trace, row) || before.request }
+  return { row, request: getRequestRow(run.trace, row) || before.request }
 }
 
-/** The request an event belongs to: a call from outside is its own. */
-function requestOf(trace: TraceReader, row: number): number {
+/** Returns the request that an event belongs to. An external call is its own request. */
+function getRequestRow(trace: TraceReader, row: number): number {
   return trace.request(row) || (firstRequests.includes(trace.kind(row)) ? row : 0)
 }
 
-/** A word, and what it is said of: null for anything. */
-interface Meaning {
+/** A selector and its target. A null target matches any name. */
+interface ParsedSelector {
   readonly word: Word
   readonly whom: string | null
 }
 
-function meaningOf(named: string): Meaning | string {
-  const [, state, value] = /^([^=:]+)=(.*)$/.exec(named) ?? []
+function parseSelector(selectorText: string): ParsedSelector | string {
+  const [, state, value] = /^([^=:]+)=(.*)$/.exec(selectorText) ?? []
   if (state !== undefined) return { word: stateWord(state), whom: value! }
-  const colon = named.indexOf(':')
-  const name = colon < 0 ? named : named.slice(0, colon)
-  const word = words.get(name)
-  if (word !== undefined) return { word, whom: colon < 0 ? null : named.slice(colon + 1) }
+  const colon = selectorText.indexOf(':')
+  const name = colon < 0 ? selectorText : selectorText.slice(0, colon)
+  const selector = words.get(name)
+  if (selector !== undefined)
+    return { word: selector, whom: colon < 0 ? null : selectorText.slice(colon + 1) }
   const all = [...words.keys(), 'check', 'end']
   return `There is no "${name}": ${suggestAlternatives(name, all)} A value in \`state\` is name=value.`
 }
 
-function rowsNamed(trace: TraceReader, { word, whom }: Meaning): readonly number[] {
-  return rowsOf(trace, word.kinds).filter((row) => {
-    const names = word.names(trace, row)
-    return whom === null ? names.length > 0 : names.includes(whom)
+function findMatchingRows(
+  trace: TraceReader,
+  { word: selector, whom: target }: ParsedSelector,
+): readonly number[] {
+  return getRowsByKind(trace, selector.kinds).filter((row) => {
+    const names = selector.names(trace, row)
+    return target === null ? names.length > 0 : names.includes(target)
   })
 }
 
 const indexes = new WeakMap<TraceReader, readonly (readonly number[])[]>()
 
-/** Rows of some kinds, ascending; found once for a trace, which must be whole. */
-function rowsOf(trace: TraceReader, kinds: readonly KindCode[]): readonly number[] {
+/**
+ * Returns the rows of the given kinds in ascending order. The index is cached, so the trace must be
+ * complete.
+ */
+function getRowsByKind(trace: TraceReader, kinds: readonly KindCode[]): readonly number[] {
   let index = indexes.get(trace)
   if (index === undefined) {
-    const found: number[][] = []
+    const rowsByKind: number[][] = []
     for (let row = 1; row <= trace.count; row++) {
       const kind = trace.kind(row)
-      found[kind] ??= []
-      found[kind].push(row)
+      rowsByKind[kind] ??= []
+      rowsByKind[kind].push(row)
     }
-    index = found
+    index = rowsByKind
     indexes.set(trace, index)
   }
   const rows = kinds.flatMap((kind) => index[kind] ?? [])
@@ -141,39 +153,39 @@ function rowsOf(trace: TraceReader, kinds: readonly KindCode[]): readonly number
 }
 
 /**
- * Where a run is best entered: at the first fault that meets it at work, since one that was there
- * from the beginning is no event; else where its first request is deepest in the system.
+ * Returns the first fault after the first request, because an earlier fault is only part of the
+ * setup. Without such a fault, returns the deepest point of the first request.
  */
-function beginningOf(trace: TraceReader): Place {
-  const requests = rowsOf(trace, firstRequests)
+function findEntryRow(trace: TraceReader): Place {
+  const requests = getRowsByKind(trace, firstRequests)
   const fromOutside = requests.find((row) => trace.lane(trace.instance(row)).kind === 'load')
   const first = fromOutside ?? requests[0]
-  const faults = rowsOf(trace, firstFaults)
+  const faults = getRowsByKind(trace, firstFaults)
   if (first === undefined) return faults[0] ?? 'Nothing happens in this run: no fault, no request.'
-  return faults.find((row) => row > first) ?? depthOf(trace, first)
+  return faults.find((row) => row > first) ?? findDeepestRow(trace, first)
 }
 
-const answers: ReadonlySet<number> = new Set([
+const responseKinds: ReadonlySet<number> = new Set([
   EventKind.reply,
   EventKind.fail,
   EventKind.resume,
   EventKind.reject,
 ])
 
-/** The last place in the code that a request comes to before anything in it is answered. */
-function depthOf(trace: TraceReader, request: number): number {
-  const last = Math.min(trace.count, request + nearRows)
+/** Returns the last row with a source line that a request reaches before its first response. */
+function findDeepestRow(trace: TraceReader, request: number): number {
+  const last = Math.min(trace.count, request + maxScanRows)
   let deepest = request
   for (let row = request + 1; row <= last; row++) {
     if (trace.request(row) !== request) continue
-    if (answers.has(trace.kind(row))) break
+    if (responseKinds.has(trace.kind(row))) break
     if (trace.line(row) > 0) deepest = row
   }
   return deepest
 }
 
-function witnessOf(beginning: string, lab: Known, { trace, result }: Traced): Place {
-  const check = checkOf(beginning, lab, result)
+function findWitnessRow(prefix: string, lab: LabChecks, { trace, result }: Traced): Place {
+  const check = checkOf(prefix, lab, result)
   if (typeof check === 'string') return check
   const { name, kind, held, judged, witness } = check
   if (!judged) return `"${name}" was not judged: ${witness?.because ?? 'there is no reason.'}`
@@ -182,25 +194,31 @@ function witnessOf(beginning: string, lab: Known, { trace, result }: Traced): Pl
       ? `"${name}" held: there is no place where it fails.`
       : `"${name}" was not seen: there is no place where it happens.`
   }
-  // What is true of no single event is true of the run: seen from its end.
+  // A witness without an event applies to the entire run, so the link goes to the end.
   return witness?.event || trace.count
 }
 
-/** What is there instead, in the run's own names. */
-function neverSeen(trace: TraceReader, named: string, { word, whom }: Meaning): string {
-  const never = `\`${named}\` does not happen`
-  const [state] = named.split('=')
-  const seen = new Set(rowsOf(trace, word.kinds).flatMap((row) => word.names(trace, row)))
-  if (named.includes('=') && !named.includes(':')) {
+/** Explains that a selector matches nothing and lists the names that do occur. */
+function describeNoMatch(
+  trace: TraceReader,
+  selectorText: string,
+  { word: selector, whom: target }: ParsedSelector,
+): string {
+  const never = `\`${selectorText}\` does not happen`
+  const [state] = selectorText.split('=')
+  const seen = new Set(
+    getRowsByKind(trace, selector.kinds).flatMap((row) => selector.names(trace, row)),
+  )
+  if (selectorText.includes('=') && !selectorText.includes(':')) {
     if (seen.size > 0) return `${never}: \`${state}\` was ${formatList([...seen])}.`
-    const names = new Set(rowsOf(trace, word.kinds).map((row) => trace.name(row)))
+    const names = new Set(getRowsByKind(trace, selector.kinds).map((row) => trace.name(row)))
     return `${never}: in \`state\` ${suggestAlternatives(state!, [...names])}`
   }
-  if (whom === null || seen.size === 0) return `${never}, nor anything of the kind.`
-  return `${never}: ${suggestAlternatives(whom, [...seen])}`
+  if (target === null || seen.size === 0) return `${never}, nor anything of the kind.`
+  return `${never}: ${suggestAlternatives(target, [...seen])}`
 }
 
-function onlyBefore(named: string, { what }: EventLink): string {
+function describeEarlierMatch(selectorText: string, { what }: EventLink): string {
   const link = what === '' ? 'the run’s first fault' : `\`${what}\``
-  return `\`${named}\` happens only before ${link}, the link in front of it: tell it first, or count (\`${named},1\`).`
+  return `\`${selectorText}\` happens only before ${link}, the link in front of it: tell it first, or count (\`${selectorText},1\`).`
 }

@@ -1,4 +1,7 @@
-/** Where a note's numbers come from: `(=openMs)`, `(=shoppers.checkout.max)`, `(=stillOut)`. */
+/**
+ * Resolves a lesson's live numbers, such as `(=openMs)`, `(=shoppers.checkout.max)`, and
+ * `(=stillOut)`.
+ */
 import { formatList, nearest, suggestAlternatives } from '../lab/suggestions.ts'
 import type { LabDescription } from '../protocol/lab-description.ts'
 import type { CheckResult, RunResult } from '../protocol/run.ts'
@@ -6,37 +9,37 @@ import type { SqlAnswer } from '../protocol/sql-query.ts'
 import { slugOf } from './link-syntax.ts'
 import type { Value } from './number-format.ts'
 
-/** Name → query, from a note's head: each answers one value. */
+/** The SQL queries from a lesson's front matter, by name. Each returns one value. */
 export type Figures = Readonly<Record<string, string>>
 
-/** A finished run that can be asked in SQL. */
+/** A finished run that can be queried with SQL. */
 export interface Askable {
   readonly result: Pick<RunResult, 'knobs' | 'metrics' | 'checks' | 'scenario'>
   ask(sql: string): Promise<SqlAnswer>
 }
 
-/** What a source comes to, or a sentence about why it comes to nothing. */
 export type Reading = Value | { readonly problem: string }
 
-type Known = Pick<LabDescription, 'knobs' | 'checks'>
-const refusal = (problem: string): Reading => ({ problem })
+type LabKnobsAndChecks = Pick<LabDescription, 'knobs' | 'checks'>
+const createProblem = (problem: string): Reading => ({ problem })
 
-/** Reads a number from a run. A figure of the head goes before a knob of the same name. */
+/** Reads a number from a run. A figure takes precedence over a knob with the same name. */
 export async function numberOf(
   source: string,
   figures: Figures,
-  lab: Known,
+  lab: LabKnobsAndChecks,
   run: Askable,
 ): Promise<Reading> {
   const { result } = run
-  if (source.startsWith('check:')) return witnessesOf(source.slice('check:'.length), lab, result)
-  if (Object.hasOwn(figures, source)) return answerOf(source, await run.ask(figures[source]!))
+  if (source.startsWith('check:')) return countWitnesses(source.slice('check:'.length), lab, result)
+  if (Object.hasOwn(figures, source))
+    return readScalarResult(source, await run.ask(figures[source]!))
   const knob = lab.knobs.find(({ id }) => id === source)
   if (knob !== undefined) return { is: result.knobs[source] ?? knob.default, unit: knob.unit }
   const dot = source.lastIndexOf('.')
-  if (dot > 0) return totalOf(source.slice(0, dot), source.slice(dot + 1), result)
+  if (dot > 0) return readMetric(source.slice(0, dot), source.slice(dot + 1), result)
   const names = [...Object.keys(figures), ...lab.knobs.map(({ id }) => id)]
-  return refusal(
+  return createProblem(
     `There is no figure and no knob "${source}": ${suggestAlternatives(source, names)}`,
   )
 }
@@ -46,62 +49,64 @@ type Statistic = (typeof statistics)[number]
 const isStatistic = (word: string): word is Statistic =>
   (statistics as readonly string[]).includes(word)
 
-function totalOf(name: string, statistic: string, { metrics }: Pick<RunResult, 'metrics'>) {
+function readMetric(name: string, statistic: string, { metrics }: Pick<RunResult, 'metrics'>) {
   const total = metrics[name]
   if (total === undefined) {
     const names = Object.keys(metrics)
-    const meant = nearest(name, names)
+    const closest = nearest(name, names)
     const others =
-      meant === undefined ? `there are ${formatList(names)}.` : `did you mean ${meant}?`
-    return refusal(`This run has no metric "${name}": ${others}`)
+      closest === undefined ? `there are ${formatList(names)}.` : `did you mean ${closest}?`
+    return createProblem(`This run has no metric "${name}": ${others}`)
   }
-  const there = statistics.filter((word) => total[word] !== undefined)
+  const available = statistics.filter((word) => total[word] !== undefined)
   const value = isStatistic(statistic) ? total[statistic] : undefined
   if (value === undefined) {
-    return refusal(`${name} has no "${statistic}": ${suggestAlternatives(statistic, there)}`)
+    return createProblem(
+      `${name} has no "${statistic}": ${suggestAlternatives(statistic, available)}`,
+    )
   }
   return { is: value, unit: '' }
 }
 
-/** The check whose name begins so, or a sentence. */
+/** Returns the check whose slug starts with the prefix, or an error message. */
 export function checkOf(
-  beginning: string,
+  prefix: string,
   lab: Pick<LabDescription, 'checks'>,
   { checks, scenario }: Pick<RunResult, 'checks' | 'scenario'>,
 ): CheckResult | string {
-  const found = lab.checks.filter(({ name }) => slugOf(name).startsWith(beginning))
-  const exact = found.find(({ name }) => slugOf(name) === beginning)
-  if (exact === undefined && found.length > 1) {
-    return `${found.length} checks begin with "${beginning}": write more of the name.`
+  const matches = lab.checks.filter(({ name }) => slugOf(name).startsWith(prefix))
+  const exact = matches.find(({ name }) => slugOf(name) === prefix)
+  if (exact === undefined && matches.length > 1) {
+    return `${matches.length} checks begin with "${prefix}": write more of the name.`
   }
-  const check = exact ?? found[0]
+  const check = exact ?? matches[0]
   if (check === undefined) {
     const names = lab.checks.map(({ name }) => slugOf(name))
-    return `There is no check that begins with "${beginning}": ${suggestAlternatives(beginning, names)}`
+    return `There is no check that begins with "${prefix}": ${suggestAlternatives(prefix, names)}`
   }
-  const asked = checks.find(({ name }) => name === check.name)
-  return asked ?? `"${check.name}" is not asked in ${scenario}.`
+  const evaluated = checks.find(({ name }) => name === check.name)
+  return evaluated ?? `"${check.name}" is not asked in ${scenario}.`
 }
 
-function witnessesOf(
-  beginning: string,
-  lab: Known,
+function countWitnesses(
+  prefix: string,
+  lab: LabKnobsAndChecks,
   result: Pick<RunResult, 'checks' | 'scenario'>,
 ): Reading {
-  const check = checkOf(beginning, lab, result)
-  return typeof check === 'string' ? refusal(check) : { is: check.count, unit: '' }
+  const check = checkOf(prefix, lab, result)
+  return typeof check === 'string' ? createProblem(check) : { is: check.count, unit: '' }
 }
 
-function answerOf(name: string, { columns, rows, problem }: SqlAnswer): Reading {
-  if (problem !== null) return refusal(`\`${name}\`: ${problem.message}`)
+function readScalarResult(name: string, { columns, rows, problem }: SqlAnswer): Reading {
+  if (problem !== null) return createProblem(`\`${name}\`: ${problem.message}`)
   if (rows.length !== 1) {
     const count = rows.length === 1 ? '1 row' : `${rows.length} rows`
-    return refusal(`\`${name}\` gives ${count}: one value is needed.`)
+    return createProblem(`\`${name}\` gives ${count}: one value is needed.`)
   }
   if (columns.length !== 1) {
-    return refusal(`\`${name}\` gives ${columns.length} columns: one value is needed.`)
+    return createProblem(`\`${name}\` gives ${columns.length} columns: one value is needed.`)
   }
   const cell = rows[0]![0] ?? null
-  if (cell === null) return refusal(`\`${name}\` gives nothing (null): one value is needed.`)
+  if (cell === null) return createProblem(`\`${name}\` gives nothing (null): one value is needed.`)
   return { is: /^-?[\d.]+(e[-+]?\d+)?$/.test(cell) ? Number(cell) : cell, unit: '' }
 }

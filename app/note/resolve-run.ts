@@ -1,23 +1,22 @@
-/** Which run of a lab a note means. */
 import { formatList, suggestAlternatives } from '../lab/suggestions.ts'
 import type { LabDescription } from '../protocol/lab-description.ts'
 import type { RunName } from './link-syntax.ts'
 
-/** A run of a lab's shipped code, as its author meant it. */
+/** A fully specified run of a lab's shipped code. */
 export interface ResolvedRun {
   readonly scenario: string
   readonly variant: string
   readonly seed: number
-  /** Besides the scenario's. */
+  /** Overrides for the scenario's knobs. */
   readonly knobs: Readonly<Record<string, number | string>>
 }
-type Known = Pick<LabDescription, 'scenarios' | 'variants' | 'knobs'>
+type LabRunOptions = Pick<LabDescription, 'scenarios' | 'variants' | 'knobs'>
 
-/** The run of that name, or a sentence about what the lab does not have. */
-export function meantRun(name: RunName, lab: Known): ResolvedRun | string {
+/** Fills in the lab's defaults, or returns an error message if the reference is invalid. */
+export function meantRun(name: RunName, lab: LabRunOptions): ResolvedRun | string {
   const ids = lab.scenarios.map(({ id }) => id)
   const id = name.scenario ?? ids[0] ?? ''
-  const scenario = lab.scenarios.find((one) => one.id === id)
+  const scenario = lab.scenarios.find((candidate) => candidate.id === id)
   if (scenario === undefined) return `There is no scenario "${id}": ${suggestAlternatives(id, ids)}`
   const variant = name.variant ?? scenario.variant
   if (!lab.variants.includes(variant)) {
@@ -25,21 +24,21 @@ export function meantRun(name: RunName, lab: Known): ResolvedRun | string {
   }
   const knobs: Record<string, number | string> = {}
   for (const [knob, text] of Object.entries(name.knobs)) {
-    const value = knobValue(knob, text, lab)
+    const value = parseKnobValue(knob, text, lab)
     if (typeof value === 'object') return value.problem
     knobs[knob] = value
   }
   return { scenario: id, variant, seed: name.seed ?? scenario.seed, knobs }
 }
 
-function knobValue(
+function parseKnobValue(
   id: string,
   text: string,
-  { knobs }: Known,
+  { knobs }: LabRunOptions,
 ): number | string | { problem: string } {
-  const knob = knobs.find((one) => one.id === id)
+  const knob = knobs.find((candidate) => candidate.id === id)
   if (knob === undefined) {
-    const ids = knobs.map((one) => one.id)
+    const ids = knobs.map((candidate) => candidate.id)
     return { problem: `There is no knob "${id}": ${suggestAlternatives(id, ids)}` }
   }
   if (knob.options === null) {
@@ -50,8 +49,8 @@ function knobValue(
   return { problem: `${id} is one of ${formatList(knob.options)}, not "${text}".` }
 }
 
-/** `outage, pattern, seed 1`: for sentences. */
+/** Formats a run for a message, such as `outage, pattern, seed 1`. */
 export function runInWords({ scenario, variant, seed, knobs }: ResolvedRun): string {
-  const set = Object.entries(knobs).map(([knob, value]) => `${knob} ${value}`)
-  return [scenario, variant, ...set, `seed ${seed}`].join(', ')
+  const settings = Object.entries(knobs).map(([knob, value]) => `${knob} ${value}`)
+  return [scenario, variant, ...settings, `seed ${seed}`].join(', ')
 }

@@ -1,4 +1,4 @@
-/** Makes the runs that a note means, each once. */
+/** Executes and caches the runs that a lesson refers to. */
 
 import type { LabFiles, RunResult, RunSpec } from '../protocol/run.ts'
 import type { SqlAnswer } from '../protocol/sql-query.ts'
@@ -8,33 +8,38 @@ import type { Traced } from './resolve-instant.ts'
 import type { Askable } from './resolve-number.ts'
 import type { ResolvedRun } from './resolve-run.ts'
 
-/** Rows an answer is read to: one is right, more are counted. */
-const mostRows = 1_000
+/** A figure must return one row. More rows are read only to report their count. */
+const maxRows = 1_000
 
-/** Makes a run that a note means; asked for the same one twice it may answer the first. */
+/** Executes a run. It may return a cached result for the same run. */
 export type MakeRun = (
   run: ResolvedRun,
 ) => Promise<Askable & Traced & { readonly result: RunResult }>
 
-/** Runs a lab's shipped code. Throws if a run does not complete: then nothing can be said of it. */
+/** Creates a runner for a lab's shipped code. The runner throws if a run does not complete. */
 export function runsOf(supervisor: Pick<Supervisor, 'run' | 'query'>, lab: LabFiles): MakeRun {
-  const made = new Map<string, ReturnType<MakeRun>>()
-  const make: MakeRun = async (meant) => {
-    const spec: RunSpec = { lab, ...meant }
+  const cache = new Map<string, ReturnType<MakeRun>>()
+  const execute: MakeRun = async (resolvedRun) => {
+    const spec: RunSpec = { lab, ...resolvedRun }
     const trace = new TraceReader()
-    const work = supervisor.run(spec, (report) => {
+    const job = supervisor.run(spec, (report) => {
       if (report.type === 'trace') trace.append(report)
     })
-    const { run, result } = await work.done
+    const { run, result } = await job.done
     if (result.error !== null) throw new Error(result.error.message)
     const ask = (sql: string): Promise<SqlAnswer> =>
-      supervisor.query(run, spec, { service: null, at: null, sql, rows: mostRows })
+      supervisor.query(run, spec, { service: null, at: null, sql, rows: maxRows })
     return { result, trace, ask }
   }
-  return (meant) => {
-    const key = JSON.stringify([meant.scenario, meant.variant, meant.seed, meant.knobs])
-    const run = made.get(key) ?? make(meant)
-    made.set(key, run)
+  return (resolvedRun) => {
+    const key = JSON.stringify([
+      resolvedRun.scenario,
+      resolvedRun.variant,
+      resolvedRun.seed,
+      resolvedRun.knobs,
+    ])
+    const run = cache.get(key) ?? execute(resolvedRun)
+    cache.set(key, run)
     return run
   }
 }

@@ -1,93 +1,99 @@
-/** Follows a note from top to bottom, to know which run each of its places speaks of. */
+/** Tracks which run each part of a lesson refers to. */
 import type { Token, Tokens } from 'marked'
 import { type InstantAddress, instantAddress, type RunName, runNamed } from './link-syntax.ts'
 import type { EventLink } from './resolve-instant.ts'
 
 /**
- * The run that a paragraph's first link names stays for the paragraphs below. One named later in a
- * paragraph is meant from there to the paragraph's end.
+ * The run in a paragraph's first link also applies to later paragraphs. A run that is named later
+ * in a paragraph applies only until the end of that paragraph.
  */
 export class Story {
-  #stage: RunName | null = null
+  #defaultRun: RunName | null = null
   #run: RunName | null = null
-  #last: EventLink | null = null
-  #isInside = false
+  #lastLink: EventLink | null = null
+  #isInParagraph = false
 
-  /** The run that is spoken of here. */
+  /** The run that applies at the current position. */
   get run(): RunName | null {
     return this.#run
   }
 
-  /** Reads a paragraph. What lies within it, a quotation's answers for one, is a part of it. */
+  /**
+   * Reads a paragraph. Nested content, such as the answers in a quote, is part of the same
+   * paragraph.
+   */
   paragraph<T>(tokens: readonly Token[], read: () => T): T {
-    if (this.#isInside) return read()
-    const first = firstInstant(tokens)
-    this.#stage = first?.run ?? this.#stage
-    this.#run = this.#stage
-    this.#last = null
-    this.#isInside = true
+    if (this.#isInParagraph) return read()
+    const first = findFirstEventAddress(tokens)
+    this.#defaultRun = first?.run ?? this.#defaultRun
+    this.#run = this.#defaultRun
+    this.#lastLink = null
+    this.#isInParagraph = true
     const result = read()
-    this.#isInside = false
+    this.#isInParagraph = false
     return result
   }
 
-  /** Reads one of several ends of a paragraph: each goes on from where the paragraph stood. */
+  /** Reads one alternative, such as an answer, and then restores the previous position. */
   branch<T>(read: () => T): T {
-    const [run, last] = [this.#run, this.#last]
+    const [run, last] = [this.#run, this.#lastLink]
     const result = read()
     this.#run = run
-    this.#last = last
+    this.#lastLink = last
     return result
   }
 
-  /** A link to an instant; one that names a run begins there anew. */
+  /** Creates an event link. A link that names a run searches from the start of that run. */
   instant({ run, what }: InstantAddress, pane: string | null): EventLink {
     if (run !== null) {
       this.#run = run
-      this.#last = null
+      this.#lastLink = null
     }
-    const instant = { run: this.#run, what, pane, after: this.#last }
-    this.#last = instant
+    const instant = { run: this.#run, what, pane, after: this.#lastLink }
+    this.#lastLink = instant
     return instant
   }
 
-  /** `{run scenario="…"}` and its like name a run for what is below. */
+  /**
+   * Creates the link for a live block such as `{run scenario="…"}`, whose run applies to the text
+   * below.
+   */
   live(name: Live['name'], settings: Readonly<Record<string, string>>): EventLink {
-    if (name === 'run' || settings.scenario !== undefined) this.#stage = runNamed(settings)
+    if (name === 'run' || settings.scenario !== undefined) this.#defaultRun = runNamed(settings)
     const pane = {
       run: settings.show ?? 'latency',
       topology: null,
       sequence: name,
       table: 'tables',
     }
-    // A table is looked at as it ended.
+    // A table shows its final contents.
     const what = name === 'table' ? 'end' : ''
-    return { run: this.#stage ?? runNamed(settings), what, pane: pane[name], after: null }
+    return { run: this.#defaultRun ?? runNamed(settings), what, pane: pane[name], after: null }
   }
 }
 
-/** The first link to an instant in there, however deep. */
-function firstInstant(tokens: readonly Token[]): InstantAddress | null {
+/** Returns the first event link at any depth. */
+function findFirstEventAddress(tokens: readonly Token[]): InstantAddress | null {
   for (const token of tokens) {
     const found =
       token.type === 'link'
         ? instantAddress((token as Tokens.Link).href)
-        : firstInstant(within(token))
+        : findFirstEventAddress(getChildTokens(token))
     if (found !== null) return found
   }
   return null
 }
 
-function within(token: Token): readonly Token[] {
+function getChildTokens(token: Token): readonly Token[] {
   if (token.type === 'list') return (token as Tokens.List).items
   return 'tokens' in token && token.tokens ? token.tokens : []
 }
 
-/** `{run scenario="outage"}`: a run, and the pane it is best seen in. */
+/** A live block such as `{run scenario="outage"}`, which names a run and a pane. */
 export interface Live {
   readonly kind: 'live'
   readonly name: 'run' | 'topology' | 'sequence' | 'table'
   readonly settings: Readonly<Record<string, string>>
-  /** What it shows. */
+  /** The event that the block shows. */
   readonly at: EventLink
 }

@@ -1,4 +1,4 @@
-/** Compares what a note says of its runs with those runs. */
+/** Verifies a lesson's live numbers and event links against its runs. */
 
 import { parseCards } from '../lab/cards.ts'
 import { parseNote } from '../lab/parse-note.ts'
@@ -15,116 +15,122 @@ import { type Figures, numberOf } from './resolve-number.ts'
 import { meantRun, type ResolvedRun, runInWords } from './resolve-run.ts'
 import type { MakeRun } from './run-cache.ts'
 
-/** A place of a note that speaks of a run, and what that run says. */
+/** A live number or event link, and the result of verifying it. */
 export interface NoteAssertion {
-  /** Place of the link's `[` in the note's file, and its line, from 1. */
+  /** The offset of the link's `[` in the file. The line number is one-based. */
   readonly at: number
   readonly line: number
   readonly text: string
-  /** `=stillOut`, `@crash:order`. */
+  /** An address such as `=stillOut` or `@crash:order`. */
   readonly address: string
-  /** Null where none could be made out. */
+  /** Null if the run could not be resolved. */
   readonly run: ResolvedRun | null
-  /** The run's number as the note would write it, or its event in words; null where none is. */
+  /**
+   * The actual number in the lesson's format, or a description of the event. Null if unresolved.
+   */
   readonly found: string | null
-  /** Of an instant: the row of that event. */
+  /** The resolved row, for an event link. */
   readonly event: number | null
-  /** A sentence, if the note is not true. */
+  /** An error message if the lesson does not match the run. */
   readonly problem: string | null
 }
 
-type Told = Pick<NoteAssertion, 'run' | 'found' | 'event' | 'problem'>
-const nothing = { run: null, found: null, event: null }
-const wrong = (problem: string, run: ResolvedRun | null = null): Told => ({
-  ...nothing,
+type Outcome = Pick<NoteAssertion, 'run' | 'found' | 'event' | 'problem'>
+const unresolved = { run: null, found: null, event: null }
+const createFailure = (problem: string, run: ResolvedRun | null = null): Outcome => ({
+  ...unresolved,
   run,
   problem,
 })
 
-/** What is looked at: instants alone, or numbers too. */
-type Looked = 'all' | 'instants'
+/** Whether to verify only event links or live numbers as well. */
+type VerifyScope = 'all' | 'instants'
 
 /**
- * Proves every number and every instant of a `note.md`, in order, or its instants alone. A note
- * that can't be read has nothing to prove.
+ * Verifies the links in a `note.md`, in document order. Returns an empty list if the lesson cannot
+ * be parsed.
  */
 export async function provedNote(
   file: string,
   lab: LabDescription,
-  makeRun: MakeRun,
-  what: Looked = 'all',
+  runner: MakeRun,
+  scope: VerifyScope = 'all',
 ): Promise<readonly NoteAssertion[]> {
   const note = parseNote(file)
   if (!note.ok) return []
   const { figures, markdown } = note.value
   const blocks = parseBlocks(markdown)
-  const unused = unusedFigures(file, linksOf(file, blocks), figures)
-  const proofs = await provedLinks({ file, parts: blocks, figures }, lab, makeRun, what)
-  return inOrder([...unused, ...proofs])
+  const unused = findUnusedFigures(file, linksOf(file, blocks), figures)
+  const assertions = await verifyLinks({ file, parts: blocks, figures }, lab, runner, scope)
+  return sortByOffset([...unused, ...assertions])
 }
 
-/** The same of a `cards.md`; its numbers may be figures of the note's head. */
+/**
+ * Verifies the links in a `cards.md`. Its numbers can use figures from the lesson's front matter.
+ */
 export async function provedCards(
   file: string,
   figures: Figures,
   lab: LabDescription,
-  makeRun: MakeRun,
-  what: Looked = 'all',
+  runner: MakeRun,
+  scope: VerifyScope = 'all',
 ): Promise<readonly NoteAssertion[]> {
   const cards = parseCards(file)
   if (!cards.ok) return []
   const parts = cards.value.map(parseCard).flatMap((card) => [...card.question, ...card.answer])
-  return inOrder(await provedLinks({ file, parts, figures }, lab, makeRun, what))
+  return sortByOffset(await verifyLinks({ file, parts, figures }, lab, runner, scope))
 }
 
-const inOrder = (proofs: readonly NoteAssertion[]) => proofs.toSorted((a, b) => a.at - b.at)
+const sortByOffset = (assertions: readonly NoteAssertion[]) =>
+  assertions.toSorted((a, b) => a.at - b.at)
 
-interface Text {
+interface LessonDocument {
   readonly file: string
   readonly parts: readonly (Block | Inline)[]
   readonly figures: Figures
 }
 
-async function provedLinks(
-  { file, parts, figures }: Text,
+async function verifyLinks(
+  { file, parts, figures }: LessonDocument,
   lab: LabDescription,
-  makeRun: MakeRun,
-  what: Looked,
+  runner: MakeRun,
+  scope: VerifyScope,
 ): Promise<readonly NoteAssertion[]> {
-  const proofs: NoteAssertion[] = spacedAddresses(file).map((it) => ({
-    ...it,
-    ...nothing,
-    line: lineOf(file, it.at),
+  const assertions: NoteAssertion[] = spacedAddresses(file).map((link) => ({
+    ...link,
+    ...unresolved,
+    line: lineOf(file, link.at),
   }))
-  const instants = new Map<EventLink, NoteAssertion>()
-  for (const { link, ...place } of linksOf(file, parts)) {
-    if (link.kind === 'number' && what === 'instants') continue
-    const told =
+  const eventAssertions = new Map<EventLink, NoteAssertion>()
+  for (const { link, ...location } of linksOf(file, parts)) {
+    if (link.kind === 'number' && scope === 'instants') continue
+    const outcome =
       link.kind === 'number'
-        ? await provedNumber(link, lab, figures, makeRun)
-        : await provedInstant(link.at, lab, makeRun)
-    const proof = { ...place, text: plainText([link]), ...told }
-    if (link.kind === 'instant') instants.set(link.at, proof)
-    proofs.push(proof)
+        ? await verifyNumber(link, lab, figures, runner)
+        : await verifyEventLink(link.at, lab, runner)
+    const assertion = { ...location, text: plainText([link]), ...outcome }
+    if (link.kind === 'instant') eventAssertions.set(link.at, assertion)
+    assertions.push(assertion)
   }
-  for (const question of questionsOf(parts)) judge(question, instants, proofs, file)
-  return proofs
+  for (const question of questionsOf(parts))
+    verifyQuestion(question, eventAssertions, assertions, file)
+  return assertions
 }
 
 /**
- * Where links of a text lead nowhere on other seeds: place of the link → those seeds. `makeRuns` is
- * asked anew for each seed, so that no more than a text's runs are kept.
+ * Returns the seeds on which each event link fails to resolve, by link offset. `createRunner` is
+ * called for each seed so that only one seed's runs stay in memory.
  */
 export async function missingOn(
   seeds: readonly number[],
-  prove: (makeRun: MakeRun) => Promise<readonly NoteAssertion[]>,
-  makeRuns: () => MakeRun,
+  verify: (runner: MakeRun) => Promise<readonly NoteAssertion[]>,
+  createRunner: () => MakeRun,
 ): Promise<ReadonlyMap<number, readonly number[]>> {
   const missing = new Map<number, number[]>()
   for (const seed of seeds) {
-    const make = makeRuns()
-    const proofs = await prove((run) => make({ ...run, seed }))
-    for (const { at, address, problem } of proofs) {
+    const runner = createRunner()
+    const assertions = await verify((run) => runner({ ...run, seed }))
+    for (const { at, address, problem } of assertions) {
       if (problem !== null && address.startsWith('@'))
         missing.set(at, [...(missing.get(at) ?? []), seed])
     }
@@ -132,10 +138,10 @@ export async function missingOn(
   return missing
 }
 
-/** The text with each number as its run has it. */
-export function withNumbers(file: string, proofs: readonly NoteAssertion[]): string {
+/** Replaces each live number in the file with its actual value. */
+export function withNumbers(file: string, assertions: readonly NoteAssertion[]): string {
   let corrected = file
-  for (const { at, address, found, text } of [...proofs].sort((a, b) => b.at - a.at)) {
+  for (const { at, address, found, text } of [...assertions].sort((a, b) => b.at - a.at)) {
     if (!address.startsWith('=') || found === null || found === text) continue
     const end = corrected.indexOf('](', at)
     corrected = `${corrected.slice(0, at + 1)}${found}${corrected.slice(end)}`
@@ -143,17 +149,17 @@ export function withNumbers(file: string, proofs: readonly NoteAssertion[]): str
   return corrected
 }
 
-async function provedNumber(
+async function verifyNumber(
   { text, source, run: name }: Inline & { kind: 'number' },
   lab: LabDescription,
   figures: Figures,
-  makeRun: MakeRun,
-): Promise<Told> {
-  if (name === null) return wrong(namesNoRun)
+  runner: MakeRun,
+): Promise<Outcome> {
+  if (name === null) return createFailure(missingRunMessage)
   const run = meantRun(name, lab)
-  if (typeof run === 'string') return wrong(run)
-  const reading = await numberOf(source, figures, lab, await makeRun(run))
-  if ('problem' in reading) return wrong(reading.problem, run)
+  if (typeof run === 'string') return createFailure(run)
+  const reading = await numberOf(source, figures, lab, await runner(run))
+  if ('problem' in reading) return createFailure(reading.problem, run)
   const found = writtenAs(text, reading)
   if (found === text) return { run, found, event: null, problem: null }
   const problem = canStandFor(text, reading)
@@ -162,58 +168,63 @@ async function provedNumber(
   return { run, found, event: null, problem }
 }
 
-const namesNoRun =
+const missingRunMessage =
   'No run is named before this number: a link (@scenario/variant) or {run scenario="…"} names one.'
 
-async function provedInstant(
-  instant: EventLink,
+async function verifyEventLink(
+  link: EventLink,
   lab: LabDescription,
-  makeRun: MakeRun,
-): Promise<Told> {
-  if (instant.run === null) return wrong('The first moment names no run: `@scenario/variant/…`.')
-  const run = meantRun(instant.run, lab)
-  if (typeof run === 'string') return wrong(run)
+  runner: MakeRun,
+): Promise<Outcome> {
+  if (link.run === null)
+    return createFailure('The first moment names no run: `@scenario/variant/…`.')
+  const run = meantRun(link.run, lab)
+  if (typeof run === 'string') return createFailure(run)
   const panes = [...paneNames, ...lab.charts.map(({ title }) => title)]
-  if (instant.pane !== null && !panes.includes(instant.pane)) {
-    return wrong(
-      `There is no pane "${instant.pane}": ${suggestAlternatives(instant.pane, panes)}`,
+  if (link.pane !== null && !panes.includes(link.pane)) {
+    return createFailure(
+      `There is no pane "${link.pane}": ${suggestAlternatives(link.pane, panes)}`,
       run,
     )
   }
-  const made = await makeRun(run)
-  const event = placeOf(instant, lab, made)
-  if (typeof event === 'string') return wrong(`${event} (${runInWords(run)})`, run)
-  return { run, found: rowText(made.trace, event, 0).trim(), event, problem: null }
+  const finishedRun = await runner(run)
+  const event = placeOf(link, lab, finishedRun)
+  if (typeof event === 'string') return createFailure(`${event} (${runInWords(run)})`, run)
+  return { run, found: rowText(finishedRun.trace, event, 0).trim(), event, problem: null }
 }
 
-/** What the title of a link to an instant may say, besides a chart's title. */
+/** The pane names that an event link's title can use, in addition to chart titles. */
 const paneNames = ['latency', 'errors', 'throughput', 'sequence', 'tables', 'checks']
 
-/** A question is decided by the run if exactly one answer comes true; the others need not. */
-function judge(
+/**
+ * A question is valid if exactly one answer's event occurs. Errors in its other answers are
+ * cleared.
+ */
+function verifyQuestion(
   { asked, answers }: Question,
-  instants: ReadonlyMap<EventLink, NoteAssertion>,
-  proofs: NoteAssertion[],
+  eventAssertions: ReadonlyMap<EventLink, NoteAssertion>,
+  assertions: NoteAssertion[],
   file: string,
 ): void {
-  const linked = answers.flatMap(({ at }) => (at === null ? [] : [instants.get(at)!]))
-  const [true1, true2] = linked.filter(({ event }) => event !== null)
-  if (true1 !== undefined && true2 === undefined) {
-    for (const proof of linked) proofs[proofs.indexOf(proof)] = { ...proof, problem: null }
-  } else if (true1 !== undefined || linked.length === 0) {
+  const linked = answers.flatMap(({ at }) => (at === null ? [] : [eventAssertions.get(at)!]))
+  const [firstCorrect, secondCorrect] = linked.filter(({ event }) => event !== null)
+  if (firstCorrect !== undefined && secondCorrect === undefined) {
+    for (const assertion of linked)
+      assertions[assertions.indexOf(assertion)] = { ...assertion, problem: null }
+  } else if (firstCorrect !== undefined || linked.length === 0) {
     const text = plainText(asked.flatMap((block) => ('inside' in block ? block.inside : [])))
     const [first] = linksIn(asked)
-    const moment = first?.kind === 'instant' ? instants.get(first.at) : undefined
-    const at = (linked[0] ?? moment)?.at ?? Math.max(0, file.indexOf(text.slice(0, 20)))
+    const questionEvent = first?.kind === 'instant' ? eventAssertions.get(first.at) : undefined
+    const at = (linked[0] ?? questionEvent)?.at ?? Math.max(0, file.indexOf(text.slice(0, 20)))
     const problem =
       linked.length === 0
         ? 'No answer is a link: which one does the run prove?'
-        : `Two answers are links, and both come true: \`${true1!.address}\`, \`${true2!.address}\`.`
-    proofs.push({ ...nothing, at, line: lineOf(file, at), text, address: '', problem })
+        : `Two answers are links, and both come true: \`${firstCorrect!.address}\`, \`${secondCorrect!.address}\`.`
+    assertions.push({ ...unresolved, at, line: lineOf(file, at), text, address: '', problem })
   }
 }
 
-function unusedFigures(
+function findUnusedFigures(
   file: string,
   links: readonly PlacedLink[],
   figures: Figures,
@@ -224,6 +235,6 @@ function unusedFigures(
     .map((name) => {
       const at = Math.max(0, file.search(new RegExp(`^\\s*- ${name}:`, 'm')))
       const problem = `\`${name}\` is in the head and nowhere in the text.`
-      return { ...nothing, at, line: lineOf(file, at), text: name, address: `=${name}`, problem }
+      return { ...unresolved, at, line: lineOf(file, at), text: name, address: `=${name}`, problem }
     })
 }

@@ -1,4 +1,4 @@
-/** What a lab has to be found: its lesson, exercises, cards and code, each with its place. */
+/** Converts a lab's lesson, exercises, cards, and code into search documents. */
 import type { Card } from '../lab/cards.ts'
 import type { Term } from '../lab/glossary.ts'
 import { patternVariant } from '../lab/lab-files.ts'
@@ -8,10 +8,10 @@ import { type Block, parseBlocks, parseCard, takenOut } from '../note/parse-bloc
 import { plainText } from '../note/parse-inline.ts'
 import type { Findable } from './search-index.ts'
 
-/** Where a hit leads: a lab, and what in it. */
+/** The location that a search hit opens. */
 export type Place =
   | { readonly kind: 'lab'; readonly lab: string }
-  /** A piece of the lesson, or of what the note says of exercises, by its text. */
+  /** A passage of the lesson or of its Exercises section, identified by its text. */
   | {
       readonly kind: 'text'
       readonly lab: string
@@ -23,86 +23,94 @@ export type Place =
   | { readonly kind: 'own note'; readonly lab: string }
   | { readonly kind: 'code'; readonly lab: string; readonly variant: string; readonly file: string }
 
-/** A lab as far as it is searched. */
 export interface LabTexts {
   readonly id: string
-  /** Path in its folder → text. */
+  /** File contents by path within the lab folder. */
   readonly files: Readonly<Record<string, string>>
   readonly note: Note
   readonly cards: readonly Card[]
-  /** As far as they are known by now. */
+  /** The exercises, if the lab has been described yet. */
   readonly exercises: readonly { readonly id: string; readonly title: string; task: string }[]
 }
 
-type Found = Findable<Place>
+type LabDocument = Findable<Place>
 
-/** The lab itself: what it is called, and its summary. */
-export function labText(lab: string, { title, summary, chapter }: Note): Found {
+/** Creates the document for a lab's title and summary. */
+export function labText(lab: string, { title, summary, chapter }: Note): LabDocument {
   const text = `${summary}\n${chapter}`
   return { kind: 'lab', lab, title, text, place: { kind: 'lab', lab } }
 }
 
-/** Everything of a lab as it ships. */
-export function textsOf({ id: lab, files, note, cards, exercises }: LabTexts): readonly Found[] {
+/** Creates the documents for all shipped content of a lab. */
+export function textsOf({
+  id: lab,
+  files,
+  note,
+  cards,
+  exercises,
+}: LabTexts): readonly LabDocument[] {
   const { title, markdown } = note
   const [lesson, tasks] = takenOut(parseBlocks(markdown), 'exercises')
-  const pieces = (blocks: readonly Block[], part: 'lesson' | 'exercises') =>
-    piecesOf(blocks, title).map(({ heading, text }): Found => {
+  const createPassageDocuments = (blocks: readonly Block[], part: 'lesson' | 'exercises') =>
+    splitIntoPassages(blocks, title).map(({ heading, text }): LabDocument => {
       return { kind: 'lesson', lab, title: heading, text, place: { kind: 'text', lab, part, text } }
     })
   return [
     labText(lab, note),
-    ...pieces(lesson, 'lesson'),
-    ...pieces(tasks, 'exercises'),
-    ...exercises.map(({ id, title, task }): Found => {
-      const text = textIn(parseBlocks(task))
+    ...createPassageDocuments(lesson, 'lesson'),
+    ...createPassageDocuments(tasks, 'exercises'),
+    ...exercises.map(({ id, title, task }): LabDocument => {
+      const text = toPlainText(parseBlocks(task))
       return { kind: 'exercise', lab, title, text, place: { kind: 'exercise', lab, exercise: id } }
     }),
     ...cards.map((card) => cardText(lab, card)),
-    ...codeOf(lab, files),
+    ...createCodeDocuments(lab, files),
   ]
 }
 
-/** A card, of a lab or of the reader's own. */
-export function cardText(lab: string, card: Card): Found {
+/** Creates the document for a shipped or custom card. */
+export function cardText(lab: string, card: Card): LabDocument {
   const { question, answer } = parseCard(card)
   const place = { kind: 'card', lab, question: card.question } as const
-  return { kind: 'card', lab, title: plainText(question), text: textIn(answer), place }
+  return { kind: 'card', lab, title: plainText(question), text: toPlainText(answer), place }
 }
 
 /**
- * Terms and what they mean; each leads to the first text that speaks of it, of those given in
- * reading order.
+ * Creates a document for each glossary term. It links to the first lesson passage that uses the
+ * term, so `texts` must be in reading order.
  */
-export function termsOf(terms: readonly Term[], texts: readonly Found[]): readonly Found[] {
+export function termsOf(
+  terms: readonly Term[],
+  texts: readonly LabDocument[],
+): readonly LabDocument[] {
   const lessons = texts.filter(({ kind }) => kind === 'lesson')
-  return terms.flatMap(({ term, meaning }): readonly Found[] => {
+  return terms.flatMap(({ term, meaning }): readonly LabDocument[] => {
     const word = term.toLowerCase()
     const first = lessons.find(({ text }) => text.toLowerCase().includes(word))
     if (first === undefined) return []
-    const text = textIn(parseBlocks(meaning))
+    const text = toPlainText(parseBlocks(meaning))
     return [{ kind: 'term', lab: null, title: term, text, place: first.place }]
   })
 }
 
-/** A reader's own files of a lab, and what they noted. */
+/** Creates the documents for the user's edited files and note. */
 export function ownTextsOf(
   lab: string,
   edits: Readonly<Record<string, string>>,
   ownNote: string,
-): readonly Found[] {
+): readonly LabDocument[] {
   const note = { kind: 'own note', lab, title: '', text: ownNote } as const
   return [
     ...(ownNote.trim() === '' ? [] : [{ ...note, place: { kind: 'own note', lab } } as const]),
-    ...Object.entries(edits).map(([file, text]): Found => {
+    ...Object.entries(edits).map(([file, text]): LabDocument => {
       const place = { kind: 'code', lab, variant: 'mine', file } as const
       return { kind: 'own code', lab, title: file, text, place }
     }),
   ]
 }
 
-function codeOf(lab: string, files: LabTexts['files']): readonly Found[] {
-  return Object.entries(files).flatMap(([path, text]): readonly Found[] => {
+function createCodeDocuments(lab: string, files: LabTexts['files']): readonly LabDocument[] {
+  return Object.entries(files).flatMap(([path, text]): readonly LabDocument[] => {
     const [, folder, file] = /^([a-z0-9-]+)\/([^/]+\.ts)$/.exec(path) ?? []
     if (folder === undefined || file === undefined) return []
     const variant = folder === 'services' ? patternVariant : folder
@@ -111,34 +119,37 @@ function codeOf(lab: string, files: LabTexts['files']): readonly Found[] {
   })
 }
 
-const textIn = (blocks: readonly Block[]) => blocks.flatMap(linesOf).join('\n')
+const toPlainText = (blocks: readonly Block[]) => blocks.flatMap(extractLines).join('\n')
 
-interface Piece {
+interface Passage {
   readonly heading: string
   readonly text: string
 }
 
-/** Paragraphs, rows and items as plain text, each with the heading that it stands below. */
-function piecesOf(blocks: readonly Block[], title: string): readonly Piece[] {
+/** Returns paragraphs, table cells, and list items as plain text, each with its section heading. */
+function splitIntoPassages(blocks: readonly Block[], title: string): readonly Passage[] {
   let heading = title
-  return blocks.flatMap((block): readonly Piece[] => {
+  return blocks.flatMap((block): readonly Passage[] => {
     if (block.kind === 'heading') heading = plainText(block.inside)
-    return linesOf(block).map((text) => ({ heading, text }))
+    return extractLines(block).map((text) => ({ heading, text }))
   })
 }
 
-function linesOf(block: Block): readonly string[] {
+function extractLines(block: Block): readonly string[] {
   const line = (inside: readonly Inline[]) => plainText(inside).trim()
   switch (block.kind) {
     case 'heading':
     case 'paragraph':
       return [line(block.inside)]
     case 'list':
-      return block.items.flat().flatMap(linesOf)
+      return block.items.flat().flatMap(extractLines)
     case 'quote':
-      return block.blocks.flatMap(linesOf)
+      return block.blocks.flatMap(extractLines)
     case 'question':
-      return [...block.asked.flatMap(linesOf), ...block.answers.map(({ inside }) => line(inside))]
+      return [
+        ...block.asked.flatMap(extractLines),
+        ...block.answers.map(({ inside }) => line(inside)),
+      ]
     case 'table':
       return block.rows.flat().map(line)
     default:

@@ -1,8 +1,8 @@
-/** Full-text search over everything a reader can read: forgiving of typos, best hits first. */
+/** Provides ranked, typo-tolerant full-text search. */
 import MiniSearch, { type SearchResult } from 'minisearch'
 import { sentenceOf, termsIn } from './snippet.ts'
 
-/** What kinds there are, in the order in which equally good hits are shown. */
+/** The document kinds, in the order in which equally ranked hits are shown. */
 export const kinds = [
   'lab',
   'action',
@@ -15,150 +15,148 @@ export const kinds = [
   'own code',
   'code',
 ] as const
-/** One of them. */
 export type Kind = (typeof kinds)[number]
 
-/** Something to find. */
 export interface Findable<Place> {
   readonly kind: Kind
-  /** The lab it belongs to; null for what belongs to all. */
+  /** The lab that the document belongs to, or null for a global document. */
   readonly lab: string | null
-  /** What it is called, or what it stands below. */
+  /** The document's name or section heading. */
   readonly title: string
   readonly text: string
-  /** Where a hit leads. */
+  /** The location that a hit opens. */
   readonly place: Place
 }
 
-/** A hit, shown in its sentence. */
+/** A search result and the sentence that contains the match. */
 export interface Hit<Place> {
   readonly kind: Kind
   readonly lab: string | null
   readonly title: string
   readonly sentence: string
-  /** Begin and end of what was found in the sentence. */
+  /** The start and end offsets of the matches in the sentence. */
   readonly marks: readonly (readonly [number, number])[]
   readonly place: Place
-  /** What was typed is there: each word, or begun; of code, with all its signs. */
+  /** True if every query word matches as a prefix. A code query must also match its punctuation. */
   readonly isExact: boolean
 }
 
-interface Indexed<Place> extends Findable<Place> {
+interface IndexedDocument<Place> extends Findable<Place> {
   readonly id: number
 }
 
-/** Hits of one kind that are shown at most. */
-const mostOfKind = 5
-/** What belongs to the open lab comes before what is as good elsewhere. */
+const maxHitsPerKind = 5
+/** Hits in the open lab rank above equally good hits elsewhere. */
 const openLabBoost = 2
 
-/** Words that nearly every text has: they tell nothing beside others, and cost the most. */
-const common = new Set(
+/** Stop words add nothing to a longer query and are the most expensive to search for. */
+const stopWords = new Set(
   (
     'a after all an and are as at be been but by can do for from had has have if in into is it its ' +
     'no not of on one or so than that the their then there they this to was what when which who ' +
     'will with you'
   ).split(' '),
 )
-const isTelling = (word: string) => word.length > 1 && !common.has(word)
+const isSignificant = (word: string) => word.length > 1 && !stopWords.has(word)
 
-/** A word of three letters has no typos, one of five has one, a longer one two. */
-const typos = (term: string) => (term.length < 4 ? 0 : term.length < 6 ? 1 : 2)
+/**
+ * Allows no typos in words of up to three letters, one in words of up to five, and two otherwise.
+ */
+const getMaxTypos = (term: string) => (term.length < 4 ? 0 : term.length < 6 ? 1 : 2)
 
-/** What was given, to be found. */
 export class Finder<Place> {
-  readonly #search = new MiniSearch<Indexed<Place>>({
+  readonly #search = new MiniSearch<IndexedDocument<Place>>({
     fields: ['title', 'text'],
     tokenize: (text) => text.split(/[^\p{L}\p{N}]+/u),
     processTerm: (word) => [...termsIn(word)],
     searchOptions: { processTerm: (word) => termsIn(word)[0] ?? null },
   })
-  readonly #known = new Map<number, Indexed<Place>>()
-  /** Owner → ids of what it gave. */
-  readonly #given = new Map<string, readonly number[]>()
+  readonly #documents = new Map<number, IndexedDocument<Place>>()
+  /** The document IDs of each owner. */
+  readonly #idsByOwner = new Map<string, readonly number[]>()
   #lastId = 0
 
-  /** Takes what an owner has to be found, in place of what it had. */
-  give(owner: string, all: readonly Findable<Place>[]): void {
-    for (const id of this.#given.get(owner) ?? []) {
+  /** Replaces all documents of an owner. */
+  give(owner: string, documents: readonly Findable<Place>[]): void {
+    for (const id of this.#idsByOwner.get(owner) ?? []) {
       this.#search.discard(id)
-      this.#known.delete(id)
+      this.#documents.delete(id)
     }
-    const indexed = all.map((one) => ({ ...one, id: ++this.#lastId }))
-    for (const one of indexed) this.#known.set(one.id, one)
+    const indexed = documents.map((document) => ({ ...document, id: ++this.#lastId }))
+    for (const document of indexed) this.#documents.set(document.id, document)
     this.#search.addAll(indexed)
-    this.#given.set(
+    this.#idsByOwner.set(
       owner,
       indexed.map(({ id }) => id),
     )
   }
 
   /**
-   * What fits every word of a query, the last of which may be half typed. `nearness`: how
-   * many times as good a place of the open lab is for where the reader is.
+   * Returns the documents that match every word of the query, allowing incomplete words. `getBoost`
+   * returns an additional ranking factor for a location in the open lab.
    */
   find(
     query: string,
     openLab: string | null = null,
-    nearness: (place: Place) => number = () => 1,
+    getBoost: (place: Place) => number = () => 1,
   ): readonly Hit<Place>[] {
     const typed = query.split(/[^\p{L}\p{N}]+/u).flatMap((word) => termsIn(word)[0] ?? [])
     if (typed.length === 0) return []
-    const telling = typed.filter(isTelling)
-    const words = telling.length > 0 ? telling : typed
-    // Of two letters, or a word that every text has, only what is called so is meant.
-    const isVague = telling.length === 0 || (words.length === 1 && words[0]!.length < 3)
+    const significant = typed.filter(isSignificant)
+    const words = significant.length > 0 ? significant : typed
+    // A query of only stop words, or of one word with up to two letters, searches titles only.
+    const isVague = significant.length === 0 || (words.length === 1 && words[0]!.length < 3)
     const results = this.#search.search(words.join(' '), {
       ...(isVague ? { fields: ['title'] } : {}),
       combineWith: 'AND',
       prefix: (term) => term.length > 1,
-      fuzzy: typos,
+      fuzzy: getMaxTypos,
       boost: { title: 3 },
       boostDocument: (id) => {
-        const one = this.#known.get(id as number)
-        if (openLab === null || one?.lab !== openLab) return 1
-        return openLabBoost * nearness(one.place)
+        const document = this.#documents.get(id as number)
+        if (openLab === null || document?.lab !== openLab) return 1
+        return openLabBoost * getBoost(document.place)
       },
     })
     const counts = new Map<Kind, number>()
     const hits: Hit<Place>[] = []
-    const judged = results.map((result) => {
-      const isExact = isCode(query) ? this.#holds(result.id, query) : hasWords(result, words)
+    const scored = results.map((result) => {
+      const isExact = isCode(query) ? this.#containsText(result.id, query) : hasWords(result, words)
       return Object.assign(result, { isExact })
     })
-    for (const result of judged.sort(exactFirst)) {
-      const found = this.#known.get(result.id as number)!
-      const count = counts.get(found.kind) ?? 0
-      if (count === mostOfKind) continue
-      counts.set(found.kind, count + 1)
-      hits.push(hitOf(found, result))
+    for (const result of scored.sort(exactFirst)) {
+      const document = this.#documents.get(result.id as number)!
+      const count = counts.get(document.kind) ?? 0
+      if (count === maxHitsPerKind) continue
+      counts.set(document.kind, count + 1)
+      hits.push(createHit(document, result))
     }
     return inGroups(hits)
   }
 
-  #holds(id: number, query: string): boolean {
-    const { title, text } = this.#known.get(id)!
+  #containsText(id: number, query: string): boolean {
+    const { title, text } = this.#documents.get(id)!
     return `${title}\n${text}`.toLowerCase().includes(query.trim().toLowerCase())
   }
 }
 
-type Judged = SearchResult & { readonly isExact: boolean }
+type ScoredResult = SearchResult & { readonly isExact: boolean }
 
-/** Whether signs matter: `from 'orrery'` is asked of code, `from orrery` of anything. */
+/** A query with punctuation, such as `from 'orrery'`, is treated as a code search. */
 const isCode = (query: string) => /[^\p{L}\p{N}\s]/u.test(query)
 
 const hasWords = ({ terms }: SearchResult, words: readonly string[]) =>
   words.every((word) => terms.some((term) => term.startsWith(word)))
 
-const exactFirst = (a: Judged, b: Judged) =>
+const exactFirst = (a: ScoredResult, b: ScoredResult) =>
   Number(b.isExact) - Number(a.isExact) || b.score - a.score
 
-function hitOf<Place>(found: Findable<Place>, { terms, isExact }: Judged): Hit<Place> {
-  const { kind, lab, title, text, place } = found
+function createHit<Place>(document: Findable<Place>, { terms, isExact }: ScoredResult): Hit<Place> {
+  const { kind, lab, title, text, place } = document
   return { kind, lab, title, place, isExact, ...sentenceOf(text, new Set(terms)) }
 }
 
-/** Kinds with an exact hit come first, and among those the usual order holds. */
+/** Groups hits by kind. Kinds with an exact hit come first, and ties keep the default order. */
 export function inGroups<Place>(hits: readonly Hit<Place>[]): readonly Hit<Place>[] {
   const exact = new Set(hits.flatMap((hit) => (hit.isExact ? [hit.kind] : [])))
   const rank = ({ kind }: Hit<Place>) => (exact.has(kind) ? 0 : kinds.length) + kinds.indexOf(kind)

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { ankiText } from './anki.ts'
 
-/** Reads the file as Anki does: lines with a mark first, then quoted fields between tabs. */
-function imported(text: string): string[][] {
+/** Parses the file as Anki does, with header lines followed by quoted, tab-separated fields. */
+function parseAnkiFile(text: string): string[][] {
   const body = text.replace(/^(#.*\n)+/, '')
   const records = [...body.matchAll(/((?:"(?:[^"]|"")*"\t?)+)\n/g)]
   expect(records.map(([all]) => all).join('')).toBe(body)
@@ -11,7 +11,7 @@ function imported(text: string): string[][] {
   )
 }
 
-test('anki: a card is a note of two fields, in the deck of its lab, with tags', () => {
+test("exports a card as a tagged two-field note in its lab's deck", () => {
   const text = ankiText(
     [
       {
@@ -32,7 +32,7 @@ test('anki: a card is a note of two fields, in the deck of its lab, with tags', 
     '#deck column:2',
     '#tags column:5',
   ])
-  expect(imported(text)).toEqual([
+  expect(parseAnkiFile(text)).toEqual([
     [
       expect.stringMatching(/^orrery-retry-is-a-b-so-when-it-dies-[0-9a-f]{16}$/),
       'Orrery::Retry : more',
@@ -50,18 +50,20 @@ test('anki: a card is a note of two fields, in the deck of its lab, with tags', 
   ])
 })
 
-const guidsOf = (...questions: string[]) => {
+const exportGuids = (...questions: string[]) => {
   const cards = questions.map((question) => ({ lab: 'retry', question, answer: 'Yes.' }))
-  return imported(ankiText(cards, () => 'Retry')).map(([guid]) => guid)
+  return parseAnkiFile(ankiText(cards, () => 'Retry')).map(([guid]) => guid)
 }
 
-test('anki: different questions have different GUIDs', () => {
+test('gives different questions different GUIDs', () => {
   const withSymbols = ['Is w + r > n?', 'Is w + r < n?', '???', '…', '🚀', 'Is it -1?', 'Is it 1?']
   const questions = [...withSymbols, 'Why retry?', 'Why, retry?', 'WHY RETRY']
-  expect(new Set(guidsOf(...questions)).size).toBe(questions.length)
-  expect(withSymbols.flatMap((question) => guidsOf(question))).toEqual(guidsOf(...withSymbols))
+  expect(new Set(exportGuids(...questions)).size).toBe(questions.length)
+  expect(withSymbols.flatMap((question) => exportGuids(question))).toEqual(
+    exportGuids(...withSymbols),
+  )
 })
 
-test('anki: an ordinary question keeps the GUID of earlier exports', () => {
-  expect(guidsOf('Why add jitter, and when?')).toEqual(['orrery-retry-why-add-jitter-and-when'])
+test('keeps the GUID of earlier exports for an ordinary question', () => {
+  expect(exportGuids('Why add jitter, and when?')).toEqual(['orrery-retry-why-add-jitter-and-when'])
 })

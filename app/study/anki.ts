@@ -1,6 +1,6 @@
 /**
- * Cards as a text file that Anki imports without a question: its head says how it is to be read.
- * Imported again, a card takes the place of the one it was.
+ * Exports cards as a text file whose header tells Anki how to import it. Importing a card again
+ * replaces the earlier version.
  */
 import { fnv1a } from '../formats/fnv1a.ts'
 import { blocksHtml, inlineHtml } from '../note/html.ts'
@@ -8,15 +8,16 @@ import { slugOf } from '../note/link-syntax.ts'
 import { parseCard } from '../note/parse-blocks.ts'
 import { asAsked } from './schedule.ts'
 
-/** A card, and the lab it is from. */
 export interface LabCard {
   readonly lab: string
   readonly question: string
   readonly answer: string
 }
 
-/** What the columns are. The fields go to the first two of the note type, as they stand. */
-const head = [
+/**
+ * The header describes the columns. The remaining columns fill the note type's first two fields.
+ */
+const header = [
   '#separator:tab',
   '#html:true',
   '#notetype:Basic',
@@ -25,19 +26,19 @@ const head = [
   '#tags column:5',
 ]
 
-/** The file's text; each lab is a deck below `Orrery`. */
-export function ankiText(cards: readonly LabCard[], titleOf: (lab: string) => string): string {
+/** Returns the file contents. Each lab becomes a subdeck of `Orrery`. */
+export function ankiText(cards: readonly LabCard[], getLabTitle: (lab: string) => string): string {
   const questionsByGuid = new Map<string, string>()
   const records = cards.map((card) => {
     const { question, answer } = parseCard(card)
-    // Two colons would make a deck within the deck.
-    const deck = `Orrery::${titleOf(card.lab).replaceAll('::', ':')}`
+    // Two colons would create a nested deck.
+    const deck = `Orrery::${getLabTitle(card.lab).replaceAll('::', ':')}`
     const guid = assignGuid(card, questionsByGuid)
     return [guid, deck, inlineHtml(question), blocksHtml(answer), `orrery ${card.lab}`]
   })
-  // In quotes no record begins like a comment, and a tab or a new line is a part of its field.
-  const lines = records.map((fields) => fields.map(quoted).join('\t'))
-  return `${[...head, ...lines].join('\n')}\n`
+  // Quoting prevents a record from being read as a comment and allows tabs and newlines in fields.
+  const lines = records.map((fields) => fields.map(quoteField).join('\t'))
+  return `${[...header, ...lines].join('\n')}\n`
 }
 
 /** Matches what a slug omits although it can change the meaning, such as `<` or `-1`. */
@@ -59,4 +60,4 @@ function assignGuid(card: LabCard, questionsByGuid: Map<string, string>): string
   return guid
 }
 
-const quoted = (field: string) => `"${field.replaceAll('"', '""')}"`
+const quoteField = (field: string) => `"${field.replaceAll('"', '""')}"`

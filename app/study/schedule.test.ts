@@ -4,15 +4,15 @@ import { dueCards, type Grade, intervals, intervalText, memories, type Review } 
 const noon = new Date(2026, 4, 4, 12).getTime()
 const day = 86_400_000
 const card = (question: string, lab = 'retry') => ({ lab, question })
-const said = (question: string, grade: Grade, atMs: number): Review => ({
+const createReview = (question: string, grade: Grade, atMs: number): Review => ({
   ...card(question),
   grade,
   at: new Date(atMs).toISOString(),
 })
-const ask = (cards: ReturnType<typeof card>[], reviews: Review[], nowMs = noon, most = 20) =>
-  dueCards(cards, reviews, { nowMs, most }).map(({ question }) => question)
+const listDue = (cards: ReturnType<typeof card>[], reviews: Review[], nowMs = noon, limit = 20) =>
+  dueCards(cards, reviews, { nowMs, most: limit }).map(({ question }) => question)
 
-test('study: what is forgotten comes again at once, what is easy in days', () => {
+test('schedules a forgotten card within minutes and an easy card after days', () => {
   const next = intervals(undefined, noon)
   expect(next[1]).toBeLessThan(10 * 60_000)
   expect(next[1]).toBeLessThan(next[2])
@@ -20,50 +20,50 @@ test('study: what is forgotten comes again at once, what is easy in days', () =>
   expect(next[4]).toBeGreaterThan(5 * day)
 })
 
-test('study: a question that came to link to an instant is the card it was', () => {
-  const old = [said('What when it dies?', 4, noon - day)]
+test("keeps a card's history when a link is added to its question", () => {
+  const old = [createReview('What when it dies?', 4, noon - day)]
   const linked = card('What when [it dies](@crash/naive/crash:shop "tables")?')
-  expect(ask([linked], old)).toEqual([])
-  expect(ask([card('What when it sleeps?')], old)).toHaveLength(1)
+  expect(listDue([linked], old)).toEqual([])
+  expect(listDue([card('What when it sleeps?')], old)).toHaveLength(1)
 })
 
-test('study: each good answer makes the way to the next longer', () => {
+test('increases the interval after each good review', () => {
   const reviews: Review[] = []
-  const ways: number[] = []
+  const intervalsMs: number[] = []
   let now = noon
   for (let i = 0; i < 5; i++) {
-    reviews.push(said('a', 3, now))
+    reviews.push(createReview('a', 3, now))
     const due = memories(reviews).get('retry a')!.due.getTime()
-    ways.push(due - now)
+    intervalsMs.push(due - now)
     now = due
   }
-  expect(ways).toEqual([...ways].sort((a, b) => a - b))
-  expect(ways.at(-1)).toBeGreaterThan(30 * day)
+  expect(intervalsMs).toEqual([...intervalsMs].sort((a, b) => a - b))
+  expect(intervalsMs.at(-1)).toBeGreaterThan(30 * day)
 })
 
-test('study: due ones first, the longest due before others, then new ones', () => {
+test('lists the most overdue cards first and new cards last', () => {
   const cards = ['new', 'late', 'later', 'known'].map((question) => card(question))
   const reviews = [
-    said('late', 4, noon - 40 * day),
-    said('later', 4, noon - 60 * day),
-    said('known', 4, noon - day),
+    createReview('late', 4, noon - 40 * day),
+    createReview('later', 4, noon - 60 * day),
+    createReview('known', 4, noon - day),
   ]
-  expect(ask(cards, reviews)).toEqual(['later', 'late', 'new'])
-  expect(ask(cards, reviews, noon, 1)).toEqual(['later'])
+  expect(listDue(cards, reviews)).toEqual(['later', 'late', 'new'])
+  expect(listDue(cards, reviews, noon, 1)).toEqual(['later'])
 })
 
-test('study: a day has its limit, and its end is not at midnight', () => {
+test('applies a daily limit that does not reset at midnight', () => {
   const cards = ['a', 'b', 'c', 'd'].map((question) => card(question))
-  const reviews = [said('a', 4, noon), said('b', 1, noon + 1_000)]
-  // What was forgotten comes again however many there were.
-  expect(ask(cards, reviews, noon + 3_600_000, 2)).toEqual(['b'])
+  const reviews = [createReview('a', 4, noon), createReview('b', 1, noon + 1_000)]
+  // A forgotten card is repeated regardless of the daily limit.
+  expect(listDue(cards, reviews, noon + 3_600_000, 2)).toEqual(['b'])
   const lateNight = new Date(2026, 4, 5, 2).getTime()
-  expect(ask(cards, reviews, lateNight, 2)).toEqual(['b'])
+  expect(listDue(cards, reviews, lateNight, 2)).toEqual(['b'])
   const morning = new Date(2026, 4, 5, 8).getTime()
-  expect(ask(cards, reviews, morning, 2)).toEqual(['b', 'c'])
+  expect(listDue(cards, reviews, morning, 2)).toEqual(['b', 'c'])
 })
 
-test('study: an interval in words', () => {
+test('formats an interval', () => {
   expect(
     [60_000, 600_000, 2 * 3_600_000, day, 8 * day, 61 * day, 800 * day].map(intervalText),
   ).toEqual(['1 min', '10 min', '2 h', '1 day', '8 days', '2 months', '2 years'])
@@ -73,18 +73,18 @@ test.each([
   ['one minute later, across midnight UTC', Date.UTC(2026, 4, 4, 23, 59, 30), 60_000],
   ['tomorrow', noon, day],
   ['ten years from now', noon, 3_650 * day],
-])('study: a review dated %s does not break the schedule', (_, nowMs, aheadMs) => {
-  const reviews = [said('a', 4, nowMs + aheadMs)]
+])('schedules correctly after a review dated %s', (_, nowMs, aheadMs) => {
+  const reviews = [createReview('a', 4, nowMs + aheadMs)]
   const preview = intervals(memories(reviews).get('retry a'), nowMs)
   expect(preview[1]).toBeGreaterThan(0)
   expect(preview[1]).toBeLessThan(3_600_000)
 
-  reviews.push(said('a', 1, nowMs))
-  expect(ask([card('a')], reviews, nowMs)).toEqual([])
-  expect(ask([card('a')], reviews, nowMs + preview[1])).toEqual(['a'])
+  reviews.push(createReview('a', 1, nowMs))
+  expect(listDue([card('a')], reviews, nowMs)).toEqual([])
+  expect(listDue([card('a')], reviews, nowMs + preview[1])).toEqual(['a'])
 })
 
-test('study: reviews dated on a later day do not use up the daily limit', () => {
-  const reviews = [said('a', 3, noon + 30 * day)]
-  expect(ask([card('a'), card('b')], reviews, noon, 1)).toEqual(['b'])
+test('does not count future reviews toward the daily limit', () => {
+  const reviews = [createReview('a', 3, noon + 30 * day)]
+  expect(listDue([card('a'), card('b')], reviews, noon, 1)).toEqual(['b'])
 })

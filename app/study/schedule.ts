@@ -1,19 +1,17 @@
-/** When a card is asked again: FSRS over everything the reader has said to it. */
+/** Schedules card reviews by applying the FSRS algorithm to the review history. */
 import { createEmptyCard, fsrs, type Card as Memory, type Grade as Rating } from 'ts-fsrs'
 
-/** Forgotten, hard, good, easy. */
+/** The grades are forgotten, hard, good, and easy. */
 export type Grade = 1 | 2 | 3 | 4
 
-/** What a reader said to a card, once. */
 export interface Review {
   readonly lab: string
   readonly question: string
   readonly grade: Grade
-  /** ISO date. */
+  /** An ISO timestamp. */
   readonly at: string
 }
 
-/** A card with the state it is in. */
 export interface Scheduled<Card> {
   readonly card: Card
   /** Null before the first review. */
@@ -21,25 +19,25 @@ export interface Scheduled<Card> {
   readonly reviews: number
 }
 
-// No chance in it: the same reviews always give the same days.
+// Fuzzing is disabled so that the same reviews always produce the same schedule.
 const scheduler = fsrs({ enable_fuzz: false })
 const dayMs = 86_400_000
 
-/** A question without its links: a card that has come to stand at an instant is the same card. */
+/** Removes links from a question, so that adding a link does not change the card's identity. */
 export const asAsked = (question: string) => question.replace(/\[([^\]]*)\]\([^)]*\)/g, '$1')
 
-/** A card's name among those of all labs. */
+/** Returns a key that is unique across all labs. */
 export const cardKey = ({ lab, question }: { lab: string; question: string }) =>
   `${lab} ${asAsked(question)}`
 
-/** What is known of each card that was reviewed, by its key. */
+/** Returns the FSRS state of each reviewed card, by card key. */
 export function memories(reviews: readonly Review[]): ReadonlyMap<string, Memory> {
-  const known = new Map<string, Memory>()
+  const states = new Map<string, Memory>()
   for (const review of reviews) {
     const at = new Date(review.at)
-    known.set(cardKey(review), applyReview(known.get(cardKey(review)), at, review.grade))
+    states.set(cardKey(review), applyReview(states.get(cardKey(review)), at, review.grade))
   }
-  return known
+  return states
 }
 
 /**
@@ -54,21 +52,21 @@ function applyReview(memory: Memory | undefined, at: Date, grade: Grade): Memory
     .card
 }
 
-/** How long after `nowMs` a card would be asked again for each grade, ms. */
+/** Returns the time from `nowMs` until the next review for each grade, in milliseconds. */
 export function intervals(memory: Memory | undefined, nowMs: number): Record<Grade, number> {
   const after = (grade: Grade) => applyReview(memory, new Date(nowMs), grade).due.getTime() - nowMs
   return { 1: after(1), 2: after(2), 3: after(3), 4: after(4) }
 }
 
-/** The first instant of the reader's day. */
+/** Returns the start of the user's study day. */
 export function dayOf(nowMs: number): number {
   const day = new Date(nowMs)
-  // A day ends with the night.
+  // A study day starts at 4:00 local time.
   if (day.getHours() < 4) day.setTime(nowMs - dayMs)
   return day.setHours(4, 0, 0, 0)
 }
 
-/** Keys of the cards that were answered on the day of `nowMs`. */
+/** Returns the keys of the cards that were reviewed on the day of `nowMs`. */
 export function answeredToday(reviews: readonly Review[], nowMs: number): ReadonlySet<string> {
   const today = dayOf(nowMs)
   // A day with a daylight saving change has 23 or 25 hours.
@@ -78,30 +76,30 @@ export function answeredToday(reviews: readonly Review[], nowMs: number): Readon
 }
 
 /**
- * Cards to ask now, in order: those that are due, the longest due first, then new ones, so many
- * that the day has `most` in all. One that comes again within the day counts once.
+ * Returns the cards to review now, with the most overdue first and new cards last, up to a daily
+ * total of `most`. A card that repeats within the day counts once.
  */
 export function dueCards<Card extends { lab: string; question: string }>(
   cards: readonly Card[],
   reviews: readonly Review[],
   { nowMs, most }: { nowMs: number; most: number },
 ): readonly Card[] {
-  const known = memories(reviews)
-  const done = answeredToday(reviews, nowMs)
+  const states = memories(reviews)
+  const reviewedToday = answeredToday(reviews, nowMs)
   const due = cards
     .flatMap((card) => {
-      const memory = known.get(cardKey(card))
+      const memory = states.get(cardKey(card))
       return memory && memory.due.getTime() <= nowMs ? [{ card, dueMs: memory.due.getTime() }] : []
     })
     .sort((a, b) => a.dueMs - b.dueMs)
     .map(({ card }) => card)
-  const again = due.filter((card) => done.has(cardKey(card)))
-  const old = due.filter((card) => !done.has(cardKey(card)))
-  const fresh = cards.filter((card) => !known.has(cardKey(card)))
-  return [...again, ...[...old, ...fresh].slice(0, Math.max(0, most - done.size))]
+  const repeats = due.filter((card) => reviewedToday.has(cardKey(card)))
+  const overdue = due.filter((card) => !reviewedToday.has(cardKey(card)))
+  const newCards = cards.filter((card) => !states.has(cardKey(card)))
+  return [...repeats, ...[...overdue, ...newCards].slice(0, Math.max(0, most - reviewedToday.size))]
 }
 
-/** `10 min`, `3 days`: how long until a card comes again. */
+/** Formats an interval such as `10 min` or `3 days`. */
 export function intervalText(ms: number): string {
   const units = [
     [365 * dayMs, 'year'],
@@ -110,7 +108,7 @@ export function intervalText(ms: number): string {
     [3_600_000, 'h'],
     [60_000, 'min'],
   ] as const
-  const [length, unit] = units.find(([one]) => ms >= one * 0.95) ?? units[4]
+  const [length, unit] = units.find(([unitMs]) => ms >= unitMs * 0.95) ?? units[4]
   const count = Math.max(1, Math.round(ms / length))
   return `${count} ${unit}${count > 1 && unit !== 'h' && unit !== 'min' ? 's' : ''}`
 }

@@ -10,7 +10,7 @@ import { type App, startApp } from '../create-app.ts'
 import { recordsFile } from './records.ts'
 
 const foreign = "console.log('FOREIGN')"
-const refused = { code: 'consent' }
+const consentFailure = { code: 'consent' }
 const schedule = { variant: 'pattern', scenario: 'calm', seed: 1, knobs: {}, faults: [] }
 const lab = 'outbox'
 const at = '2026-01-01T00:00:00.000Z'
@@ -43,7 +43,7 @@ function launch(): void {
   client = createClient(connectInMemory(app.host))
 }
 
-/** Starts the app on a data folder that a version without consent records has left. */
+/** Starts the app on a data folder from a version that had no consent records. */
 async function start(data: Readonly<Record<string, string>> = {}): Promise<void> {
   fixture = startTestOrrery()
   await fixture.app.close()
@@ -115,16 +115,16 @@ async function approve(params: Params<'reviewCode'>): Promise<void> {
 
 /** Tries every method that runs service code. */
 async function expectBlocked(params: Partial<Params<'startRun'>>): Promise<void> {
-  const which = { lab, ...schedule, ...params }
+  const request = { lab, ...schedule, ...params }
   const { code } = params
   const attempts = [
     () => run(params),
     () => run({ ...params, host: 'threads' }),
-    () => client.startSweep({ ...which, mode: 'seeds', seeds: 2 }),
-    () => client.startSweep({ ...which, mode: 'comparisons', seeds: 1 }),
-    () => client.judgeExercise({ lab: which.lab, exercise: 'easy', ...(code && { code }) }),
+    () => client.startSweep({ ...request, mode: 'seeds', seeds: 2 }),
+    () => client.startSweep({ ...request, mode: 'comparisons', seeds: 1 }),
+    () => client.judgeExercise({ lab: request.lab, exercise: 'easy', ...(code && { code }) }),
   ]
-  for (const attempt of attempts) await expect(attempt()).rejects.toMatchObject(refused)
+  for (const attempt of attempts) await expect(attempt()).rejects.toMatchObject(consentFailure)
   expect(wasSent('FOREIGN')).toBe(false)
 }
 
@@ -199,7 +199,7 @@ describe('replays, history, and cards', () => {
     await run({ code: { 'order.ts': '// sent by a program' } })
     const own = ['in the workspace', 'in the history', 'sent by a program', 'naive order']
     const texts = [...own, 'saved before the upgrade', 'saved after the upgrade']
-    for (const text of [null, ...texts.map((words) => `// ${words}`)]) {
+    for (const text of [null, ...texts.map((comment) => `// ${comment}`)]) {
       const { replay } = await client.readReplay({ text: replayText(text) })
       expect(await client.reviewCode({ lab, code: replay.code }), `${text}`).toEqual({ files: [] })
       await run({ code: replay.code })
@@ -219,7 +219,7 @@ describe('replays, history, and cards', () => {
     await client.copyLab({ lab })
     const definition = { 'lab.ts': foreign }
     await importFiles({ 'cards.jsonl': cardLine({ definition }) })
-    await expect(run({ lab: 'my-outbox', definition })).rejects.toMatchObject(refused)
+    await expect(run({ lab: 'my-outbox', definition })).rejects.toMatchObject(consentFailure)
     expect(wasSent('FOREIGN')).toBe(false)
     await approve({ lab: 'my-outbox', definition })
     await run({ lab: 'my-outbox', definition })
@@ -231,7 +231,7 @@ describe('imported workspace files', () => {
   const file = 'order.ts'
   const imported = { 'workspace/outbox/order.ts': foreign }
 
-  test('they stay pending through edits, restarts, and copies until they are approved', async () => {
+  test('keeps them pending through edits, restarts, and copies until they are approved', async () => {
     await start()
     await importFiles(imported)
     expect(await client.openLab({ lab })).toMatchObject({ needsConsent: true })
@@ -240,7 +240,7 @@ describe('imported workspace files', () => {
     await client.saveFile({ lab, file, text: `${foreign};` })
     await restart(() => write({ 'workspace/outbox/order.ts': `${foreign};;` }))
     await expectBlocked({ variant: 'mine' })
-    await expect(client.copyLab({ lab })).rejects.toMatchObject(refused)
+    await expect(client.copyLab({ lab })).rejects.toMatchObject(consentFailure)
     await client.readReplay({ text: replayText(`${foreign};;`) })
     await expectBlocked({ code: { [file]: `${foreign};;` } })
 
@@ -275,7 +275,7 @@ describe('imported workspace files', () => {
     expect(wasSent('// typed')).toBe(true)
   })
 
-  test('importing a backup of the current files asks nothing', async () => {
+  test('needs no approval to import a backup of the current files', async () => {
     const data = { 'workspace/outbox/order.ts': '// mine', 'labs/my-a/lab.ts': '// my lab' }
     await start(data)
     await importFiles(data)
@@ -302,8 +302,8 @@ describe('imported labs', () => {
       await client.find({ query: 'outbox', lab: null })
       await client.study()
       const solution = client.exerciseSolution({ lab: copy, exercise: 'easy' })
-      await expect(solution).rejects.toMatchObject(refused)
-      await expect(client.copyLab({ lab: copy })).rejects.toMatchObject(refused)
+      await expect(solution).rejects.toMatchObject(consentFailure)
+      await expect(client.copyLab({ lab: copy })).rejects.toMatchObject(consentFailure)
       await expectBlocked({ lab: copy })
 
       await approve({ lab: copy })
@@ -394,7 +394,7 @@ describe('consent records', () => {
     await run({ variant: 'mine' })
   })
 
-  test('they cannot be read or imported as a data file', async () => {
+  test('does not allow reading or importing the records as a data file', async () => {
     await start({ 'notes/outbox.md': 'A note.' })
     const text = readFileSync(recordsFile(fixture.dataFolder), 'utf8')
     expect(await client.dataFiles()).toMatchObject({ files: ['notes/outbox.md'] })
@@ -404,7 +404,7 @@ describe('consent records', () => {
     }
   })
 
-  test('an export does not contain them', async () => {
+  test('leaves the records out of an export', async () => {
     await start({ 'notes/outbox.md': 'A note.' })
     await client.startExport()
     const { bytes } = await client.readExport({ offset: 0 })

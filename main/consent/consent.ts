@@ -32,7 +32,7 @@ import {
  * Code in these places is the user's own unless it is pending. `runs/` is not among them, because
  * users copy other people's replay files into that folder.
  */
-const ownPlaces = ['workspace', 'labs', 'bin', 'history.jsonl', 'cards.jsonl']
+const userCodePaths = ['workspace', 'labs', 'bin', 'history.jsonl', 'cards.jsonl']
 
 /** The labs that ship with the app. */
 export interface ShippedLabs {
@@ -64,7 +64,7 @@ export class Consent {
     } else {
       // Without the records, the user's code cannot be told apart from imported code.
       backUpRecords(dataFolder)
-      for (const source of readSources(dataFolder, ownPlaces)) this.#hold(source)
+      for (const source of readSources(dataFolder, userCodePaths)) this.#markPending(source)
       broadcast('notice', {
         message:
           'The record of approved code is missing or damaged. Your files are unchanged, but you ' +
@@ -101,7 +101,9 @@ export class Consent {
   #recordArrival(sources: readonly Source[]): boolean {
     const unknown = sources.filter(({ text }) => !this.#isTrusted(text))
     if (unknown.length === 0) return false
-    const own = readSources(this.#dataFolder, ownPlaces).filter((one) => !this.#isPending(one))
+    const own = readSources(this.#dataFolder, userCodePaths).filter(
+      (source) => !this.#isPending(source),
+    )
     const ownHashes = new Set(own.map(({ text }) => hashText(text)))
     const foreign = unknown.filter(({ text }) => !ownHashes.has(hashText(text)))
     const locations = new Set(foreign.flatMap(({ location }) => location ?? []))
@@ -110,7 +112,7 @@ export class Consent {
       const hash = hashText(text)
       if (location !== null && locations.has(location) && ownHashes.has(hash)) this.#trust(hash)
     }
-    for (const source of foreign) this.#hold(source)
+    for (const source of foreign) this.#markPending(source)
     return foreign.length > 0
   }
 
@@ -161,7 +163,7 @@ export class Consent {
   inspectLab(lab: LabFiles): Files {
     const pending = this.findPendingInLab(lab)
     const location = labLocation(lab.id)
-    for (const text of Object.values(pending)) this.#hold({ text, location })
+    for (const text of Object.values(pending)) this.#markPending({ text, location })
     if (Object.keys(pending).length === 0) this.#release(location)
     this.#saveIfPossible()
     return pending
@@ -173,7 +175,7 @@ export class Consent {
     const pending = filterFiles(edits, (file, text) => {
       const source = { text, location: workspaceLocation(lab, file) }
       const isPending = this.#isPending(source)
-      if (isPending) this.#hold(source)
+      if (isPending) this.#markPending(source)
       else this.#release(source.location)
       return isPending
     })
@@ -232,7 +234,7 @@ export class Consent {
     return this.#shippedHashes.has(hash)
   }
 
-  #hold({ text, location }: Source): void {
+  #markPending({ text, location }: Source): void {
     this.#add(this.#records.pending, hashText(text))
     if (location !== null) this.#add(this.#records.restricted, location)
   }

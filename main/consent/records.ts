@@ -30,7 +30,7 @@ export interface ConsentRecords {
 
 const fileName = 'records.json'
 const list = z.array(z.string())
-const stored = z.object({
+const recordsSchema = z.object({
   format: z.literal(1),
   checksum: z.string(),
   trusted: list,
@@ -54,11 +54,11 @@ export function readRecords(dataFolder: string): ConsentRecords | 'first-start' 
   const file = recordsFile(dataFolder)
   if (!existsSync(path.dirname(file))) return 'first-start'
   try {
-    const { checksum, trusted, pending, restricted } = stored.parse(
+    const { checksum, trusted, pending, restricted } = recordsSchema.parse(
       JSON.parse(readFileSync(file, 'utf8')),
     )
     // A pending hash with one wrong digit is still valid JSON, but it no longer blocks its code.
-    if (checksum !== checksumOf(trusted, pending, restricted)) return 'damaged'
+    if (checksum !== computeChecksum(trusted, pending, restricted)) return 'damaged'
     return { trusted: new Set(trusted), pending: new Set(pending), restricted: new Set(restricted) }
   } catch {
     return 'damaged'
@@ -80,7 +80,7 @@ export function writeRecords(dataFolder: string, records: ConsentRecords): void 
   const trusted = [...records.trusted]
   const pending = [...records.pending]
   const restricted = [...records.restricted]
-  const checksum = checksumOf(trusted, pending, restricted)
+  const checksum = computeChecksum(trusted, pending, restricted)
   const text = `${JSON.stringify({ format: 1, checksum, trusted, pending, restricted }, null, 2)}\n`
   const file = recordsFile(dataFolder)
   const folder = path.dirname(file)
@@ -100,7 +100,7 @@ export function writeRecords(dataFolder: string, records: ConsentRecords): void 
   syncFolder(dataFolder)
 }
 
-function checksumOf(...lists: readonly string[][]): string {
+function computeChecksum(...lists: readonly string[][]): string {
   return hashText(JSON.stringify(lists))
 }
 

@@ -6,7 +6,6 @@ import { parseNote } from '../../app/lab/parse-note.ts'
 import { readReplay } from '../../app/replay/parse-replay.ts'
 import { decodeLikeTheApp } from '../transfer/data-import.ts'
 
-/** One piece of code. */
 export interface Source {
   readonly text: string
   /** The lab or workspace file that holds it, or null if the user cannot edit it in place. */
@@ -61,14 +60,14 @@ export function extractSources(file: string, text: string): Source[] {
 }
 
 function extractRunCode(top: string, text: string): string[] {
-  if (/^(?:history|cards)\.jsonl/.test(top)) return text.split('\n').flatMap(codeInLine)
+  if (/^(?:history|cards)\.jsonl/.test(top)) return text.split('\n').flatMap(extractCodeFromLine)
   if (top !== 'runs') return []
   const replay = readReplay(text)
   return typeof replay === 'string' ? [] : Object.values(replay.code)
 }
 
 /** Accepts more than the readers of these files do, so that no entry they accept is missed. */
-function codeInLine(line: string): string[] {
+function extractCodeFromLine(line: string): string[] {
   try {
     const { run } = JSON.parse(line.trim()) as { run?: { code?: object; definition?: object } }
     const files: unknown[] = [run?.code, run?.definition].flatMap((all) => Object.values(all ?? {}))

@@ -1,8 +1,11 @@
-/** Names that main and its preload share; the preload can import nothing larger. */
+/**
+ * Constants that the main process shares with the preload script, which cannot import larger
+ * modules.
+ */
 
-/** Window → main: a method and its parameters. */
+/** Carries a method name and its parameters from a window to the main process. */
 export const callChannel = 'orrery:call'
-/** Main → window: an event and its payload. */
+/** Carries an event and its payload from the main process to a window. */
 export const eventChannel = 'orrery:event'
-/** Before the list of methods, in the page's arguments: the list is the contract's. */
+/** The prefix of the renderer argument that lists the contract's methods. */
 export const methodsArgument = '--orrery-methods='

@@ -1,4 +1,7 @@
-/** Orrery in a window of its own. It opens no port: files come by `app://`, calls over IPC. */
+/**
+ * The Electron entry point. It opens no port, because files are served over `app://` and calls use
+ * IPC.
+ */
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
@@ -14,7 +17,7 @@ import {
   shell,
 } from 'electron'
 import { methodNames } from '../../app/contract/api.ts'
-import type { Host, Session as Line } from '../../app/contract/dispatcher.ts'
+import type { Host, Session as ApiConnection } from '../../app/contract/dispatcher.ts'
 import { version } from '../../package.json' with { type: 'json' }
 import { type Asset, assetFor, listAssets, securityHeaders } from '../assets.ts'
 import { type App, startApp } from '../create-app.ts'
@@ -25,10 +28,10 @@ import { callChannel, eventChannel, methodsArgument } from './channels.ts'
 import { forkUtility } from './utility-process.ts'
 
 const origin = 'app://orrery'
-/** Saving takes milliseconds; a disk that takes longer must not keep the process for ever, ms. */
-const closeMs = 2_000
+/** Saving normally takes milliseconds. This timeout stops a stalled disk from blocking the exit. */
+const closeTimeoutMs = 2_000
 const here = path.dirname(fileURLToPath(import.meta.url))
-// A packaged app is its own program; before that, the folder it is started from comes first.
+// An unpackaged app receives its folder as an additional first argument.
 const { values, positionals } = parseArgs({
   args: process.argv.slice(app.isPackaged ? 1 : 2),
   options: { data: { type: 'string' } },
@@ -44,19 +47,19 @@ protocol.registerSchemesAsPrivileged([
     privileges: { standard: true, secure: true, supportFetchAPI: true, codeCache: true },
   },
 ])
-// Chromium's own files stay apart from the reader's.
+// Chromium's files are kept separate from the user's files.
 app.setPath('userData', path.join(dataFolder, 'electron'))
 
-// macOS tells of a double click so, also before the app is ready.
-let open = (more: readonly string[]): void => {
-  files.push(...more)
+// macOS reports a double-clicked file with `open-file`, possibly before the app is ready.
+let open = (morePaths: readonly string[]): void => {
+  files.push(...morePaths)
 }
 app.on('open-file', (event, file) => {
   event.preventDefault()
   open([file])
 })
 
-// Not awaited here: Electron gets ready only after this module has been evaluated.
+// This is not awaited, because Electron becomes ready only after this module has been evaluated.
 start().catch((error: Error) => {
   process.stderr.write(`Orrery could not start: ${error.message}\n`)
   app.exit(1)
@@ -69,19 +72,19 @@ async function start(): Promise<void> {
     console.log(lock.url === null ? 'Orrery is open in its window.' : `Orrery is at ${lock.url}`)
     return app.exit(0)
   }
-  const places = placesFrom(here, app.isPackaged ? process.resourcesPath : undefined)
+  const paths = placesFrom(here, app.isPackaged ? process.resourcesPath : undefined)
   const orrery = startApp({
     version,
     host: 'electron',
     dataFolder,
-    patternsFolder: places.patterns,
-    descriptionsFile: places.descriptions,
-    fork: forkUtility(places.labProcess),
+    patternsFolder: paths.patterns,
+    descriptionsFile: paths.descriptions,
+    fork: forkUtility(paths.labProcess),
   })
-  harden(session.defaultSession, listAssets(places.renderer, orrery.theme))
-  Menu.setApplicationMenu(Menu.buildFromTemplate(menuFor(process.platform)))
+  hardenSession(session.defaultSession, listAssets(paths.renderer, orrery.theme))
+  Menu.setApplicationMenu(Menu.buildFromTemplate(createMenuTemplate(process.platform)))
   const window = openWindow()
-  // Elsewhere than on macOS the menu is there for its zoom keys alone.
+  // On Windows and Linux, the menu exists only for its zoom shortcuts.
   window.setMenuBarVisibility(false)
   serveWindow(window, orrery.host)
   closeWithWindow(orrery, () => lock.release())
@@ -96,14 +99,14 @@ async function start(): Promise<void> {
   await window.loadURL(`${origin}/index.html`)
 }
 
-/** Zoom everywhere; the rest on macOS, where copying and closing are a menu's. */
-function menuFor(platform: NodeJS.Platform): MenuItemConstructorOptions[] {
+/** Every platform gets the zoom commands. macOS also needs menus for copying and closing. */
+function createMenuTemplate(platform: NodeJS.Platform): MenuItemConstructorOptions[] {
   const zoom: MenuItemConstructorOptions = {
     label: 'View',
     submenu: [
       { role: 'resetZoom' },
       { role: 'zoomIn' },
-      // The key of + without Shift.
+      // This is the + key without Shift.
       { role: 'zoomIn', accelerator: 'CommandOrControl+=', visible: false },
       { role: 'zoomOut' },
       { role: 'togglefullscreen' },
@@ -136,7 +139,7 @@ function openWindow(): BrowserWindow {
     },
   })
   const { webContents } = window
-  // A link in a note is for the reader's browser; no page opens another window here.
+  // External links open in the user's browser. The page can never open another window.
   webContents.setWindowOpenHandler(({ url }) => {
     if (/^(https?|mailto):/i.test(url)) void shell.openExternal(url)
     return { action: 'deny' }
@@ -145,7 +148,7 @@ function openWindow(): BrowserWindow {
   webContents.on('will-redirect', (event) => event.preventDefault())
   webContents.on('will-frame-navigate', (event) => event.preventDefault())
   webContents.on('will-attach-webview', (event) => event.preventDefault())
-  // The page's work is in main and in files: a page that died is simply opened again.
+  // All state is in the main process or on disk, so a crashed page can simply be reloaded.
   webContents.on('render-process-gone', (_, { reason }) => {
     if (reason !== 'clean-exit') webContents.reload()
   })
@@ -153,17 +156,17 @@ function openWindow(): BrowserWindow {
   return window
 }
 
-/** What every window of this session may do: read our files, write to the clipboard, no more. */
-function harden(target: Session, assets: ReadonlyMap<string, Asset>): void {
+/** Restricts the session to loading the app's files and writing to the clipboard. */
+function hardenSession(target: Session, assets: ReadonlyMap<string, Asset>): void {
   target.setPermissionRequestHandler((_, permission, decide) =>
     decide(permission === 'clipboard-sanitized-write'),
   )
   target.setPermissionCheckHandler((_, permission) => permission === 'clipboard-sanitized-write')
   target.setDevicePermissionHandler(() => false)
   target.webRequest.onBeforeRequest(({ url }, decide) => {
-    // What a page makes itself goes nowhere.
-    const isOurs = [`${origin}/`, 'data:', 'blob:'].some((start) => url.startsWith(start))
-    decide({ cancel: !isOurs && (app.isPackaged || !url.startsWith('devtools://')) })
+    // `data:` and `blob:` URLs are created by the page and never reach the network.
+    const isAppOrigin = [`${origin}/`, 'data:', 'blob:'].some((start) => url.startsWith(start))
+    decide({ cancel: !isAppOrigin && (app.isPackaged || !url.startsWith('devtools://')) })
   })
   target.protocol.handle('app', async ({ url, method }) => {
     const { host, pathname } = new URL(url)
@@ -174,32 +177,34 @@ function harden(target: Session, assets: ReadonlyMap<string, Asset>): void {
   })
 }
 
-/** One line to the host for each page the window shows: a reload is a new one. */
+/** Opens one API session per page load, so a reload gets a new session. */
 function serveWindow({ webContents }: BrowserWindow, host: Host): void {
   const connect = () =>
     host.connect((event, payload) => {
       if (!webContents.isDestroyed()) webContents.send(eventChannel, event, payload)
     })
-  let line: Line = connect()
+  let apiSession: ApiConnection = connect()
   webContents.on('did-start-navigation', ({ isMainFrame, isSameDocument }) => {
     if (!isMainFrame || isSameDocument) return
-    line.close()
-    line = connect()
+    apiSession.close()
+    apiSession = connect()
   })
-  webContents.once('destroyed', () => line.close())
+  webContents.once('destroyed', () => apiSession.close())
   ipcMain.handle(callChannel, ({ senderFrame }, method: unknown, params: unknown) => {
-    const isOurs = senderFrame === webContents.mainFrame && senderFrame.origin === origin
-    if (!isOurs) throw new Error('refused')
-    return line.call(method, params)
+    const isAppOrigin = senderFrame === webContents.mainFrame && senderFrame.origin === origin
+    if (!isAppOrigin) throw new Error('refused')
+    return apiSession.call(method, params)
   })
 }
 
-/** Only after the windows have closed has main heard of the last keystroke. */
+/**
+ * Shuts down after the windows have closed, when the last keystroke has reached the main process.
+ */
 function closeWithWindow(orrery: App, release: () => void): void {
   app.on('window-all-closed', () => app.quit())
   app.once('will-quit', (event) => {
     event.preventDefault()
-    setTimeout(() => app.exit(0), closeMs).unref()
+    setTimeout(() => app.exit(0), closeTimeoutMs).unref()
     void orrery.close().then(() => {
       release()
       app.exit(0)

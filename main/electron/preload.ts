@@ -1,10 +1,10 @@
-/** The bridge to main: the contract's methods by name, its events, and nothing of Electron's. */
+/** Exposes only the contract's methods and events to the page, and none of Electron's APIs. */
 import { contextBridge, ipcRenderer } from 'electron'
 import type { Transport } from '../../app/contract/client.ts'
 import { callChannel, eventChannel, methodsArgument } from './channels.ts'
 
-const listed = process.argv.find((argument) => argument.startsWith(methodsArgument)) ?? ''
-const methods = new Set(listed.slice(methodsArgument.length).split(','))
+const methodsArg = process.argv.find((argument) => argument.startsWith(methodsArgument)) ?? ''
+const methods = new Set(methodsArg.slice(methodsArgument.length).split(','))
 
 const bridge: Transport = {
   call: (method, params) => {

@@ -18,21 +18,21 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-function endOf(program: string): Promise<Exit> {
+function runToExit(program: string): Promise<Exit> {
   const file = path.join(folder, 'program.cjs')
   writeFileSync(file, program)
   return new Promise((resolve) => forkUtility(file)().onExit(resolve))
 }
 
-test('utility process: one that aborts is told by its signal, with its last words', async () => {
-  const words = 'x'.repeat(3_000)
-  const exit = await endOf(`process.stderr.write('${words} last', () => process.abort())`)
+test('reports the signal and the last stderr output of a process that aborts', async () => {
+  const output = 'x'.repeat(3_000)
+  const exit = await runToExit(`process.stderr.write('${output} last', () => process.abort())`)
   expect(exit).toMatchObject({ code: null, signal: 'SIGABRT' })
-  expect(exit.said).toContain(`${words} last`)
+  expect(exit.said).toContain(`${output} last`)
 })
 
-test('utility process: its code, its memory, and nothing of our environment', async () => {
-  const exit = await endOf(`
+test("reports the exit code, limits the heap, and does not pass on the parent's environment", async () => {
+  const exit = await runToExit(`
     const heap = require('node:v8').getHeapStatistics().heap_size_limit >> 20
     const words = [heap < 1_000, process.env.ORRERY_SECRET].join(' ')
     process.stderr.write(words, () => process.exit(70))`)

@@ -1,4 +1,6 @@
-/** Lab processes made with Electron's fork, which is the one that works there. */
+/**
+ * Starts lab processes with `utilityProcess.fork`, because Node's `fork` does not work in Electron.
+ */
 import { once } from 'node:events'
 import os from 'node:os'
 import path from 'node:path'
@@ -11,28 +13,42 @@ import type { Exit, LabProcess } from '../../app/supervisor/ports.ts'
 import { labProcessFlags } from '../../app/supervisor/v8-flags.ts'
 import { saidLength } from '../../workers/fork-lab-process.ts'
 
-/** A process that has ended closes what it wrote at once; longer than this nobody waits, ms. */
-const lastWordsMs = 500
+/** The maximum wait for stderr to close after a process exits. It normally closes immediately. */
+const stderrDrainMs = 500
 
-/** An environment without a variable would mean ours. Windows finds its own parts by this one. */
+/**
+ * An empty environment would inherit the parent's. Windows needs `SystemRoot` to load system
+ * libraries.
+ */
 const environment = {
   TZ: 'UTC',
   ...(process.env.SystemRoot && { SystemRoot: process.env.SystemRoot }),
 }
 
 /**
- * What an exit status says. On POSIX a process that a signal ended has the signal's number there,
- * with 128 more where it left a dump; the codes that lab processes end with are none of these.
+ * Decodes an exit status. On POSIX, a process that was killed by a signal reports the signal
+ * number, plus 128 if it dumped core. Lab processes never use these values as exit codes.
  */
 export function exitOf(status: number): Pick<Exit, 'code' | 'signal'> {
   const number = status & 127
   const signal = Object.entries(os.constants.signals).find(([, value]) => value === number)
-  const isSignal = process.platform !== 'win32' && deadly.has(signal?.[0] ?? '')
+  const isSignal = process.platform !== 'win32' && fatalSignals.has(signal?.[0] ?? '')
   return isSignal ? { code: null, signal: signal![0] } : { code: status, signal: null }
 }
-const deadly = new Set(['SIGABRT', 'SIGBUS', 'SIGFPE', 'SIGILL', 'SIGKILL', 'SIGSEGV', 'SIGTRAP'])
+const fatalSignals = new Set([
+  'SIGABRT',
+  'SIGBUS',
+  'SIGFPE',
+  'SIGILL',
+  'SIGKILL',
+  'SIGSEGV',
+  'SIGTRAP',
+])
 
-/** A maker of lab processes: next to no environment, and what they print is kept, not shown. */
+/**
+ * Creates a factory for lab processes, which get a minimal environment and have their stderr
+ * captured.
+ */
 export function forkUtility(program: string): () => LabProcess {
   return () => {
     const child = utilityProcess.fork(
@@ -40,34 +56,34 @@ export function forkUtility(program: string): () => LabProcess {
       [machineWord(process.env, path.delimiter, os.tmpdir())],
       {
         serviceName: 'Orrery lab',
-        // A utility process takes Chromium's switches, not Node's.
+        // A utility process accepts Chromium switches instead of Node.js options.
         execArgv: [`--js-flags=${labProcessFlags.join(' ')}`],
         env: environment,
         stdio: ['ignore', 'ignore', 'pipe'],
       },
     )
-    let said = ''
-    const hear = (text: Buffer | string) => {
-      said = (said + text.toString()).slice(-saidLength)
+    let stderrTail = ''
+    const appendStderr = (text: Buffer | string) => {
+      stderrTail = (stderrTail + text.toString()).slice(-saidLength)
     }
     const stderr = child.stderr as Readable | null
-    stderr?.on('data', hear)
-    // Told when the language itself gives up; Electron throws it at us when nobody listens.
-    child.on('error', (type, location) => hear(`${type}: ${location}\n`))
+    stderr?.on('data', appendStderr)
+    // This event reports a fatal V8 error. Electron throws it if there is no listener.
+    child.on('error', (type, location) => appendStderr(`${type}: ${location}\n`))
     return {
       send: (command) => child.postMessage(command),
       onReport: (listener) => void child.on('message', (report: Report) => listener(report)),
       onExit: (listener) =>
         void child.once('exit', async (status) => {
-          if (stderr !== null) await rest(stderr, hear)
-          listener({ ...exitOf(status), said })
+          if (stderr !== null) await drainStderr(stderr, appendStderr)
+          listener({ ...exitOf(status), said: stderrTail })
         }),
       kill: () => {
-        // `child.kill` only asks, and a process that hangs does not hear.
+        // `child.kill` only requests termination, which a hung process ignores.
         try {
           if (child.pid !== undefined) process.kill(child.pid, 'SIGKILL')
         } catch {
-          // It ended by itself a moment ago.
+          // The process has already exited.
         }
         child.kill()
       },
@@ -75,10 +91,10 @@ export function forkUtility(program: string): () => LabProcess {
   }
 }
 
-/** Electron tells of the end before the last words have come, and then takes all listeners off. */
-async function rest(stream: Readable, hear: (text: Buffer) => void): Promise<void> {
+/** Electron emits `exit` before stderr has drained and then removes all listeners. */
+async function drainStderr(stream: Readable, appendStderr: (text: Buffer) => void): Promise<void> {
   await Promise.resolve()
   if (stream.readableEnded) return
-  stream.on('data', hear)
-  await Promise.race([once(stream, 'end'), setTimeout(lastWordsMs, null, { ref: false })])
+  stream.on('data', appendStderr)
+  await Promise.race([once(stream, 'end'), setTimeout(stderrDrainMs, null, { ref: false })])
 }

@@ -15,16 +15,16 @@ const maxAlignedLinePairs = 4_000_000
 
 export function consentHandlers(
   consent: Consent,
-  desk: Desk,
+  labService: Desk,
   catalogue: Catalogue,
 ): Pick<Handlers, keyof typeof consentMethods> {
   return {
     reviewCode: async ({ lab: id, variant = mine, code = {}, definition = {} }) => {
-      const lab = await desk.lab(id)
+      const lab = await labService.lab(id)
       const original = extractLabCode(catalogue.originalOf(id)?.files.files ?? {})
       const services = servicesOf(lab.files.files, variant === mine ? 'pattern' : variant) ?? {}
       const inLab = consent.inspectLab(lab.files)
-      const inWorkspace = variant === mine ? await desk.pendingEdits(lab) : {}
+      const inWorkspace = variant === mine ? await labService.pendingEdits(lab) : {}
       const inRun = consent.findPending({ ...code, ...definition })
       return {
         files: [
@@ -35,13 +35,13 @@ export function consentHandlers(
       }
     },
     approveCode: async ({ lab: id, hashes }) => {
-      await desk.lab(id)
+      await labService.lab(id)
       try {
         consent.approve(hashes)
       } finally {
         // This lifts the restrictions now, so the next change in an external editor is trusted.
-        await desk.pendingEdits(await desk.lab(id))
-        desk.changed(id)
+        await labService.pendingEdits(await labService.lab(id))
+        labService.changed(id)
       }
       return {}
     },

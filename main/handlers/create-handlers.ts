@@ -1,4 +1,4 @@
-/** The table of handlers: what each method of the contract does, the same in both hosts. */
+/** Implements every method of the contract, for both the Electron and Node.js hosts. */
 import type { Result } from '../../app/contract/api.ts'
 import type { Handlers } from '../../app/contract/dispatcher.ts'
 import { createError } from '../../app/contract/errors.ts'
@@ -22,7 +22,6 @@ import { belongingsHandlers } from './import-export.ts'
 import { replayHandlers } from './replays.ts'
 import { studyHandlers } from './study.ts'
 
-/** What the handlers work with. */
 export interface ServicesOptions extends DeskOptions {
   readonly ownLabs: OwnLabs
   readonly replays: Replays
@@ -33,104 +32,111 @@ export interface ServicesOptions extends DeskOptions {
   readonly about: Result<'about'>
 }
 
-/** Makes the handlers. */
 export function createServices(options: ServicesOptions): Handlers {
   const { files, consent, about } = options
-  const desk = new Desk(options)
+  const labService = new Desk(options)
   const runs = new Runs(options.supervisor)
-  const find = new Find(options.catalogue, files, options.study)
+  const searchService = new Find(options.catalogue, files, options.study)
   return {
     about: () => about,
     catalogue: () => {
-      find.prepareSoon()
-      return desk.catalogue()
+      searchService.prepareSoon()
+      return labService.catalogue()
     },
     simulationPage: async () => ({ markdown: await options.catalogue.simulationPage() }),
-    openLab: ({ lab }) => desk.open(lab),
-    ...writing(desk, files),
-    ...ownLabHandlers(desk, files, options.ownLabs, consent),
-    ...consentHandlers(consent, desk, options.catalogue),
+    openLab: ({ lab }) => labService.open(lab),
+    ...createWritingHandlers(labService, files),
+    ...ownLabHandlers(labService, files, options.ownLabs, consent),
+    ...consentHandlers(consent, labService, options.catalogue),
 
     startRun: async (params, caller) => {
       const { history, exercise, host } = params
-      const judged = exercise === undefined ? {} : { exercise }
-      const spec = { ...(await desk.spec(params)), history, ...judged, ...(host && { host }) }
-      return runs.start(spec, caller, () => desk.ran(params.lab))
+      const exerciseOption = exercise === undefined ? {} : { exercise }
+      const spec = {
+        ...(await labService.spec(params)),
+        history,
+        ...exerciseOption,
+        ...(host && { host }),
+      }
+      return runs.start(spec, caller, () => labService.ran(params.lab))
     },
     startSweep: async (params, caller) => {
-      return runs.search(sweepSpec(await desk.spec(params), params), caller)
+      return runs.search(createSweepSpec(await labService.spec(params), params), caller)
     },
     stopRun: ({ run }) => {
       runs.stop(run)
       return {}
     },
-    queryTables: ({ run, ...question }, caller) => runs.query(run, question, caller),
-    ...exerciseHandlers(desk, files, runs, options.supervisor, options.study),
-    ...replayHandlers(options, desk, runs),
-    ...studyHandlers(desk, files, options.study),
-    find: (asked) => find.find(asked),
+    queryTables: ({ run, ...query }, caller) => runs.query(run, query, caller),
+    ...exerciseHandlers(labService, files, runs, options.supervisor, options.study),
+    ...replayHandlers(options, labService, runs),
+    ...studyHandlers(labService, files, options.study),
+    find: (params) => searchService.find(params),
     ...belongingsHandlers(
       about.dataFolder,
       new AtomicWriter(),
       () =>
         Promise.all(
-          [options.ownLabs, files, options.study, options.replays, options.history].map((it) =>
-            it.flush(),
+          [options.ownLabs, files, options.study, options.replays, options.history].map((store) =>
+            store.flush(),
           ),
         ),
       (imported) => consent.recordImport(imported),
       () => files.findEditedLabs(),
     ),
-    ...preferenceHandlers(files),
+    ...createPreferenceHandlers(files),
   }
 }
 
 type WritingHandlers = Pick<Handlers, 'saveFile' | 'resetFile' | 'saveNote' | 'markProgress'>
 
-/** What a reader writes about a lab: code, a note, how far they are. */
-const writing = (desk: Desk, files: UserFiles): WritingHandlers => ({
+/** Creates the handlers that save the user's code, note, and progress. */
+const createWritingHandlers = (labService: Desk, files: UserFiles): WritingHandlers => ({
   saveFile: async ({ lab, file, text, baseHash }) => {
-    const { saved } = await desk.inTurn(async () => {
-      const known = await desk.serviceFiles(lab)
-      if (!known.has(file)) throw createError('not-found', `${lab} has no service file ${file}.`)
-      await desk.beforeSaveEdit(lab, file, text)
+    const { saved } = await labService.inTurn(async () => {
+      const serviceFiles = await labService.serviceFiles(lab)
+      if (!serviceFiles.has(file))
+        throw createError('not-found', `${lab} has no service file ${file}.`)
+      await labService.beforeSaveEdit(lab, file, text)
       const wasEdited = files.isEdited(lab)
       const saved = files.saveEdit(lab, file, text, baseHash)
-      if (!wasEdited) desk.changed(lab)
+      if (!wasEdited) labService.changed(lab)
       return { saved }
     })
     await saved
     return {}
   },
   resetFile: async ({ lab, file, baseHashes }, { emit }) => {
-    const { removed, saved } = await desk.inTurn(() => files.removeEdits(lab, file, baseHashes))
-    desk.changed(lab)
-    // They are gone until Orrery is closed, whatever the disk says.
+    const { removed, saved } = await labService.inTurn(() =>
+      files.removeEdits(lab, file, baseHashes),
+    )
+    labService.changed(lab)
+    // The edits stay removed in memory even if the files cannot be deleted.
     await saved.catch(({ message, detail }) => emit('notice', { message, detail }))
     return { removed }
   },
   saveNote: async ({ lab, text, baseHash }) => {
-    const { saved } = await desk.inTurn(async () => {
-      await desk.serviceFiles(lab)
+    const { saved } = await labService.inTurn(async () => {
+      await labService.serviceFiles(lab)
       return { saved: files.saveNote(lab, text, baseHash) }
     })
     await saved
     return {}
   },
   markProgress: async ({ lab, progress }) => {
-    await desk.lab(lab)
-    desk.raise(lab, progress)
+    await labService.lab(lab)
+    labService.raise(lab, progress)
     return { progress: files.progress.of(lab) }
   },
 })
 
 type PreferenceHandlers = Pick<Handlers, 'readPreferences' | 'savePreferences'>
 
-const preferenceHandlers = (files: UserFiles): PreferenceHandlers => ({
+const createPreferenceHandlers = (files: UserFiles): PreferenceHandlers => ({
   readPreferences: (_, { emit }) => {
-    // Each window begins with this call.
-    const refusal = files.refusal()
-    if (refusal !== null) emit('notice', refusal)
+    // Every window makes this call first, so storage problems are reported here.
+    const storageNotice = files.refusal()
+    if (storageNotice !== null) emit('notice', storageNotice)
     return files.preferences.read()
   },
   savePreferences: (changes) =>
@@ -140,8 +146,8 @@ const preferenceHandlers = (files: UserFiles): PreferenceHandlers => ({
     }),
 })
 
-function sweepSpec(base: RunSpec, asked: Parameters<Handlers['startSweep']>[0]): SweepSpec {
-  const { mode, seeds, bound, delayMs, max, services, crashes } = asked
+function createSweepSpec(base: RunSpec, params: Parameters<Handlers['startSweep']>[0]): SweepSpec {
+  const { mode, seeds, bound, delayMs, max, services, crashes } = params
   return {
     ...{ base, mode, seeds },
     ...(bound === undefined ? {} : { bound }),

@@ -5,10 +5,10 @@ import { createClient } from '../../app/contract/client.ts'
 import { connectInMemory } from '../../app/contract/memory-transport.ts'
 import { startTestOrrery } from '../../tests/fixtures/orrery.ts'
 
-test('own labs: all of a copy can be changed, and nothing of what ships', async () => {
+test('allows editing every file of a custom lab and no file of a shipped lab', async () => {
   const orrery = startTestOrrery()
   const client = createClient(connectInMemory(orrery.app.host))
-  const refused = (file: string, text: string | null, lab = 'my-outbox') =>
+  const trySave = (file: string, text: string | null, lab = 'my-outbox') =>
     client.saveLabFile({ lab, file, text }).then(
       () => 'saved',
       ({ code, message }) => `${code}: ${message}`,
@@ -18,32 +18,32 @@ test('own labs: all of a copy can be changed, and nothing of what ships', async 
     const shipped = await client.openLab({ lab: 'outbox' })
     const copy = await client.openLab({ lab: 'my-outbox' })
     expect([shipped.summary.own, copy.summary.own]).toEqual([false, true])
-    // The solutions of a lab that ships are no secret to who copied them.
+    // A copy exposes the exercise solutions, which a shipped lab hides.
     expect('exercises.ts' in shipped.definition).toBe(false)
     expect('exercises.ts' in copy.definition).toBe(true)
 
-    expect(await refused('lab.ts', '// mine', 'outbox')).toBe(
+    expect(await trySave('lab.ts', '// mine', 'outbox')).toBe(
       'invalid: outbox is no lab of your own: copy it, and change the copy.',
     )
-    expect(await refused('lab.ts', null)).toBe('invalid: A lab can’t be without lab.ts.')
+    expect(await trySave('lab.ts', null)).toBe('invalid: A lab can’t be without lab.ts.')
     for (const file of ['../lab.ts', 'services/../lab.ts', 'note.md', 'services/a/b.ts', '/x.ts']) {
-      expect(await refused(file, '')).toMatch(/^invalid: /)
+      expect(await trySave(file, '')).toMatch(/^invalid: /)
     }
 
-    // Others are described for the first time meanwhile.
+    // Other labs are described at the same time, so their events are ignored.
     const described = new Promise((resolve) =>
       client.on('labChanged', ({ id }) => id === 'my-outbox' && resolve(id)),
     )
-    expect(await refused('lab.ts', '// mine')).toBe('saved')
+    expect(await trySave('lab.ts', '// mine')).toBe('saved')
     expect(await described).toBe('my-outbox')
     const file = path.join(orrery.dataFolder, 'labs/my-outbox/lab.ts')
     expect(readFileSync(file, 'utf8')).toBe('// mine')
 
-    expect(await refused('services/audit.ts', '// audit')).toBe('saved')
+    expect(await trySave('services/audit.ts', '// audit')).toBe('saved')
     const services = async () =>
       Object.keys((await client.openLab({ lab: 'my-outbox' })).variants.pattern!)
     expect(await services()).toContain('audit.ts')
-    expect(await refused('services/audit.ts', null)).toBe('saved')
+    expect(await trySave('services/audit.ts', null)).toBe('saved')
     expect(await services()).not.toContain('audit.ts')
   } finally {
     await orrery.close()

@@ -1,5 +1,3 @@
-/** What a window does with labs of the reader's own. */
-
 import type { ownLabMethods } from '../../app/contract/custom-labs.ts'
 import type { Handlers } from '../../app/contract/dispatcher.ts'
 import { createError } from '../../app/contract/errors.ts'
@@ -8,59 +6,58 @@ import type { OwnLabs } from '../labs/custom-labs.ts'
 import type { Desk } from '../labs/lab-service.ts'
 import type { UserFiles } from '../storage/user-files.ts'
 
-/** Makes the handlers. */
 export function ownLabHandlers(
-  desk: Desk,
+  labService: Desk,
   files: UserFiles,
-  own: OwnLabs,
+  customLabs: OwnLabs,
   consent: Consent,
 ): Pick<Handlers, keyof typeof ownLabMethods> {
-  const owned = (id: string) => {
-    if (own.has(id)) return
+  const requireCustomLab = (id: string) => {
+    if (customLabs.has(id)) return
     throw createError('invalid', `${id} is no lab of your own: copy it, and change the copy.`)
   }
   return {
     copyLab: ({ lab }) =>
-      desk.inTurn(async () => {
-        const original = await desk.lab(lab)
+      labService.inTurn(async () => {
+        const original = await labService.lab(lab)
         const edits = await files.edits(lab)
-        desk.requireConsent(original, edits)
+        labService.requireConsent(original, edits)
         // An edit of a file that the lab lacks cannot be reviewed, so a pending one is not copied.
         const pending = consent.inspectWorkspace(lab, edits)
         const approved = Object.entries(edits).filter(([file]) => !(file in pending))
-        const copy = await own.copy(original.files, Object.fromEntries(approved), (id) =>
+        const copy = await customLabs.copy(original.files, Object.fromEntries(approved), (id) =>
           files.knows(id),
         )
         consent.releaseLab(copy.lab)
         return copy
       }),
     saveLabFile: async ({ lab, file, text, baseHash }) => {
-      owned(lab)
+      requireCustomLab(lab)
       if (text === null && !file.startsWith('services/')) {
         throw createError('invalid', `A lab can’t be without ${file}.`)
       }
       // Loading the lab restricts it if it holds pending code, so this change stays pending too.
-      if (consent.hasPending) await desk.inTurn(() => desk.lab(lab))
-      await own.save(lab, file, text, baseHash)
-      // Behind the answer: the file is safe, whatever is wrong with it.
-      void desk.describeAnew(lab)
+      if (consent.hasPending) await labService.inTurn(() => labService.lab(lab))
+      await customLabs.save(lab, file, text, baseHash)
+      // The response does not wait for this, because the file is saved even if it has errors.
+      void labService.describeAnew(lab)
       return {}
     },
     renameLab: async ({ lab, title }) => {
-      owned(lab)
-      const { files } = await desk.lab(lab)
-      await own.rename(lab, files.files, title)
-      desk.changed(lab)
+      requireCustomLab(lab)
+      const { files } = await labService.lab(lab)
+      await customLabs.rename(lab, files.files, title)
+      labService.changed(lab)
       return {}
     },
     removeLab: async ({ lab }) => {
-      owned(lab)
+      requireCustomLab(lab)
       consent.beforeMoveLab(lab, 'bin')
-      return { folder: await own.remove(lab) }
+      return { folder: await customLabs.remove(lab) }
     },
     restoreLab: async ({ lab }) => {
       consent.beforeMoveLab(lab, 'labs')
-      await own.restore(lab)
+      await customLabs.restore(lab)
       consent.afterRestoreLab(lab)
       return {}
     },

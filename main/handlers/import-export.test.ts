@@ -19,15 +19,15 @@ function dataFolder(files: Record<string, string | Buffer>) {
     mkdirSync(path.dirname(path.join(folder, file)), { recursive: true })
     writeFileSync(path.join(folder, file), text)
   }
-  // Its methods need no caller.
-  const all = belongingsHandlers(folder, new AtomicWriter(), async () => {})
-  const call = <Answer>(method: keyof typeof all, params: object) =>
-    Promise.resolve((all[method] as (params: object) => Answer | Promise<Answer>)(params))
+  // These methods do not use the caller.
+  const handlers = belongingsHandlers(folder, new AtomicWriter(), async () => {})
+  const call = <Answer>(method: keyof typeof handlers, params: object) =>
+    Promise.resolve((handlers[method] as (params: object) => Answer | Promise<Answer>)(params))
   const read = (file: string) => readFileSync(path.join(folder, file), 'utf8')
   return { folder, call, read }
 }
 
-test('belongings: all of a reader’s files go to another folder, and nothing else', async () => {
+test('copies all user files, and no other files, to another data folder', async () => {
   const files = {
     'workspace/retry/shop.ts': 'mine',
     'notes/retry.md': 'Größe “x”\n',
@@ -47,7 +47,7 @@ test('belongings: all of a reader’s files go to another folder, and nothing el
   }
 })
 
-test('belongings: what is there already is joined, or stays beside it', async () => {
+test('merges an imported file with an existing one or backs up the existing one', async () => {
   const { folder, call, read } = dataFolder({
     'progress.json': '{"retry":"passed","saga":"opened"}',
     'exercises.json': '{"retry":{"a":"2026-02-02"}}',
@@ -69,11 +69,11 @@ test('belongings: what is there already is joined, or stays beside it', async ()
     ...['{"at":"2026-01-01"}', '{"at":"2026-02-01"}', '{"at":"2026-03-01"}'],
   ])
   expect(await restore('notes/retry.md', 'of there')).toEqual({ did: 'replaced' })
-  const aside = readdirSync(path.join(folder, 'notes')).find((name) => name !== 'retry.md')!
-  expect([read('notes/retry.md'), read(`notes/${aside}`)]).toEqual(['of there', 'of here'])
+  const backup = readdirSync(path.join(folder, 'notes')).find((name) => name !== 'retry.md')!
+  expect([read('notes/retry.md'), read(`notes/${backup}`)]).toEqual(['of there', 'of here'])
 })
 
-test('belongings: no path leads out of the folder', () => {
+test("rejects paths outside the user's data", () => {
   for (const file of [
     '../x.json',
     'notes/../../x.md',

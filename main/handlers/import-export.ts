@@ -26,10 +26,14 @@ export function belongingsHandlers(
   afterBatch: () => void = () => {},
 ): Pick<Handlers, keyof typeof belongingsMethods> {
   const context = { folder, writer, flush, beforeImport, afterBatch }
-  return { ...singleFileHandlers(context), ...exportHandlers(context), ...importHandlers(context) }
+  return {
+    ...createSingleFileHandlers(context),
+    ...createExportHandlers(context),
+    ...createImportHandlers(context),
+  }
 }
 
-function singleFileHandlers(
+function createSingleFileHandlers(
   context: ImportContext,
 ): Pick<Handlers, 'dataFiles' | 'readDataFile' | 'restoreDataFile'> {
   const { folder, flush } = context
@@ -71,7 +75,9 @@ function toFailure({ file, reason, detail }: SkippedFile): Error {
   return createError(code, `${file} was not imported: ${explanation}.`)
 }
 
-function exportHandlers(context: ImportContext): Pick<Handlers, 'startExport' | 'readExport'> {
+function createExportHandlers(
+  context: ImportContext,
+): Pick<Handlers, 'startExport' | 'readExport'> {
   // A weak map releases the export of a window that closes during the download.
   const downloads = new WeakMap<Caller, Buffer>()
   return {
@@ -97,7 +103,7 @@ interface Upload {
   sizeBytes: number
 }
 
-function importHandlers(
+function createImportHandlers(
   context: ImportContext,
 ): Pick<Handlers, 'uploadImport' | 'previewImport' | 'applyImport' | 'closeImport'> {
   const imports = new WeakMap<Caller, Upload | DataImport>()

@@ -1,5 +1,3 @@
-/** What a window asks about replay files. */
-
 import type { Handlers } from '../../app/contract/dispatcher.ts'
 import { createError } from '../../app/contract/errors.ts'
 import type { historyMethods } from '../../app/contract/history.ts'
@@ -30,10 +28,9 @@ export interface ReplayOptions {
   readonly consent: Consent
 }
 
-/** Makes the handlers. */
 export function replayHandlers(
-  { replays, history, given, files: userFiles, consent }: ReplayOptions,
-  desk: Desk,
+  { replays, history, given: pendingReplays, files: userFiles, consent }: ReplayOptions,
+  labService: Desk,
   runs: Runs,
 ): Pick<Handlers, keyof typeof replayMethods | keyof typeof historyMethods> {
   /** Must finish before a window receives a replay. */
@@ -46,35 +43,35 @@ export function replayHandlers(
   }
   return {
     replayText: ({ run, rows }, caller) => {
-      const { spec, known } = runs.ended(run, caller)
-      const replay = replayOf(spec, known)
+      const { spec, known: identity } = runs.ended(run, caller)
+      const replay = replayOf(spec, identity)
       if (typeof replay === 'string') throw createError('invalid', replay)
       consent.recordSavedRun(replay.code)
-      const whole = writeReplay({ ...replay, rows })
-      // Rows are for convenience; a file that can't be read again is for nobody.
-      const text = whole.length > replayCharacters ? writeReplay(replay) : whole
+      const textWithRows = writeReplay({ ...replay, rows })
+      // Rows are optional, so they are omitted if they would make the file too large to read.
+      const text = textWithRows.length > replayCharacters ? writeReplay(replay) : textWithRows
       return { name: replayName(replay), text }
     },
     keepReplay: async ({ text }) => ({ file: await replays.keep(text) }),
     keptReplays: () => replays.list(),
     readReplay: async (source) => {
       const replay = await replays.read('at' in source ? { text: history.text(source.at) } : source)
-      const { files } = await desk.lab(replay.lab)
+      const { files } = await labService.lab(replay.lab)
       const spec = specOf(replay, files)
       if (typeof spec === 'string') throw createError('invalid', spec)
       await recordCode(replay)
       return { replay, labChanged: labHasChanged(replay, files) }
     },
-    pastRuns: ({ lab, most }) => ({ runs: history.list(lab, most) }),
-    keepPastRun: async ({ run, ...told }, caller) => {
-      const { spec, known } = runs.ended(run, caller)
-      const replay = replayOf(spec, known)
-      // One that was stopped, or measured, can't be made again.
-      if (typeof replay !== 'string') await history.keep(replay, told)
+    pastRuns: ({ lab, most: limit }) => ({ runs: history.list(lab, limit) }),
+    keepPastRun: async ({ run, ...summary }, caller) => {
+      const { spec, known: identity } = runs.ended(run, caller)
+      const replay = replayOf(spec, identity)
+      // A run that was stopped or that ran on real threads cannot be reproduced.
+      if (typeof replay !== 'string') await history.keep(replay, summary)
       return {}
     },
     takeReplay: async () => {
-      const file = given.take()
+      const file = pendingReplays.take()
       const replay = readReplay(file?.text ?? '')
       if (typeof replay !== 'string') await recordCode(replay)
       return { replay: file }

@@ -5,29 +5,32 @@ import type { Desk } from '../labs/lab-service.ts'
 import type { Study } from '../storage/study.ts'
 import type { UserFiles } from '../storage/user-files.ts'
 
-/** What the study methods do. */
 export const studyHandlers = (
-  desk: Desk,
+  labService: Desk,
   files: UserFiles,
   { cards, reviews }: Study,
 ): Pick<Handlers, keyof typeof studyMethods> => ({
-  study: async () => ({ cards: [...(await desk.cards()), ...cards.all()], reviews: reviews.all() }),
+  study: async () => ({
+    cards: [...(await labService.cards()), ...cards.all()],
+    reviews: reviews.all(),
+  }),
   addReview: async (review) => {
     await reviews.add(review)
     return {}
   },
   undoReview: async () => ({ review: await reviews.remove() }),
   keepCard: async (card) => {
-    await cards.put(card, (one) => cardKey(one) === cardKey(card))
+    await cards.put(card, (existing) => cardKey(existing) === cardKey(card))
     return {}
   },
-  removeCard: async (meant) => ({
-    card: await cards.remove((one) => cardKey(one) === cardKey(meant)),
+  removeCard: async (target) => ({
+    card: await cards.remove((existing) => cardKey(existing) === cardKey(target)),
   }),
   saveAnswer: ({ lab, question, answer }) =>
-    // What the run decides is told right after what was chosen.
-    desk.inTurn(async () => {
-      await desk.lab(lab)
+    // The run's outcome is saved right after the user's choice, so the two saves must stay in
+    // order.
+    labService.inTurn(async () => {
+      await labService.lab(lab)
       files.progress.answer(lab, question, answer)
       return {}
     }),

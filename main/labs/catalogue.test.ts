@@ -8,10 +8,10 @@ import { Catalogue } from './catalogue.ts'
 import { OwnLabs } from './custom-labs.ts'
 
 let root: string
-let asked: string[]
+let describedIds: string[]
 beforeEach(() => {
   root = mkdtempSync(path.join(os.tmpdir(), 'orrery-catalogue-'))
-  asked = []
+  describedIds = []
 })
 afterEach(() => rmSync(root, { recursive: true, force: true }))
 
@@ -33,9 +33,11 @@ function lab(id: string, chapter: string, ...after: string[]): void {
 
 const cacheFile = () => path.join(root, 'data', 'cache', 'descriptions.json')
 
-/** Answers what `lab.ts` says, or an error for a lab.ts that says `broken`. */
+/**
+ * Returns a description that contains the text of `lab.ts`, or an error if that text is `broken`.
+ */
 async function describe({ id, files }: LabFiles): Promise<Described> {
-  asked.push(id)
+  describedIds.push(id)
   if (files['lab.ts'] === 'broken') {
     const error = { code: 'lab', message: 'lab.ts is broken.' } as const
     return { type: 'described', run: 1, lab: null, error }
@@ -47,75 +49,75 @@ async function describe({ id, files }: LabFiles): Promise<Described> {
 }
 
 const open = () => new Catalogue(path.join(root, 'patterns'), cacheFile(), describe)
-const theLab = async (catalogue: Catalogue) => (await catalogue.lab('outbox'))!
+const loadOutbox = async (catalogue: Catalogue) => (await catalogue.lab('outbox'))!
 
-test('catalogue: a lab is described once, also when asked twice at once', async () => {
+test('describes a lab once for concurrent requests', async () => {
   lab('outbox', 'Traffic')
   const catalogue = open()
-  const outbox = await theLab(catalogue)
+  const outbox = await loadOutbox(catalogue)
   expect(catalogue.known(outbox)).toBeNull()
-  const [one, two] = await Promise.all([
+  const [first, second] = await Promise.all([
     catalogue.description(outbox),
     catalogue.description(outbox),
   ])
-  expect(one).toBe(two)
+  expect(first).toBe(second)
   expect(catalogue.known(outbox)?.services).toEqual(['// lab'])
   await catalogue.description(outbox)
-  expect(asked).toEqual(['outbox'])
+  expect(describedIds).toEqual(['outbox'])
 })
 
-test('catalogue: what the build has described is not asked again, until it is changed', async () => {
+test("uses the build's description until the lab changes", async () => {
   lab('outbox', 'Traffic')
   const shipped = path.join(root, 'descriptions.json')
   const build = new Catalogue(path.join(root, 'patterns'), shipped, describe)
-  await build.description(await theLab(build))
+  await build.description(await loadOutbox(build))
   await build.flush()
   const first = open()
   first.learnFrom(shipped)
-  expect(first.known(await theLab(first))?.services).toEqual(['// lab'])
+  expect(first.known(await loadOutbox(first))?.services).toEqual(['// lab'])
   write('outbox/lab.ts', '// another')
-  expect(first.known(await theLab(first))).toBeNull()
+  expect(first.known(await loadOutbox(first))).toBeNull()
 })
 
-test('catalogue: descriptions outlive a restart, as long as the code is the same', async () => {
+test('keeps descriptions across a restart while the code is unchanged', async () => {
   lab('outbox', 'Traffic')
   const first = open()
-  await first.description(await theLab(first))
+  await first.description(await loadOutbox(first))
   await first.flush()
   const second = open()
   write('outbox/note.md', '# Prose is no part of it')
-  expect(second.known(await theLab(second))?.services).toEqual(['// lab'])
+  expect(second.known(await loadOutbox(second))?.services).toEqual(['// lab'])
   write('outbox/lab.ts', '// lab, changed')
-  expect(second.known(await theLab(second))).toBeNull()
+  expect(second.known(await loadOutbox(second))).toBeNull()
   write('outbox/lab.ts', '// lab')
   write('outbox/naive/order.ts', '// a new variant')
-  expect(second.known(await theLab(second))).toBeNull()
+  expect(second.known(await loadOutbox(second))).toBeNull()
 })
 
 test.each(['', '{', 'null', '{"cacheVersion":0,"known":[["a",{}]]}', '{"cacheVersion":1}'])(
-  'catalogue: a damaged cache (%j) only costs time',
+  'ignores a damaged cache (%j)',
   async (text) => {
     lab('outbox', 'Traffic')
     mkdirSync(path.dirname(cacheFile()), { recursive: true })
     writeFileSync(cacheFile(), text)
     const catalogue = open()
-    const { description } = await catalogue.description(await theLab(catalogue))
+    const { description } = await catalogue.description(await loadOutbox(catalogue))
     expect(description?.id).toBe('outbox')
   },
 )
 
-test('catalogue: a lab that can not be described says why, and is asked again', async () => {
+test('reports why a lab cannot be described and does not cache the failure', async () => {
   lab('outbox', 'Traffic')
   write('outbox/lab.ts', 'broken')
   const catalogue = open()
   for (let i = 0; i < 2; i++) {
-    const { description, problem } = await catalogue.description(await theLab(catalogue))
+    const { description, problem } = await catalogue.description(await loadOutbox(catalogue))
     expect([description, problem?.message]).toEqual([null, 'lab.ts is broken.'])
   }
-  expect(asked).toHaveLength(2)
+  expect(describedIds).toHaveLength(2)
 })
 
-test('catalogue: reading order; the template, hidden folders and loose files are no labs', async () => {
+test('lists labs in reading order and skips the template, hidden folders, and loose files', async () => {
   lab('outbox', 'Workflows and transactions', 'queue')
   lab('queue', 'Messaging and streams')
   lab('_template', 'Traffic')
@@ -133,7 +135,7 @@ test('catalogue: reading order; the template, hidden folders and loose files are
   ])
 })
 
-test('catalogue: a broken note takes no other lab along', async () => {
+test('keeps other labs in order when one lesson is invalid', async () => {
   lab('outbox', 'Workflows and transactions', 'queue')
   lab('queue', 'Messaging and streams')
   write('queue/note.md', 'no head')
@@ -145,7 +147,7 @@ test('catalogue: a broken note takes no other lab along', async () => {
   expect(labs[1]!.note.markdown).toBe('no head')
 })
 
-test('catalogue: labs that wait for one another are all shown, with the reason', async () => {
+test('lists labs with cyclic prerequisites and reports the cycle', async () => {
   lab('outbox', 'Traffic', 'queue')
   lab('queue', 'Traffic', 'outbox')
   const { chapters, labs } = await open().shelf()
@@ -153,12 +155,12 @@ test('catalogue: labs that wait for one another are all shown, with the reason',
   for (const { faults } of labs) expect(faults.join()).toMatch(/wait for one another/)
 })
 
-test('catalogue: a reader’s copy is a lab of its own, apart from the order of the others', async () => {
+test('lists custom labs in a separate chapter', async () => {
   lab('outbox', 'Traffic')
   const data = path.join(root, 'data')
   const own = new OwnLabs(data)
   const catalogue = new Catalogue(path.join(root, 'patterns'), cacheFile(), describe, own)
-  const { files: outbox } = await theLab(catalogue)
+  const { files: outbox } = await loadOutbox(catalogue)
   const copy = await own.copy(outbox, { 'order.ts': '// mine' })
   expect((await own.copy(outbox, {})).lab).toBe('my-outbox-2')
   const { chapters, labs } = await catalogue.shelf()
@@ -170,12 +172,12 @@ test('catalogue: a reader’s copy is a lab of its own, apart from the order of 
   expect((await catalogue.lab(copy.lab))?.files.files['services/order.ts']).toBe('// mine')
 })
 
-test('catalogue: a lab is taken apart once, and again when a file changes, comes or goes', async () => {
+test('parses a lab again only when a file is changed, added, or removed', async () => {
   lab('outbox', 'Data')
   const catalogue = open()
-  const first = await theLab(catalogue)
-  expect(await theLab(catalogue)).toBe(first)
-  const files = async () => (await theLab(catalogue)).files.files
+  const first = await loadOutbox(catalogue)
+  expect(await loadOutbox(catalogue)).toBe(first)
+  const files = async () => (await loadOutbox(catalogue)).files.files
   write('outbox/services/order.ts', '// other')
   expect(await files()).toMatchObject({ 'services/order.ts': '// other' })
   write('outbox/naive/order.ts', '// naive')

@@ -1,4 +1,4 @@
-/** The labs as they lie in the patterns folder, and what a lab process says of each. */
+/** Loads labs from disk and caches the descriptions that lab processes compute. */
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
@@ -17,87 +17,87 @@ export interface Shelf {
   readonly labs: readonly Lab[]
 }
 
-/** What is known of a lab by running its own declarations. */
+/** The result of evaluating a lab's definition. */
 export type Description =
   | { readonly description: LabDescription; readonly problem: null }
   | { readonly description: null; readonly problem: Problem }
 
-/** Where those are listed that the reader made. */
-const ownChapter = 'Your labs'
+const customLabsChapter = 'Your labs'
 
-/** Raised when {@link LabDescription} changes, so that none is kept from before. */
+/** Increment this when {@link LabDescription} changes, to invalidate old cache files. */
 const cacheVersion = 3
-/** An author who edits labs makes a new one with each change. */
-const keptDescriptions = 300
+/** The cache is bounded because every edit to a lab adds an entry. */
+const maxCachedDescriptions = 300
 
-/** Reads labs and remembers their descriptions by the content of what they were made from. */
+/** Reads labs and caches their descriptions by a hash of their code. */
 export class Catalogue {
   readonly #folder: string
   readonly #shippedLabs: LabFolders
-  readonly #ownLabs: LabFolders | null
+  readonly #customLabs: LabFolders | null
   readonly #cacheFile: string
   readonly #describe: (lab: LabFiles) => Promise<Described>
   readonly #writer = new AtomicWriter()
-  /** Content hash → description. Problems are not kept: they may be the machine's. */
-  readonly #known: Map<string, LabDescription>
-  /** The same of the build's making. */
-  #shipped: ReadonlyMap<string, LabDescription> = new Map()
-  readonly #asked = new Map<string, Promise<Description>>()
-  /** Lab of the reader's own → content hash of what was last described. */
-  readonly #written = new Map<string, string>()
+  /** Descriptions by content hash. Failures are not cached, because they may be transient. */
+  readonly #cache: Map<string, LabDescription>
+  /** The descriptions that the build precomputed, by content hash. */
+  #prebuilt: ReadonlyMap<string, LabDescription> = new Map()
+  readonly #inFlight = new Map<string, Promise<Description>>()
+  /** The content hash of the last description of each custom lab. */
+  readonly #lastHashByLab = new Map<string, string>()
 
   /**
-   * `cacheFile` may be missing or damaged: it only saves time. `own` are the labs that the reader
-   * made.
+   * `cacheFile` is only an optimization and may be missing or damaged. `customLabs` holds the
+   * user's labs.
    */
   constructor(
     folder: string,
     cacheFile: string,
     describe: (lab: LabFiles) => Promise<Described>,
-    own: OwnLabs | null = null,
+    customLabs: OwnLabs | null = null,
   ) {
     this.#folder = folder
     this.#shippedLabs = new LabFolders(folder, null)
-    this.#ownLabs = own && new LabFolders(own.folder, own)
+    this.#customLabs = customLabs && new LabFolders(customLabs.folder, customLabs)
     this.#cacheFile = cacheFile
     this.#describe = describe
-    this.#known = readCache(cacheFile)
+    this.#cache = readCache(cacheFile)
   }
 
-  /** Knows what another catalogue has kept in its `cacheFile`, and never writes to that. */
+  /** Loads another catalogue's cache file as a read-only source of descriptions. */
   learnFrom(cacheFile: string): void {
-    this.#shipped = readCache(cacheFile)
+    this.#prebuilt = readCache(cacheFile)
   }
 
-  /** Every lab there is now. Labs with faults are among them. */
+  /** Lists all current labs, including those with errors. */
   async shelf(): Promise<Shelf> {
-    const own = this.#ownNow()
-    // A copy builds on what its original does, and must not disturb the order of the others.
-    const { chapters, labs } = placed(this.#shippedLabs.all())
-    if (own.length === 0) return { chapters, labs }
-    const mine = { title: ownChapter, labs: own.map(({ id }) => id) }
-    return { chapters: [...chapters, mine], labs: [...labs, ...own] }
+    const customLabs = this.#listCustomLabs()
+    // Custom labs are left out of the ordering so that they do not affect the order of shipped
+    // labs.
+    const { chapters, labs } = orderLabs(this.#shippedLabs.all())
+    if (customLabs.length === 0) return { chapters, labs }
+    const customChapter = { title: customLabsChapter, labs: customLabs.map(({ id }) => id) }
+    return { chapters: [...chapters, customChapter], labs: [...labs, ...customLabs] }
   }
 
-  #ownNow(): readonly Lab[] {
+  #listCustomLabs(): readonly Lab[] {
     try {
       // A folder with the ID of a shipped lab can never be opened, so it is not listed.
-      return (this.#ownLabs?.all() ?? []).filter(({ id }) => this.shipped(id) === null)
+      return (this.#customLabs?.all() ?? []).filter(({ id }) => this.shipped(id) === null)
     } catch {
-      // Their folder comes with the first of them.
+      // The folder does not exist until the first custom lab is created.
       return []
     }
   }
 
-  /** Uses the time in which a window opens: its first question is for every lab. */
+  /** Preloads labs while the window opens, because its first request lists them all. */
   readAhead(): void {
-    // What can't be read is told to who asks for it.
+    // A read error is reported later, when the lab is requested.
     this.#shippedLabs.readAhead().catch(() => {})
   }
 
-  /** One lab as it lies there now; null if there is none of that id. */
+  /** Returns the lab's current contents, or null if it does not exist. */
   async lab(id: string): Promise<Lab | null> {
-    return this.#shippedLabs.one(id) ?? this.#ownLabs?.one(id) ?? null
+    return this.#shippedLabs.one(id) ?? this.#customLabs?.one(id) ?? null
   }
 
   /** Returns the shipped lab with this ID, or null if there is none. */
@@ -115,65 +115,72 @@ export class Catalogue {
     return this.shipped(name) ?? this.shipped(name.replace(/-+\d+$/, ''))
   }
 
-  /** Terms and meanings; none if the glossary can't be read. */
+  /** Returns an empty list if the glossary cannot be read. */
   async glossary(): Promise<readonly Term[]> {
     const text = await readFile(path.join(this.#folder, 'glossary.md'), 'utf8').catch(() => '')
     const terms = parseGlossary(text)
     return terms.ok ? terms.value : []
   }
 
-  /** The page about what a run models, Markdown. Rejects when it can't be read. */
+  /** Returns the Markdown page about what the simulation models. Rejects if it cannot be read. */
   simulationPage(): Promise<string> {
     return readFile(path.join(this.#folder, 'simulation.md'), 'utf8')
   }
 
-  /** What is known of a lab without asking. */
+  /** Returns the cached description, if there is one. */
   known(lab: Lab): LabDescription | null {
-    const hash = hashOf(lab.files)
-    return this.#shipped.get(hash) ?? this.#known.get(hash) ?? null
+    const hash = hashLabCode(lab.files)
+    return this.#prebuilt.get(hash) ?? this.#cache.get(hash) ?? null
   }
 
-  /** Has a lab described, by a lab process where it is not known; one question at a time a lab. */
+  /**
+   * Returns the cached description or requests one from a lab process. Concurrent requests are
+   * shared.
+   */
   description(lab: Lab): Promise<Description> {
     const known = this.known(lab)
     if (known !== null) return Promise.resolve({ description: known, problem: null })
-    const hash = hashOf(lab.files)
-    const asked =
-      this.#asked.get(hash) ?? this.#ask(lab, hash).finally(() => this.#asked.delete(hash))
-    this.#asked.set(hash, asked)
-    return asked
+    const hash = hashLabCode(lab.files)
+    const request =
+      this.#inFlight.get(hash) ??
+      this.#requestDescription(lab, hash).finally(() => this.#inFlight.delete(hash))
+    this.#inFlight.set(hash, request)
+    return request
   }
 
-  async #ask(lab: Lab, hash: string): Promise<Description> {
+  async #requestDescription(lab: Lab, hash: string): Promise<Description> {
     const { lab: description, error } = await this.#describe(lab.files)
     if (description === null) {
       const message = `${lab.id} could not be described.`
       return { description: null, problem: error ?? { code: 'lab', message } }
     }
-    // A lab that is being written has another text at every pause: the last one counts.
-    if (lab.own) this.#known.delete(this.#written.get(lab.id) ?? '')
-    if (lab.own) this.#written.set(lab.id, hash)
-    this.#known.set(hash, description)
-    const text = JSON.stringify({ cacheVersion, known: [...this.#known] })
-    // Losing it costs a second at the next start.
+    // A custom lab changes whenever the user pauses typing, so only its latest description is kept.
+    if (lab.own) this.#cache.delete(this.#lastHashByLab.get(lab.id) ?? '')
+    if (lab.own) this.#lastHashByLab.set(lab.id, hash)
+    this.#cache.set(hash, description)
+    const text = JSON.stringify({ cacheVersion, known: [...this.#cache] })
+    // A failed write only delays the next startup by about a second.
     this.#writer.save(this.#cacheFile, text).catch(() => {})
     return { description, problem: null }
   }
 
-  /** Resolves when the cache is on the disk. */
+  /** Resolves when the cache is on disk. */
   flush(): Promise<void> {
     return this.#writer.flush()
   }
 }
 
-/** Labs in reading order; if there is none, by id, with the reason at each. */
-function placed(labs: readonly Lab[]): Shelf {
+/**
+ * Sorts labs in reading order. If that is impossible, keeps their order and adds the error to each
+ * lab.
+ */
+function orderLabs(labs: readonly Lab[]): Shelf {
   const broken = labs.filter((lab) => lab.note.chapter === unplaced)
   const brokenIds = new Set(broken.map((lab) => lab.id))
-  const sound = labs.filter((lab) => !brokenIds.has(lab.id))
+  const valid = labs.filter((lab) => !brokenIds.has(lab.id))
   const ordered = readingOrder(
-    sound.map((lab) => {
-      // One broken note must not take the labs that build on it along.
+    valid.map((lab) => {
+      // An invalid lesson must not invalidate the labs that depend on it.
       const after = lab.note.after.filter((id) => !brokenIds.has(id))
       return { id: lab.id, chapter: lab.note.chapter, after, lab }
     }),
@@ -189,8 +196,8 @@ function placed(labs: readonly Lab[]): Shelf {
   }
 }
 
-/** Over all that a description may depend on: the code, not the prose. */
-function hashOf({ id, files }: LabFiles): string {
+/** Hashes only the code, because a description does not depend on prose. */
+function hashLabCode({ id, files }: LabFiles): string {
   const hash = createHash('sha256').update(`${cacheVersion}\0${id}\0`)
   for (const [name, text] of Object.entries(files)) {
     if (name.endsWith('.ts')) hash.update(`${name}\0${text.length}\0${text}`)
@@ -205,13 +212,13 @@ function readCache(file: string): Map<string, LabDescription> {
       known: [string, LabDescription][]
     }
     const known = cache.cacheVersion === cacheVersion ? cache.known : []
-    return new Map(known.filter(([, lab]) => isDescription(lab)).slice(-keptDescriptions))
+    return new Map(known.filter(([, lab]) => isDescription(lab)).slice(-maxCachedDescriptions))
   } catch {
     return new Map()
   }
 }
 
-const lists = [
+const listFields = [
   'variants',
   'services',
   'scenarios',
@@ -221,7 +228,7 @@ const lists = [
   'exercises',
 ] as const
 
-/** As far as a window would break on it: what was written here is sound, and a disk may not be. */
+/** Checks enough of the shape that a corrupted cache entry cannot crash the UI. */
 function isDescription(lab: LabDescription | null): boolean {
-  return lab !== null && lists.every((list) => Array.isArray(lab[list]))
+  return lab !== null && listFields.every((list) => Array.isArray(lab[list]))
 }

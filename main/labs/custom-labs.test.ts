@@ -11,57 +11,58 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(data, { recursive: true, force: true }))
 
-const head = 'summary: s\nchapter: Traffic\nafter: []\nsources: []\nmodels: []\ndoesNotModel: []'
+const frontMatter =
+  'summary: s\nchapter: Traffic\nafter: []\nsources: []\nmodels: []\ndoesNotModel: []'
 const retry = {
   id: 'retry',
-  files: { 'lab.ts': 'lab', 'note.md': `---\ntitle: "Retry"\n${head}\n---\n# Retry\n` },
+  files: { 'lab.ts': 'lab', 'note.md': `---\ntitle: "Retry"\n${frontMatter}\n---\n# Retry\n` },
 }
-const titleNow = (lab: string) => {
+const readTitle = (lab: string) => {
   const note = parseNote(readFileSync(path.join(data, 'labs', lab, 'note.md'), 'utf8'))
   return note.ok ? note.value.title : note.problems
 }
 
-test('own labs: copies made at once have names of their own, and none that was used', async () => {
-  const own = new OwnLabs(data)
+test('gives concurrent copies distinct IDs that have not been used before', async () => {
+  const store = new OwnLabs(data)
   const isKnown = (id: string) => id === 'my-retry-2'
-  const copies = await Promise.all([1, 2, 3].map(() => own.copy(retry, {}, isKnown)))
+  const copies = await Promise.all([1, 2, 3].map(() => store.copy(retry, {}, isKnown)))
   expect(copies.map(({ lab }) => lab)).toEqual(['my-retry', 'my-retry-3', 'my-retry-4'])
   expect(readdirSync(path.join(data, 'labs')).sort()).toEqual(copies.map(({ lab }) => lab))
-  expect(titleNow('my-retry')).toBe('Retry, my way')
+  expect(readTitle('my-retry')).toBe('Retry, my way')
 })
 
 test.each(['Patience', 'What "retry" costs: $1, twice', "'tis retried"])(
-  'own labs: one is called %s',
+  'renames a lab to %s',
   async (title) => {
-    const own = new OwnLabs(data)
-    await own.copy(retry, {})
+    const store = new OwnLabs(data)
+    await store.copy(retry, {})
     const note = readFileSync(path.join(data, 'labs/my-retry/note.md'), 'utf8')
-    await own.rename('my-retry', { 'note.md': note }, title)
-    expect(titleNow('my-retry')).toBe(title)
+    await store.rename('my-retry', { 'note.md': note }, title)
+    expect(readTitle('my-retry')).toBe(title)
   },
 )
 
-test('own labs: a removed one lies in the bin, beside what was there, and comes back', async () => {
-  const own = new OwnLabs(data)
+test('moves a removed lab to the bin without overwriting an older one, and restores it', async () => {
+  const store = new OwnLabs(data)
   mkdirSync(path.join(data, 'bin', 'my-retry'), { recursive: true })
   writeFileSync(path.join(data, 'bin', 'my-retry', 'old.txt'), 'old')
-  await own.copy({ ...retry, id: 'my-retry' }, {})
+  await store.copy({ ...retry, id: 'my-retry' }, {})
   expect(readdirSync(path.join(data, 'labs'))).toEqual(['my-retry-2'])
   mkdirSync(path.join(data, 'labs', 'my-retry'))
   writeFileSync(path.join(data, 'labs', 'my-retry', 'lab.ts'), 'by hand')
-  await own.remove('my-retry')
-  expect([own.has('my-retry'), readdirSync(path.join(data, 'bin')).length]).toEqual([false, 2])
-  await own.restore('my-retry')
+  await store.remove('my-retry')
+  expect([store.has('my-retry'), readdirSync(path.join(data, 'bin')).length]).toEqual([false, 2])
+  await store.restore('my-retry')
   expect(readFileSync(path.join(data, 'labs/my-retry/lab.ts'), 'utf8')).toBe('by hand')
-  await expect(own.restore('my-retry')).rejects.toMatchObject({ code: 'invalid' })
-  await expect(own.restore('my-saga')).rejects.toMatchObject({ code: 'not-found' })
+  await expect(store.restore('my-retry')).rejects.toMatchObject({ code: 'invalid' })
+  await expect(store.restore('my-saga')).rejects.toMatchObject({ code: 'not-found' })
 })
 
-test('own labs: what the disk does not have yet is there', async () => {
-  const own = new OwnLabs(data)
-  await own.copy(retry, {})
-  const saving = own.save('my-retry', 'lab.ts', 'newer')
-  expect(own.withUnsaved('my-retry', { 'lab.ts': 'lab' })).toEqual({ 'lab.ts': 'newer' })
+test('includes changes that are not on disk yet', async () => {
+  const store = new OwnLabs(data)
+  await store.copy(retry, {})
+  const saving = store.save('my-retry', 'lab.ts', 'newer')
+  expect(store.withUnsaved('my-retry', { 'lab.ts': 'lab' })).toEqual({ 'lab.ts': 'newer' })
   await saving
   expect(readFileSync(path.join(data, 'labs/my-retry/lab.ts'), 'utf8')).toBe('newer')
 })

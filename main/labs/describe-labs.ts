@@ -1,6 +1,6 @@
 /**
- * A step of the build: has every lab that ships described. Else a first start would compile them
- * all, just while its reader opens one.
+ * A build step that precomputes the description of every shipped lab. Otherwise, the first launch
+ * would compile all labs while the user is opening one.
  */
 import { chmodSync } from 'node:fs'
 import path from 'node:path'
@@ -10,16 +10,16 @@ import { nodeFork, realClock } from '../../workers/fork-lab-process.ts'
 import { placesFrom } from '../storage/paths.ts'
 import { Catalogue } from './catalogue.ts'
 
-// No run will follow.
+// No run follows, so the lab process does not need to warm up.
 process.env.ORRERY_COLD = '1'
-const places = placesFrom(path.dirname(fileURLToPath(import.meta.url)))
-const supervisor = createSupervisor({ fork: nodeFork(places.labProcess), clock: realClock })
-const catalogue = new Catalogue(places.patterns, places.descriptions, (lab) =>
+const paths = placesFrom(path.dirname(fileURLToPath(import.meta.url)))
+const supervisor = createSupervisor({ fork: nodeFork(paths.labProcess), clock: realClock })
+const catalogue = new Catalogue(paths.patterns, paths.descriptions, (lab) =>
   supervisor.describe(lab),
 )
-// One with a mistake is left out: the window tells its author of it.
+// A lab with an error is skipped. The app reports the error when it lists the lab.
 for (const lab of (await catalogue.shelf()).labs) await catalogue.description(lab)
 await catalogue.flush()
 supervisor.close()
-// A reader's files are theirs alone, but whoever installs Orrery may not be who starts it.
-chmodSync(places.descriptions, 0o644)
+// User files are private, but this file must be readable by users other than the installer.
+chmodSync(paths.descriptions, 0o644)

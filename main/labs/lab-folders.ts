@@ -1,4 +1,3 @@
-/** A folder of labs, as it lies on the disk now. */
 import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { setImmediate } from 'node:timers/promises'
@@ -11,70 +10,69 @@ import type { LabFiles } from '../../app/protocol/run.ts'
 import { labId } from '../../app/protocol/schemas.ts'
 import type { OwnLabs } from './custom-labs.ts'
 
-/** A lab's folder, read. */
 export interface Lab {
   readonly id: string
   readonly files: LabFiles
   readonly note: Note
   readonly cards: readonly Card[]
-  /** What is wrong with its note, cards or folder, in sentences; it is shown all the same. */
+  /** Errors in the lab's lesson, cards, or folder. A lab with errors is still listed. */
   readonly faults: readonly string[]
-  /** The reader made it. */
+  /** True for a custom lab. */
   readonly own: boolean
 }
 
-/** Where labs that can't be placed are listed: they are there, and say why. */
+/** The chapter that lists labs whose errors prevent them from being ordered. */
 export const unplaced = 'Labs with faults'
 
 /**
- * Reads the files at every question, and takes a lab apart only when they have changed. They are
- * small: handing each to a thread would take longer than reading it.
+ * Reads a lab's files on every request and parses them only if they have changed. The reads are
+ * synchronous because the files are small enough that the thread pool would be slower.
  */
 export class LabFolders {
   readonly #folder: string
-  readonly #own: OwnLabs | null
-  /** Id → the lab as it was last read. */
-  readonly #read = new Map<string, Lab>()
+  readonly #customLabs: OwnLabs | null
+  /** The most recently parsed version of each lab, by ID. */
+  readonly #cache = new Map<string, Lab>()
 
-  /** `own` where the labs are those that the reader made. */
-  constructor(folder: string, own: OwnLabs | null) {
+  /** `customLabs` is set if the folder holds custom labs. */
+  constructor(folder: string, customLabs: OwnLabs | null) {
     this.#folder = folder
-    this.#own = own
+    this.#customLabs = customLabs
   }
 
-  /** Every lab. Throws where the folder can't be read. */
+  /** Returns every lab, or throws if the folder cannot be read. */
   all(): Lab[] {
-    return this.#ids().flatMap((id) => this.one(id) ?? [])
+    return this.#listIds().flatMap((id) => this.one(id) ?? [])
   }
 
-  /** Takes them apart before they are asked for; others have their turn between two. */
+  /** Parses the labs in advance, yielding to the event loop between them. */
   async readAhead(): Promise<void> {
-    for (const id of this.#ids()) {
+    for (const id of this.#listIds()) {
       await setImmediate()
       this.one(id)
     }
   }
 
-  /** Null if there is none of that id. */
+  /** Returns null if the lab does not exist. */
   one(id: string): Lab | null {
-    const there = filesIn(path.join(this.#folder, labId.parse(id)))
-    const files = oneForEach(this.#own?.withUnsaved(id, there) ?? there)
+    const onDisk = readFiles(path.join(this.#folder, labId.parse(id)))
+    const files = oneForEach(this.#customLabs?.withUnsaved(id, onDisk) ?? onDisk)
     if (files['lab.ts'] === undefined) return null
-    const before = this.#read.get(id)
-    if (before !== undefined && isDeepStrictEqual(before.files.files, files)) return before
-    const lab = labOf({ id, files }, this.#own !== null)
-    this.#read.set(id, lab)
+    const cached = this.#cache.get(id)
+    if (cached !== undefined && isDeepStrictEqual(cached.files.files, files)) return cached
+    const lab = parseLab({ id, files }, this.#customLabs !== null)
+    this.#cache.set(id, lab)
     return lab
   }
 
-  #ids(): string[] {
+  #listIds(): string[] {
     const entries = readdirSync(this.#folder, { withFileTypes: true })
     const names = entries.filter((entry) => entry.isDirectory()).map(({ name }) => name)
     return names.filter((name) => labId.safeParse(name).success)
   }
 }
 
-function labOf({ id, files }: LabFiles, own: boolean): Lab {
+function parseLab({ id, files }: LabFiles, isCustom: boolean): Lab {
   const note = parseNote(files['note.md'] ?? '')
   const cards = parseCards(files['cards.md'] ?? '')
   const faults = [
@@ -92,7 +90,7 @@ function labOf({ id, files }: LabFiles, own: boolean): Lab {
     note: note.ok ? note.value : { ...blankNote, title: id, markdown: files['note.md'] ?? '' },
     cards: cards.ok ? cards.value : [],
     faults,
-    own,
+    own: isCustom,
   }
 }
 
@@ -111,18 +109,18 @@ const blankNote: Note = {
   words: 0,
 }
 
-/** The files in a folder and below it, by their paths; none where it can't be listed. */
-function filesIn(folder: string): Record<string, string> {
-  const all = pathsIn(folder, '').sort()
+/** Reads a folder recursively. A folder that cannot be listed is treated as empty. */
+function readFiles(folder: string): Record<string, string> {
+  const all = listPaths(folder, '').sort()
   return Object.fromEntries(all.map((name) => [name, readFileSync(`${folder}/${name}`, 'utf8')]))
 }
 
-function pathsIn(folder: string, below: string): string[] {
+function listPaths(folder: string, subfolder: string): string[] {
   try {
-    return readdirSync(`${folder}/${below}`, { withFileTypes: true }).flatMap((entry) => {
-      if (entry.isDirectory()) return pathsIn(folder, `${below}${entry.name}/`)
+    return readdirSync(`${folder}/${subfolder}`, { withFileTypes: true }).flatMap((entry) => {
+      if (entry.isDirectory()) return listPaths(folder, `${subfolder}${entry.name}/`)
       if (isBackupName(entry.name)) return []
-      return entry.isFile() && !entry.name.startsWith('.') ? `${below}${entry.name}` : []
+      return entry.isFile() && !entry.name.startsWith('.') ? `${subfolder}${entry.name}` : []
     })
   } catch {
     return []

@@ -1,5 +1,3 @@
-/** The labs on the reader's desk: as they ship, with the reader's own files, note and progress. */
-
 import type { LabContents, LabProgress, LabSummary, Result } from '../../app/contract/api.ts'
 import { definitionParts } from '../../app/contract/custom-labs.ts'
 import type { Emit, Handlers } from '../../app/contract/dispatcher.ts'
@@ -20,37 +18,36 @@ import type { UserFiles } from '../storage/user-files.ts'
 import type { Catalogue, Description } from './catalogue.ts'
 import type { Lab } from './lab-folders.ts'
 
-/** The reader's own set of files, among variants. */
+/** The name of the variant that consists of the user's edited files. */
 export const mine = 'mine'
 
-/** The part of a run's params that a search has too. */
+/** The parameters that runs and sweeps have in common. */
 type RunParams = Omit<Parameters<Handlers['startRun']>[0], 'history' | 'exercise' | 'host'>
 
-/** File → text. */
-type Texts = Readonly<Record<string, string>>
+/** File contents by name. */
+type FileContents = Readonly<Record<string, string>>
 
-/** What a {@link Desk} works with. */
 export interface DeskOptions {
   readonly catalogue: Catalogue
   readonly files: UserFiles
   readonly consent: Consent
-  /** To every window. */
+  /** Sends an event to every window. */
   readonly broadcast: Emit
 }
 
-/** Labs as the reader has them: what ships, with what is theirs. */
+/** Combines the shipped labs with the user's edits, notes, and progress. */
 export class Desk {
   readonly #catalogue: Catalogue
   readonly #files: UserFiles
   readonly #consent: Consent
   readonly #broadcast: Emit
-  /** Labs whose description is on its way, so that they are asked for once. */
-  readonly #underWay = new Set<string>()
+  /** The labs that are queued to be described, so that each is requested only once. */
+  readonly #describing = new Set<string>()
   readonly #serviceFiles = new Map<string, ReadonlySet<string>>()
-  /** Lab → how often it was described anew. */
-  readonly #anew = new Map<string, number>()
-  #orderOf: ReadonlyMap<string, number> = new Map()
-  #turn: Promise<unknown> = Promise.resolve()
+  /** A counter for each lab that identifies its latest refresh. */
+  readonly #refreshCounts = new Map<string, number>()
+  #orderById: ReadonlyMap<string, number> = new Map()
+  #queueTail: Promise<unknown> = Promise.resolve()
 
   constructor({ catalogue, files, consent, broadcast }: DeskOptions) {
     this.#catalogue = catalogue
@@ -59,11 +56,11 @@ export class Desk {
     this.#broadcast = broadcast
   }
 
-  /** Cards of all labs, in reading order. */
+  /** Returns the cards of all labs in reading order. */
   async cards(): Promise<StudyCard[]> {
     const { labs } = await this.#catalogue.shelf()
     const all = labs.flatMap(({ id, cards }) => cards.map((card) => ({ lab: id, ...card })))
-    // A copy of a lab has the same cards: they are asked once.
+    // A copied lab has the same cards as its original, so duplicates are removed.
     const first = new Map(all.toReversed().map((card) => [card.question, card]))
     return all.filter((card) => first.get(card.question) === card)
   }
@@ -78,25 +75,25 @@ export class Desk {
   }
 
   /** Returns the user's edits of a lab that were imported and are not approved. */
-  async pendingEdits(lab: Lab): Promise<Texts> {
+  async pendingEdits(lab: Lab): Promise<FileContents> {
     return this.#consent.hasPending ? this.#pendingAmong(lab, await this.#files.edits(lab.id)) : {}
   }
 
-  #pendingAmong({ id, files }: Lab, edits: Texts): Texts {
+  #pendingAmong({ id, files }: Lab, edits: FileContents): FileContents {
     const services = servicesOf(files.files, 'pattern') ?? {}
-    return known(services, this.#consent.inspectWorkspace(id, edits))
+    return filterToServices(services, this.#consent.inspectWorkspace(id, edits))
   }
 
   /**
    * Throws `consent` if the stored lab or the stored edits are not approved. The supervisor's own
    * check cannot replace this one, because an unsaved change hides a pending file from it.
    */
-  requireConsent(lab: Lab, edits: Texts = {}): void {
+  requireConsent(lab: Lab, edits: FileContents = {}): void {
     const pending = this.#pendingFiles(lab, edits)
     if (pending.length > 0) throw consentError(pending)
   }
 
-  #pendingFiles(lab: Lab, edits: Texts): string[] {
+  #pendingFiles(lab: Lab, edits: FileContents): string[] {
     const inLab = this.#consent.findPendingInLab(lab.files)
     return Object.keys({ ...inLab, ...this.#pendingAmong(lab, edits) })
   }
@@ -107,7 +104,7 @@ export class Desk {
     this.#consent.beforeSaveEdit(id, file, text, await this.#files.edits(id))
   }
 
-  /** What a window asks to be run, over the files as they are. */
+  /** Builds a run specification from the request and the current files. */
   async spec(params: RunParams): Promise<RunSpec> {
     const lab = await this.lab(params.lab)
     const variant = params.variant === mine ? (params.base ?? 'pattern') : params.variant
@@ -116,30 +113,34 @@ export class Desk {
     const edits = params.variant === mine ? await this.#files.edits(lab.id) : {}
     this.requireConsent(lab, edits)
     const { scenario, seed, knobs, faults, withoutScenarioFaults = false } = params
-    const code = known(services, { ...edits, ...params.code })
+    const code = filterToServices(services, { ...edits, ...params.code })
     const settings = { scenario, seed, knobs, faults, withoutScenarioFaults, code }
     return { lab: withDefinition(lab, params.definition), variant, ...settings }
   }
 
-  /** Names of the files a reader may edit; read once, since saving asks at every key. */
+  /**
+   * Returns the names of the editable files. They are cached because every keystroke triggers a
+   * save.
+   */
   async serviceFiles(id: string): Promise<ReadonlySet<string>> {
     if (!this.#serviceFiles.has(id)) await this.lab(id)
     return this.#serviceFiles.get(id)!
   }
 
   /**
-   * Runs tasks in the order they were asked for: what is saved last must be what stays, whatever
-   * a task waits for on its way to the writer. What comes after that it returns in an object.
+   * Runs tasks one at a time in request order, so that the last save wins regardless of how long
+   * each task takes. To release the queue early, a task returns its remaining promise inside an
+   * object.
    */
   inTurn<T>(task: () => Promise<T>): Promise<T> {
-    const next = this.#turn.then(task)
-    this.#turn = next.catch(() => {})
+    const next = this.#queueTail.then(task)
+    this.#queueTail = next.catch(() => {})
     return next
   }
 
   async catalogue(): Promise<Result<'catalogue'>> {
     const { chapters, labs } = await this.#catalogue.shelf()
-    this.#orderOf = new Map(labs.map((lab, i) => [lab.id, i]))
+    this.#orderById = new Map(labs.map((lab, i) => [lab.id, i]))
     const unknown = labs.filter((lab) => this.#catalogue.known(lab) === null)
     void this.#describeAll(unknown)
     return {
@@ -150,7 +151,7 @@ export class Desk {
 
   async open(id: string): Promise<LabContents> {
     const lab = await this.lab(id)
-    if (this.#orderOf.size === 0) await this.catalogue()
+    if (this.#orderById.size === 0) await this.catalogue()
     this.raise(id, 'opened')
     const [description, edits, ownNote, glossary] = await Promise.all([
       this.#catalogue.description(lab),
@@ -188,72 +189,85 @@ export class Desk {
     if (this.#files.progress.raise(lab, progress)) this.changed(lab)
   }
 
-  /** A lab ran. The first page runs one that the reader may not have opened: that is not theirs. */
+  /**
+   * Records a run. The home page runs a lab that the user may not have opened, which is not
+   * progress.
+   */
   ran(lab: string): void {
     if (this.#files.progress.of(lab) !== 'new') this.raise(lab, 'run')
   }
 
-  /** A lab's exercises. */
   async exercises(id: string): Promise<LabDescription['exercises']> {
     const { description } = await this.#catalogue.description(await this.lab(id))
     return description?.exercises ?? []
   }
 
-  /** The reader's own files as an answer, with what is not yet saved. */
-  async attempt(id: string, exercise: string, unsaved: Texts = {}): Promise<ExerciseSubmission> {
+  /** Builds an exercise submission from the user's files, including unsaved changes. */
+  async attempt(
+    id: string,
+    exercise: string,
+    unsaved: FileContents = {},
+  ): Promise<ExerciseSubmission> {
     const stored = await this.lab(id)
     const edits = await this.#files.edits(id)
     this.requireConsent(stored, edits)
     const lab = stored.files
     const services = servicesOf(lab.files, 'pattern') ?? {}
-    const code = known(services, { ...edits, ...unsaved })
-    // The reader's files lie over the pattern, whatever they were begun from. None of them is the
-    // code as the exercise ships it.
-    const isBegun = Object.keys(code).length > 0
-    return { lab, exercise, code, ...(isBegun ? { variant: 'pattern' } : {}) }
+    const code = filterToServices(services, { ...edits, ...unsaved })
+    // The user's files always override the pattern variant, whichever variant they started from.
+    // Without user files, the exercise's starting code is graded.
+    const hasUserCode = Object.keys(code).length > 0
+    return { lab, exercise, code, ...(hasUserCode ? { variant: 'pattern' } : {}) }
   }
 
-  /** Keeps at once what became of an exercise; the last one that is solved passes its lab. */
+  /**
+   * Records an exercise's status immediately. Solving the last exercise marks the lab as passed.
+   */
   async markExercise(id: string, exercise: string, isSolved: boolean): Promise<void> {
     if (!this.#files.progress.mark(id, exercise, isSolved)) return
     const solved = this.#files.progress.solved(id)
     const all = await this.exercises(id)
-    if (all.every((one) => solved.includes(one.id))) this.#files.progress.raise(id, 'passed')
+    if (all.every((item) => solved.includes(item.id))) this.#files.progress.raise(id, 'passed')
     this.changed(id)
   }
 
-  /** Has a lab that was changed described again, and tells every window; the last change counts. */
+  /**
+   * Describes a changed lab again and notifies every window. Only the latest refresh is broadcast.
+   */
   async describeAnew(id: string): Promise<void> {
-    const asked = (this.#anew.get(id) ?? 0) + 1
-    this.#anew.set(id, asked)
+    const refreshId = (this.#refreshCounts.get(id) ?? 0) + 1
+    this.#refreshCounts.set(id, refreshId)
     const lab = await this.lab(id).catch(() => null)
     if (lab === null) return
     const description = await this.#catalogue.description(lab)
-    if (this.#anew.get(id) === asked) {
+    if (this.#refreshCounts.get(id) === refreshId) {
       this.#broadcast('labChanged', this.#summary(lab, description))
     }
   }
 
-  /** Tells every window of a lab's new entry. */
+  /** Broadcasts a lab's updated summary. */
   changed(id: string): void {
     this.#catalogue.lab(id).then(
       (lab) => {
-        // What is wrong with a lab of their own is told again, not forgotten.
+        // A custom lab is described again so that its summary still includes any error.
         if (lab?.own) void this.describeAnew(id)
         else if (lab) this.#broadcast('labChanged', this.#summary(lab))
       },
-      // It is gone from the disk: the next look at the catalogue says so.
+      // The lab has been deleted, which the next catalogue request reflects.
       () => {},
     )
   }
 
-  /** One after the other: a run the reader starts meanwhile must not wait for a row of them. */
+  /**
+   * Describes labs sequentially so that a run that the user starts is not queued behind all of
+   * them.
+   */
   async #describeAll(labs: readonly Lab[]): Promise<void> {
-    const mineToDo = labs.filter((lab) => !this.#underWay.has(lab.id))
-    for (const lab of mineToDo) this.#underWay.add(lab.id)
-    for (const lab of mineToDo) {
+    const queued = labs.filter((lab) => !this.#describing.has(lab.id))
+    for (const lab of queued) this.#describing.add(lab.id)
+    for (const lab of queued) {
       const description = await this.#catalogue.description(lab)
-      this.#underWay.delete(lab.id)
+      this.#describing.delete(lab.id)
       this.#broadcast('labChanged', this.#summary(lab, description))
     }
   }
@@ -264,7 +278,7 @@ export class Desk {
       title: lab.note.title,
       chapter: lab.note.chapter,
       summary: lab.note.summary,
-      order: this.#orderOf.get(lab.id) ?? 0,
+      order: this.#orderById.get(lab.id) ?? 0,
       after: [...lab.note.after],
       description: description ? description.description : this.#catalogue.known(lab),
       problem: description?.problem ?? null,
@@ -276,18 +290,20 @@ export class Desk {
   }
 }
 
-/** A lab as the screen has it, if it is the reader's own. */
-function withDefinition({ files, own }: Lab, definition: Texts | undefined): Lab['files'] {
+/** Applies the editor's unsaved definition files to a custom lab. */
+function withDefinition({ files, own }: Lab, definition: FileContents | undefined): Lab['files'] {
   if (!own || definition === undefined) return files
   return { ...files, files: { ...files.files, ...pick(definition, definitionParts) } }
 }
 
-/** A file the lab no longer has would fail the run; it stays in the reader's folder. */
-function known(services: Texts, edits: Texts): Texts {
+/**
+ * Omits edits to files that the lab no longer has, which would fail the run. They remain on disk.
+ */
+function filterToServices(services: FileContents, edits: FileContents): FileContents {
   return Object.fromEntries(Object.entries(edits).filter(([file]) => file in services))
 }
 
-function pick(files: Texts, names: readonly string[]) {
+function pick(files: FileContents, names: readonly string[]) {
   return Object.fromEntries(
     names.filter((name) => name in files).map((name) => [name, files[name]!]),
   )

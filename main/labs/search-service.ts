@@ -1,4 +1,3 @@
-/** Finding in all labs and in what the reader has of them. */
 import { createHash } from 'node:crypto'
 import { setImmediate, setTimeout } from 'node:timers/promises'
 import type { Params, Result } from '../../app/contract/api.ts'
@@ -16,31 +15,31 @@ import type { UserFiles } from '../storage/user-files.ts'
 import type { Catalogue } from './catalogue.ts'
 import type { Lab } from './lab-folders.ts'
 
-/** While labs are read for the first time a search waits so long for them, ms. */
-const patienceMs = 150
-/** How long a window has for its first paint and its first lab, ms. */
-const restMs = 3_000
+/** How long a search waits for the initial indexing before it returns partial results. */
+const initialIndexWaitMs = 150
+/** The delay before indexing starts, which lets the window paint and open its first lab. */
+const indexDelayMs = 3_000
 
-type Texts = readonly Findable<Place>[]
+type Documents = readonly Findable<Place>[]
 
 /**
- * Reads all labs once in the background, in steps, and again whenever a search begins: what has not
- * changed since is not taken apart again.
+ * Searches all labs and user content. Labs are indexed incrementally in the background and again
+ * when a search starts. Unchanged content is not parsed again.
  */
 export class Find {
   readonly #catalogue: Catalogue
   readonly #files: UserFiles
   readonly #study: Study
-  readonly #finder = new Finder<Place>()
-  /** Owner → hash of what its texts were made from, and the texts. */
-  readonly #known = new Map<string, { readonly from: string; readonly texts: Texts }>()
-  /** All labs, read for the first time. */
-  #labs: Promise<void> | null = null
-  #isReading = false
-  #isWhole = false
-  #isAsked = false
-  /** What the reader has, read as the search began. */
-  #own: Promise<void> | null = null
+  readonly #index = new Finder<Place>()
+  /** The documents of each owner and a hash of their source. */
+  readonly #indexed = new Map<string, { readonly from: string; readonly texts: Documents }>()
+  /** The initial indexing of all labs. */
+  #initialIndexing: Promise<void> | null = null
+  #isIndexing = false
+  #isComplete = false
+  #isScheduled = false
+  /** The indexing of user content, which starts with each search. */
+  #userIndexing: Promise<void> | null = null
 
   constructor(catalogue: Catalogue, files: UserFiles, study: Study) {
     this.#catalogue = catalogue
@@ -48,102 +47,106 @@ export class Find {
     this.#study = study
   }
 
-  /** The same once the window is up, which needs the processor for itself. */
+  /** Starts indexing after a delay, so that it does not compete with the window for CPU time. */
   prepareSoon(): void {
-    if (this.#isAsked || process.env.ORRERY_COLD) return
-    this.#isAsked = true
-    void setTimeout(restMs, null, { ref: false })
+    if (this.#isScheduled || process.env.ORRERY_COLD) return
+    this.#isScheduled = true
+    void setTimeout(indexDelayMs, null, { ref: false })
       .then(() => this.prepare())
       .catch(() => {})
   }
 
-  /** Reads all labs, if nobody has. Rejects with what went wrong; the next call tries again. */
+  /** Indexes all labs if that has not started yet. After a rejection, the next call retries. */
   prepare(): Promise<void> {
-    this.#labs ??= this.#readLabs().catch((error) => {
-      this.#labs = null
+    this.#initialIndexing ??= this.#indexLabs().catch((error) => {
+      this.#initialIndexing = null
       throw error
     })
-    return this.#labs
+    return this.#initialIndexing
   }
 
   async find({ query, lab, shown }: Params<'find'>): Promise<Result<'find'>> {
-    const isFirst = this.#labs === null
+    const isFirst = this.#initialIndexing === null
     const labs = this.prepare()
     if (query.trim() === '') {
-      this.#own = this.#readOwn()
-      // Somebody may write a lab meanwhile; nobody waits for that.
-      if (!isFirst) void labs.then(() => this.#readLabs()).catch(() => {})
-      await this.#own
-      return { hits: [], isWhole: this.#isWhole }
+      this.#userIndexing = this.#indexUserContent()
+      // A lab may have been edited, so labs are indexed again in the background.
+      if (!isFirst) void labs.then(() => this.#indexLabs()).catch(() => {})
+      await this.#userIndexing
+      return { hits: [], isWhole: this.#isComplete }
     }
-    this.#own ??= this.#readOwn()
-    await Promise.all([this.#own, Promise.race([labs, setTimeout(patienceMs)])])
-    const nearness = (place: Place) => {
+    this.#userIndexing ??= this.#indexUserContent()
+    await Promise.all([this.#userIndexing, Promise.race([labs, setTimeout(initialIndexWaitMs)])])
+    const getBoost = (place: Place) => {
       if (place.kind !== 'code' || place.variant !== shown?.variant) return 1
       return place.file === shown.file ? 9 : 3
     }
-    return { hits: [...this.#finder.find(query, lab, nearness)], isWhole: this.#isWhole }
+    return { hits: [...this.#index.find(query, lab, getBoost)], isWhole: this.#isComplete }
   }
 
-  async #readLabs(): Promise<void> {
-    if (this.#isReading) return
-    this.#isReading = true
+  async #indexLabs(): Promise<void> {
+    if (this.#isIndexing) return
+    this.#isIndexing = true
     try {
       const { labs } = await this.#catalogue.shelf()
-      // What they are called is known at once.
-      if (!this.#isWhole)
-        for (const { id, note } of labs) this.#finder.give(`lab ${id}`, [labText(id, note)])
-      const texts: Findable<Place>[] = []
-      for (const lab of labs) texts.push(...(await this.#shipped(lab)))
+      // Titles are indexed first so that they are searchable immediately.
+      if (!this.#isComplete)
+        for (const { id, note } of labs) this.#index.give(`lab ${id}`, [labText(id, note)])
+      const documents: Findable<Place>[] = []
+      for (const lab of labs) documents.push(...(await this.#indexLab(lab)))
       const terms = await this.#catalogue.glossary()
-      await this.#give('terms', JSON.stringify(terms), () => termsOf(terms, texts))
-      await this.#forget('lab ', new Set(labs.map(({ id }) => id)))
-      this.#isWhole = true
+      await this.#updateIndex('terms', JSON.stringify(terms), () => termsOf(terms, documents))
+      await this.#removeStale('lab ', new Set(labs.map(({ id }) => id)))
+      this.#isComplete = true
     } finally {
-      this.#isReading = false
+      this.#isIndexing = false
     }
   }
 
-  #shipped(lab: Lab): Promise<Texts> {
+  #indexLab(lab: Lab): Promise<Documents> {
     const { id, files, note, cards } = lab
     const exercises = this.#catalogue.known(lab)?.exercises ?? []
     const source = JSON.stringify([files.files, exercises.length])
-    const make = () => textsOf({ id, files: files.files, note, cards, exercises })
-    return this.#give(`lab ${id}`, source, make)
+    const createDocuments = () => textsOf({ id, files: files.files, note, cards, exercises })
+    return this.#updateIndex(`lab ${id}`, source, createDocuments)
   }
 
-  async #readOwn(): Promise<void> {
+  async #indexUserContent(): Promise<void> {
     const labs = this.#files.written()
     for (const lab of labs) {
       const [edits, note] = await Promise.all([this.#files.edits(lab), this.#files.note(lab)])
       const source = JSON.stringify([edits, note])
-      await this.#give(`own ${lab}`, source, () => ownTextsOf(lab, edits, note))
+      await this.#updateIndex(`own ${lab}`, source, () => ownTextsOf(lab, edits, note))
     }
-    await this.#forget('own ', new Set(labs))
+    await this.#removeStale('own ', new Set(labs))
     const cards = this.#study.cards.all()
-    await this.#give('cards', JSON.stringify(cards), () =>
+    await this.#updateIndex('cards', JSON.stringify(cards), () =>
       cards.map((card) => cardText(card.lab, card)),
     )
   }
 
-  /** Lets go what is no longer there, of owners whose name begins so. */
-  async #forget(kind: string, there: ReadonlySet<string>): Promise<void> {
-    for (const owner of this.#known.keys()) {
-      if (!owner.startsWith(kind) || there.has(owner.slice(kind.length))) continue
-      await this.#give(owner, '', () => [])
+  /** Removes the documents of owners with this prefix that no longer exist. */
+  async #removeStale(prefix: string, existing: ReadonlySet<string>): Promise<void> {
+    for (const owner of this.#indexed.keys()) {
+      if (!owner.startsWith(prefix) || existing.has(owner.slice(prefix.length))) continue
+      await this.#updateIndex(owner, '', () => [])
     }
   }
 
-  async #give(owner: string, source: string, make: () => Texts): Promise<Texts> {
-    const from = createHash('sha256').update(source).digest('base64')
-    const known = this.#known.get(owner)
-    if (known?.from === from) return known.texts
-    // Runs and saving go on between two steps.
+  async #updateIndex(
+    owner: string,
+    source: string,
+    createDocuments: () => Documents,
+  ): Promise<Documents> {
+    const sourceHash = createHash('sha256').update(source).digest('base64')
+    const indexed = this.#indexed.get(owner)
+    if (indexed?.from === sourceHash) return indexed.texts
+    // Yielding lets runs and saves proceed between steps.
     await setImmediate()
-    const texts = make()
+    const documents = createDocuments()
     await setImmediate()
-    this.#finder.give(owner, texts)
-    this.#known.set(owner, { from, texts })
-    return texts
+    this.#index.give(owner, documents)
+    this.#indexed.set(owner, { from: sourceHash, texts: documents })
+    return documents
   }
 }

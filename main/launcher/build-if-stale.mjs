@@ -1,4 +1,4 @@
-/** Builds what is stale where there are sources; an installed Orrery was built before. */
+/** Rebuilds stale output in a source checkout. An installed copy of Orrery is already built. */
 import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -6,10 +6,10 @@ import { run } from './run-child.mjs'
 
 const builder = fileURLToPath(new URL('../../scripts/build.mjs', import.meta.url))
 
-/** Builds `workers` or `all`; answers 0, or the exit code of a build that failed. */
-export async function build(what) {
+/** Builds `workers` or `all` and returns the build's exit code. */
+export async function build(target) {
   if (!existsSync(builder)) return 0
-  const { code } = await run(process.execPath, [builder, '--quiet', what], {
+  const { code } = await run(process.execPath, [builder, '--quiet', target], {
     cwd: path.dirname(builder),
   })
   return code

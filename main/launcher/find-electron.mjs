@@ -1,17 +1,19 @@
-/** Electron's program: where it lies, and how it comes here. */
+/** Locates the Electron binary and downloads it if necessary. */
 import { spawn } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import path from 'node:path'
 
-/** A first start waits this long for it, ms; afterwards it goes on arriving behind the browser. */
-const fetchMs = 20_000
+/**
+ * How long the first launch waits for the download. It then continues while the browser is used.
+ */
+const downloadWaitMs = 20_000
 
 const programs = { darwin: 'Electron.app/Contents/MacOS/Electron', win32: 'electron.exe' }
 const programName = programs[process.platform] ?? 'electron'
 
-/** The folder of the `electron` package, or null where Orrery was installed without it. */
-function packageFolder() {
+/** Returns the folder of the `electron` package, or null if it is not installed. */
+function findPackageFolder() {
   try {
     return path.dirname(createRequire(import.meta.url).resolve('electron/package.json'))
   } catch {
@@ -19,12 +21,12 @@ function packageFolder() {
   }
 }
 
-/** Electron's program, or null. Requiring the package would fetch it as a side effect. */
-function program(folder) {
-  const own = process.env.ELECTRON_OVERRIDE_DIST_PATH
-  // Its installer writes `path.txt` when everything is unpacked.
-  if (!own && !existsSync(path.join(folder, 'path.txt'))) return null
-  const file = path.join(own || path.join(folder, 'dist'), programName)
+/** Returns the binary's path or null. Requiring the package would download it as a side effect. */
+function findBinary(folder) {
+  const overridePath = process.env.ELECTRON_OVERRIDE_DIST_PATH
+  // The installer writes `path.txt` after it has unpacked everything.
+  if (!overridePath && !existsSync(path.join(folder, 'path.txt'))) return null
+  const file = path.join(overridePath || path.join(folder, 'dist'), programName)
   return existsSync(file) ? file : null
 }
 
@@ -37,12 +39,12 @@ function isAlive(pid) {
   }
 }
 
-/** The process that fetches it, or whether one has tried before; `notes` is a folder for that. */
-function lastFetch(notes) {
+/** Returns whether a download was attempted before and whether it is still running. */
+function readDownloadState(stateFolder) {
   try {
     return {
       tried: true,
-      isRunning: isAlive(Number(readFileSync(path.join(notes, 'fetch'), 'utf8'))),
+      isRunning: isAlive(Number(readFileSync(path.join(stateFolder, 'fetch'), 'utf8'))),
     }
   } catch {
     return { tried: false, isRunning: false }
@@ -50,47 +52,49 @@ function lastFetch(notes) {
 }
 
 /**
- * Fetches it in a process that outlives us: on a slow line it is there for a later start. Resolves
- * when it has ended, or `ms` are over.
+ * Downloads Electron in a detached process, so that a slow download is ready for a later launch.
+ * Resolves when the download ends or the timeout expires.
  */
-function fetchProgram(folder, notes, ms) {
+function downloadElectron(folder, stateFolder, timeoutMs) {
   const child = spawn(process.execPath, [path.join(folder, 'install.js')], {
     stdio: 'ignore',
     detached: true,
   })
-  mkdirSync(notes, { recursive: true })
-  writeFileSync(path.join(notes, 'fetch'), String(child.pid))
+  mkdirSync(stateFolder, { recursive: true })
+  writeFileSync(path.join(stateFolder, 'fetch'), String(child.pid))
   return new Promise((resolve) => {
-    const enough = () => {
+    const stopWaiting = () => {
       clearTimeout(timer)
       child.unref()
       resolve()
     }
-    const timer = setTimeout(enough, ms)
-    child.once('error', enough)
-    child.once('exit', enough)
+    const timer = setTimeout(stopWaiting, timeoutMs)
+    child.once('error', stopWaiting)
+    child.once('exit', stopWaiting)
   })
 }
 
 /**
- * Finds Electron, or begins to fetch it. Answers its program, or in `why` the reason for a browser.
- * `notes` is the folder in which a start tells the next that it has tried.
+ * Finds Electron or starts downloading it. Returns the binary in `program`, or the reason for using
+ * the browser in `why`. `stateFolder` records download attempts between launches.
  */
-export async function findElectron(notes) {
-  const folder = packageFolder()
+export async function findElectron(stateFolder) {
+  const folder = findPackageFolder()
   if (folder === null) return { why: 'Electron is not installed beside it' }
-  const found = program(folder)
+  const found = findBinary(folder)
   if (found !== null) {
-    rmSync(path.join(notes, 'fetch'), { force: true })
+    rmSync(path.join(stateFolder, 'fetch'), { force: true })
     return { program: found }
   }
-  const { tried, isRunning } = lastFetch(notes)
+  const { tried, isRunning } = readDownloadState(stateFolder)
   if (isRunning) return { why: 'Electron is still being fetched' }
   if (!tried) process.stderr.write('Fetching Electron, once …\n')
-  await fetchProgram(folder, notes, tried ? 0 : fetchMs)
+  await downloadElectron(folder, stateFolder, tried ? 0 : downloadWaitMs)
   if (tried) return { why: 'Electron could not be fetched the last time, and is tried again' }
-  const arrived = program(folder)
-  if (arrived !== null) return { program: arrived }
-  const why = lastFetch(notes).isRunning ? 'is still being fetched' : 'could not be fetched'
+  const downloaded = findBinary(folder)
+  if (downloaded !== null) return { program: downloaded }
+  const why = readDownloadState(stateFolder).isRunning
+    ? 'is still being fetched'
+    : 'could not be fetched'
   return { why: `Electron ${why}` }
 }

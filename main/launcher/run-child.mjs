@@ -1,30 +1,30 @@
-/** Programs that `orrery` and `npm start` run to their end. */
 import { spawn } from 'node:child_process'
 
-/** npm and the terminal both tell of one Ctrl-C; a second one by the reader is later, ms. */
-const sameMs = 500
+/** npm and the terminal both forward the same Ctrl-C. Signals within this interval count as one. */
+const duplicateSignalMs = 500
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP']
 
 /**
- * Runs a program to its end. It has a group of its own, so that it hears Ctrl-C once and from us:
- * at the second Electron dies at once, with whatever was not saved. Answers its exit code, and
- * whether it was asked to end.
+ * Runs a program until it exits. It gets its own process group so that it receives Ctrl-C exactly
+ * once, because Electron exits without saving on a second one. Returns the exit code and whether
+ * the program was asked to stop.
  */
-export function run(program, words, options = {}) {
+export function run(program, args, options = {}) {
   return new Promise((resolve) => {
-    // On Windows a group of its own is a console of its own, and a signal is the end.
+    // On Windows, a detached process opens its own console, and any signal terminates it
+    // immediately.
     const isWindows = process.platform === 'win32'
-    const child = spawn(program, words, { stdio: 'inherit', detached: !isWindows, ...options })
-    let toldMs = 0
-    const pass = (signal) => {
-      const isAgain = Date.now() - toldMs < sameMs
-      toldMs = Date.now()
-      if (!isAgain && !isWindows) child.kill(signal)
+    const child = spawn(program, args, { stdio: 'inherit', detached: !isWindows, ...options })
+    let lastSignalMs = 0
+    const forwardSignal = (signal) => {
+      const isDuplicate = Date.now() - lastSignalMs < duplicateSignalMs
+      lastSignalMs = Date.now()
+      if (!isDuplicate && !isWindows) child.kill(signal)
     }
-    for (const signal of signals) process.on(signal, pass)
+    for (const signal of signals) process.on(signal, forwardSignal)
     const end = (code) => {
-      for (const signal of signals) process.off(signal, pass)
-      resolve({ code, wasAsked: toldMs > 0 })
+      for (const signal of signals) process.off(signal, forwardSignal)
+      resolve({ code, wasAsked: lastSignalMs > 0 })
     }
     child.once('error', () => end(1))
     child.once('exit', (code, signal) => end(code ?? (signal === 'SIGINT' ? 130 : 1)))

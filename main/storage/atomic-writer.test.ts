@@ -12,7 +12,7 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
-/** Time that passes when the test says so. */
+/** A clock that the test advances manually. */
 class FakeClock implements WriterClock {
   nowMs = 0
   due: { atMs: number; task: () => void }[] = []
@@ -36,7 +36,7 @@ class FakeClock implements WriterClock {
 
 const content = () => readFileSync(file, 'utf8')
 
-test('writer: writes 250 ms after the last key, once', async () => {
+test('writes once, 250 ms after the last change', async () => {
   const clock = new FakeClock()
   const writer = new AtomicWriter(clock)
   const saves = ['a', 'ab', 'abc'].map((text) => {
@@ -54,7 +54,7 @@ test('writer: writes 250 ms after the last key, once', async () => {
   expect(readdirSync(path.dirname(file))).toEqual(['order.ts'])
 })
 
-test('writer: who never stops typing is saved all the same (500 ms after the first key)', async () => {
+test('writes within 500 ms of the first change during continuous typing', async () => {
   const clock = new FakeClock()
   const writer = new AtomicWriter(clock)
   const first = writer.save(file, '0')
@@ -63,12 +63,12 @@ test('writer: who never stops typing is saved all the same (500 ms after the fir
     void writer.save(file, String(i)).catch(() => {})
   }
   await first
-  // The fifth key came at 500, after the write that was due then.
+  // The fifth change arrived at 500 ms, after the write that was due then.
   expect(content()).toBe('4')
   expect(writer.unsaved(file)).toBe('5')
 })
 
-test('writer: a key pressed while the file is being written is not lost', async () => {
+test('keeps a change that is made during a write', async () => {
   const clock = new FakeClock()
   const writer = new AtomicWriter(clock)
   const first = writer.save(file, 'first')
@@ -82,7 +82,7 @@ test('writer: a key pressed while the file is being written is not lost', async 
   expect(content()).toBe('second')
 })
 
-test('writer: null removes, flush writes at once, flushNow before it returns', async () => {
+test('deletes a file for null, and writes immediately on flush and flushNow', async () => {
   const writer = new AtomicWriter(new FakeClock())
   const saved = writer.save(file, 'text')
   await writer.flush()
@@ -97,12 +97,12 @@ test('writer: null removes, flush writes at once, flushNow before it returns', a
   expect(content()).toBe('at the end')
 })
 
-test('writer: a disk that refuses is said, and the text is kept for the next try', async () => {
+test('reports a failed write and keeps the text for a retry', async () => {
   const writer = new AtomicWriter(new FakeClock())
-  // A file where the folder should be: no user, root included, can write below it.
+  // A file in place of the folder makes the write fail for every user, including root.
   writeFileSync(path.dirname(file), '')
-  const refused = writer.save(file, 'precious')
-  await Promise.all([expect(refused).rejects.toMatchObject({ code: 'storage' }), writer.flush()])
+  const failedSave = writer.save(file, 'precious')
+  await Promise.all([expect(failedSave).rejects.toMatchObject({ code: 'storage' }), writer.flush()])
   expect(writer.unsaved(file)).toBe('precious')
   rmSync(path.dirname(file))
   await writer.flush()

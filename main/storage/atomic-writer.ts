@@ -1,4 +1,7 @@
-/** Text files that survive a crash at any moment: whole and new, or whole and old. */
+/**
+ * Writes files atomically, so that a crash leaves either the complete old version or the complete
+ * new one.
+ */
 
 import {
   closeSync,
@@ -15,35 +18,35 @@ import { createError } from '../../app/contract/errors.ts'
 import { realClock } from '../../workers/fork-lab-process.ts'
 import { reasonOf } from './fs-errors.ts'
 
-/** How long after the last change a file is written, ms. */
-const quietMs = 250
+/** The delay between the last change and the write. */
+const debounceMs = 250
 /**
- * And at the latest after the first change that is not on the disk, ms: what a second has room for
- * when the disk needs a while as well.
+ * The maximum delay after the first unsaved change. With a slow disk, the write still completes
+ * within one second.
  */
-const latestMs = 500
-/** How long after a refusal the disk is tried again, ms: it may have been given room. */
-const againMs = 5_000
+const maxDelayMs = 500
+/** The delay before a failed write is retried, because disk space may have been freed. */
+const retryDelayMs = 5_000
 
-/** Ends the names of files that are being written; such a file left behind means nothing. */
+/** The suffix of temporary files. A leftover temporary file can be deleted safely. */
 export const temporaryEnd = '.writing'
 
 /** Called right before a file is replaced or removed. If it throws, the write fails. */
 export type BeforeReplace = (text: string | null) => void
 
-/** Changes that are not on the disk yet. */
-interface Pending {
-  /** Null removes the file. */
+/** A change that is not on disk yet. */
+interface PendingWrite {
+  /** Null deletes the file. */
   text: string | null
   beforeReplace?: BeforeReplace | undefined
   firstMs: number
-  /** The disk would not have it, and is tried again. */
+  /** True if a write has failed and is being retried. */
   refused: boolean
   cancel: () => void
   waiting: { resolve(): void; reject(error: Error): void }[]
 }
 
-/** Time, injected so that tests need not wait. */
+/** The clock is injected so that tests do not have to wait. */
 export interface WriterClock {
   now(): number
   after(ms: number, task: () => void): () => void
@@ -57,11 +60,11 @@ export function hasUnsavedChanges(file: string): boolean {
   return [...busyWriters].some((writer) => writer.unsaved(file) !== undefined)
 }
 
-/** Writes files a moment after their last change, each one atomically, never two at once. */
+/** Debounces writes and performs them atomically. Writes to the same file never overlap. */
 export class AtomicWriter {
   readonly #clock: WriterClock
-  readonly #pending = new Map<string, Pending>()
-  /** Files being written, so that a later write of the same file comes after. */
+  readonly #pending = new Map<string, PendingWrite>()
+  /** The writes in progress, which a later write to the same file waits for. */
   readonly #writing = new Map<string, Promise<void>>()
 
   constructor(clock: WriterClock = realClock) {
@@ -69,45 +72,43 @@ export class AtomicWriter {
   }
 
   /**
-   * Keeps `text` as the file's content, or removes the file for null. Resolves when that, or
-   * something later, is on the disk; rejects with `storage` when the disk refuses, keeps the text,
-   * and goes on trying.
+   * Schedules a write, or a deletion if `text` is null. Resolves when this text or a later one is
+   * on disk. If the write fails, rejects with `storage`, keeps the text, and continues to retry.
    */
   save(file: string, text: string | null, beforeReplace?: BeforeReplace): Promise<void> {
     const now = this.#clock.now()
-    const pending = this.#pending.get(file) ?? newPending(now)
+    const pending = this.#pending.get(file) ?? createPendingWrite(now)
     pending.text = text
     pending.beforeReplace = beforeReplace
     pending.cancel()
-    const dueMs = Math.min(quietMs, Math.max(0, pending.firstMs + latestMs - now))
+    const dueMs = Math.min(debounceMs, Math.max(0, pending.firstMs + maxDelayMs - now))
     pending.cancel = this.#clock.after(dueMs, () => void this.#write(file))
     this.#pending.set(file, pending)
     busyWriters.add(this)
     return new Promise((resolve, reject) => pending.waiting.push({ resolve, reject }))
   }
 
-  /** What {@link save} was last given and the disk does not have yet; undefined for nothing. */
+  /** Returns the latest text that is not on disk yet, or undefined if there is none. */
   unsaved(file: string): string | null | undefined {
     return this.#pending.get(file)?.text
   }
 
-  /** Whether what is unsaved of a file was refused by the disk. */
+  /** Returns whether a pending write of this file has failed. */
   isRefused(file: string): boolean {
     return this.#pending.get(file)?.refused === true
   }
 
-  /** Files with something unsaved. */
   unsavedFiles(): string[] {
     return [...this.#pending.keys()]
   }
 
-  /** Writes everything now; resolves when all of it is on the disk or was refused. */
+  /** Starts all pending writes and resolves when each has completed or failed. */
   async flush(): Promise<void> {
     await Promise.all([...this.#pending.keys()].map((file) => this.#write(file)))
     await Promise.all(this.#writing.values())
   }
 
-  /** Writes everything before it returns: for a process that has no time left. */
+  /** Writes all pending changes synchronously, for use while the process exits. */
   flushNow(): void {
     for (const [file, pending] of this.#pending) {
       pending.cancel()
@@ -116,7 +117,7 @@ export class AtomicWriter {
         replaceNow(file, pending.text)
         this.#markSaved(file)
       } catch {
-        // The next file may fit where this one did not, and there is nobody left to tell.
+        // The next file may still succeed, and there is no window left to report the error to.
       }
     }
   }
@@ -146,22 +147,22 @@ export class AtomicWriter {
       return this.#write(file)
     }
     const { text } = pending
-    const waiting = pending.waiting.splice(0)
-    // What changes from here on is the first that this write will not have.
+    const waiters = pending.waiting.splice(0)
+    // Any change from now on is the first one that this write does not include.
     pending.firstMs = this.#clock.now()
     const writing = replace(file, text, pending.beforeReplace).then(
       () => {
-        // Only what was written is saved.
+        // The entry stays pending if the text changed during the write.
         if (pending.text === text && pending.waiting.length === 0) this.#markSaved(file)
-        for (const { resolve } of waiting) resolve()
+        for (const { resolve } of waiters) resolve()
       },
       (error: Error) => {
         const message = `${path.basename(file)} could not be saved: ${reasonOf(error)}.`
         pending.refused = true
-        for (const { reject } of waiting) reject(createError('storage', message, file))
-        // A change made meanwhile has its own timer.
+        for (const { reject } of waiters) reject(createError('storage', message, file))
+        // A change that was made during the write has its own timer.
         if (pending.waiting.length > 0) return
-        pending.cancel = this.#clock.after(againMs, () => void this.#write(file))
+        pending.cancel = this.#clock.after(retryDelayMs, () => void this.#write(file))
       },
     )
     this.#writing.set(file, writing)
@@ -170,16 +171,16 @@ export class AtomicWriter {
   }
 }
 
-function newPending(firstMs: number): Pending {
+function createPendingWrite(firstMs: number): PendingWrite {
   return { text: null, firstMs, refused: false, cancel: () => {}, waiting: [] }
 }
 
 /**
- * The name is fixed, so that a crash leaves at most one such file beside each; `how` keeps the two
- * ways of writing apart, of which one may overtake the other when the process ends.
+ * The name is deterministic, so crashes do not accumulate temporary files. `mode` separates the
+ * synchronous and asynchronous writes, which can overlap while the process exits.
  */
-const temporaryOf = (file: string, how: 'later' | 'now') =>
-  path.join(path.dirname(file), `.${path.basename(file)}.${how}${temporaryEnd}`)
+const getTemporaryPath = (file: string, mode: 'later' | 'now') =>
+  path.join(path.dirname(file), `.${path.basename(file)}.${mode}${temporaryEnd}`)
 
 async function replace(file: string, text: string | null, before?: BeforeReplace): Promise<void> {
   if (text === null) {
@@ -187,7 +188,7 @@ async function replace(file: string, text: string | null, before?: BeforeReplace
     await rm(file, { force: true })
     return
   }
-  const temporary = temporaryOf(file, 'later')
+  const temporary = getTemporaryPath(file, 'later')
   await mkdir(path.dirname(file), { recursive: true, mode: 0o700 })
   try {
     const handle = await open(temporary, 'w', 0o600)
@@ -200,14 +201,14 @@ async function replace(file: string, text: string | null, before?: BeforeReplace
     before?.(text)
     await rename(temporary, file)
   } catch (error) {
-    // Half a file on a full disk only takes room.
+    // A partial file would only waste space on a full disk.
     await rm(temporary, { force: true })
     throw error
   }
   await syncFolder(path.dirname(file))
 }
 
-/** Makes the rename itself last; Windows can't open folders and needs no such thing. */
+/** Makes the rename durable. Windows cannot open folders and does not need this step. */
 async function syncFolder(folder: string): Promise<void> {
   if (process.platform === 'win32') return
   const handle = await open(folder, 'r')
@@ -231,7 +232,7 @@ function syncFolderNow(folder: string): void {
 function replaceNow(
   file: string,
   content: string | Uint8Array | null,
-  temporary = temporaryOf(file, 'now'),
+  temporary = getTemporaryPath(file, 'now'),
 ): void {
   if (content === null) {
     rmSync(file, { force: true })

@@ -1,4 +1,4 @@
-/** Why the system refused a file, in words that say what to do about it. */
+/** Translates file system error codes into messages for the user. */
 const reasons = new Map([
   ['ENOSPC', 'the disk is full'],
   ['EDQUOT', 'your share of the disk is used up'],
@@ -11,15 +11,14 @@ const reasons = new Map([
   ['EIO', 'the disk has a fault'],
 ])
 
-/** The end of a sentence: `the disk is full`; the system's own words where there are no better. */
+/** Returns a clause such as `the disk is full`, or the system's message for an unknown code. */
 export function reasonOf(error: unknown): string {
   const { code = '', message, syscall } = error as NodeJS.ErrnoException
-  // So Node tells of folders and their parents on a disk that can only be read.
+  // Node.js reports this error for a recursive `mkdir` on a read-only disk.
   if (code === 'ENOENT' && syscall === 'mkdir') return 'no folder can be made there'
   return reasons.get(code) ?? message
 }
 
-/** Whether there is no such file: the one refusal that means nothing is wrong. */
 export function isMissing(error: unknown): boolean {
   return (error as NodeJS.ErrnoException).code === 'ENOENT'
 }

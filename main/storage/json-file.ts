@@ -1,6 +1,6 @@
 /**
- * A JSON object among the reader's files, read entry by entry. Each change is laid over what the
- * disk has now, so that what somebody else wrote there, by hand or with a later Orrery, stays.
+ * Stores a JSON object in the data folder. Each change is merged into the current file, which
+ * preserves entries that were written by hand or by a later version of Orrery.
  */
 import { copyFileSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
@@ -10,39 +10,42 @@ import type { AtomicWriter } from './atomic-writer.ts'
 import { decodeLooseJson, isJsonObject } from './damaged-text.ts'
 import { isMissing, reasonOf } from './fs-errors.ts'
 
-/** Says something about a file to the reader: a sentence, and what a bug report needs. */
+/** Shows the user a message about a file, with details for a bug report. */
 export type Say = (message: string, detail: string) => void
 
-/** Entry → value; undefined removes it. */
+/** New values by key. An undefined value removes the key. */
 export type Changes = Readonly<Record<string, Json | undefined>>
 
-/** One such file. */
 export class Entries {
   readonly #file: string
   readonly #writer: AtomicWriter
-  readonly #say: Say
+  readonly #notify: Say
   #entries: ReadonlyMap<string, Json> = new Map()
-  /** Tells whether the disk has another file than the one that was read last. */
+  /** Identifies the last version that was read, in order to detect changes on disk. */
   #stamp = ''
-  /** Why it can't be read: what is not known is not written over. */
-  #barred: string | null = null
-  /** Its text says more than the entries do, and is copied before it is replaced. */
-  #saysMore = false
+  /** The reason that the file cannot be read. An unreadable file is never overwritten. */
+  #readError: string | null = null
+  /**
+   * True if rewriting the entries would lose part of the file, which must then be backed up first.
+   */
+  #needsBackup = false
 
-  constructor(file: string, writer: AtomicWriter, say: Say) {
+  constructor(file: string, writer: AtomicWriter, notify: Say) {
     this.#file = file
     this.#writer = writer
-    this.#say = say
+    this.#notify = notify
   }
 
-  /** All entries, also those nobody here understands. */
+  /** Returns all entries, including those that this version does not recognize. */
   all(): ReadonlyMap<string, Json> {
-    // What is not on the disk yet is newer than what is.
-    if (this.#writer.unsaved(this.#file) === undefined) this.#look()
+    // Unsaved changes are newer than the file on disk.
+    if (this.#writer.unsaved(this.#file) === undefined) this.#reloadIfChanged()
     return this.#entries
   }
 
-  /** Resolves when the changes are on the disk; has them also when it rejects with `storage`. */
+  /**
+   * Resolves when the changes are on disk. They still apply in memory if it rejects with `storage`.
+   */
   async change(changes: Changes): Promise<void> {
     const entries = new Map(this.all())
     for (const [key, value] of Object.entries(changes)) {
@@ -50,10 +53,14 @@ export class Entries {
       else entries.set(key, value)
     }
     this.#entries = entries
-    if (this.#barred !== null) {
-      throw createError('storage', `${this.#name} could not be saved: ${this.#barred}.`, this.#file)
+    if (this.#readError !== null) {
+      throw createError(
+        'storage',
+        `${this.#name} could not be saved: ${this.#readError}.`,
+        this.#file,
+      )
     }
-    if (this.#saysMore && this.#copy() === null) {
+    if (this.#needsBackup && this.#backUp() === null) {
       const reason = 'it is damaged, and a backup copy could not be written'
       throw createError('storage', `${this.#name} could not be saved: ${reason}.`, this.#file)
     }
@@ -65,19 +72,19 @@ export class Entries {
     return path.basename(this.#file)
   }
 
-  #look(): void {
-    const stamp = stampOf(this.#file)
+  #reloadIfChanged(): void {
+    const stamp = getFileStamp(this.#file)
     if (stamp === this.#stamp) return
     this.#stamp = stamp
     this.#entries = new Map()
-    this.#barred = null
-    this.#saysMore = false
+    this.#readError = null
+    this.#needsBackup = false
     try {
       this.#read(readFileSync(this.#file))
     } catch (error) {
       if (isMissing(error)) return
-      this.#barred = reasonOf(error)
-      this.#say(`${this.#name} could not be read: ${this.#barred}.`, this.#file)
+      this.#readError = reasonOf(error)
+      this.#notify(`${this.#name} could not be read: ${this.#readError}.`, this.#file)
     }
   }
 
@@ -85,25 +92,25 @@ export class Entries {
     const { value, lost, isStrict, isText } = decodeLooseJson(bytes)
     const isObject = isJsonObject(value)
     if (isObject) this.#entries = new Map(Object.entries(value))
-    this.#saysMore = !isStrict || !isObject || !isText
+    this.#needsBackup = !isStrict || !isObject || !isText
     if (isObject && lost.length === 0 && isText) return
-    const copy = this.#copy()
-    const what = isObject
+    const copy = this.#backUp()
+    const problem = isObject
       ? 'is damaged: what can be read of it is taken'
       : 'could not be understood'
-    const where = copy === null ? '.' : `; the file as it was is kept as ${copy}.`
-    this.#say(`${this.#name} ${what}${where}`, lost.join('\n'))
-    // With all of it in the copy, the next start may find a sound file.
+    const backupNote = copy === null ? '.' : `; the file as it was is kept as ${copy}.`
+    this.#notify(`${this.#name} ${problem}${backupNote}`, lost.join('\n'))
+    // The backup has the original content, so the file can be rewritten as valid JSON.
     if (copy !== null) this.change({}).catch(() => {})
   }
 
-  /** Answers the copy's name; null where the disk refuses one. */
-  #copy(): string | null {
+  /** Returns the name of the backup, or null if it could not be written. */
+  #backUp(): string | null {
     const stamp = new Date().toISOString().replace(/[:.]/g, '-')
     const name = `${path.basename(this.#file, '.json')}.as-it-was-${stamp}.json`
     try {
       copyFileSync(this.#file, path.join(path.dirname(this.#file), name))
-      this.#saysMore = false
+      this.#needsBackup = false
       return name
     } catch {
       return null
@@ -111,7 +118,7 @@ export class Entries {
   }
 }
 
-function stampOf(file: string): string {
+function getFileStamp(file: string): string {
   try {
     const { mtimeMs, size, ino } = statSync(file)
     return `${mtimeMs} ${size} ${ino}`

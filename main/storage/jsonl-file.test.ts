@@ -13,35 +13,35 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
-const reviewsNow = () => new Study(folder).reviews
-const said = (question: string): Review => ({
+const openReviews = () => new Study(folder).reviews
+const createReview = (question: string): Review => ({
   ...{ lab: 'retry', question, grade: 3, at: '2026-05-04T12:00:00.000Z' },
 })
 
-test('reviews: each is a line, the last can be taken back', async () => {
-  const reviews = reviewsNow()
+test('stores one review per line and can remove the last one', async () => {
+  const reviews = openReviews()
   expect(reviews.all()).toEqual([])
   expect(await reviews.remove()).toBeNull()
-  await reviews.add(said('Why?'))
-  await reviews.add(said('When “not”?\nNever?'))
+  await reviews.add(createReview('Why?'))
+  await reviews.add(createReview('When “not”?\nNever?'))
   expect(readFileSync(file, 'utf8').trim().split('\n')).toHaveLength(2)
-  expect(reviewsNow().all()).toEqual([said('Why?'), said('When “not”?\nNever?')])
-  expect(await reviews.remove()).toEqual(said('When “not”?\nNever?'))
-  expect(reviewsNow().all()).toEqual([said('Why?')])
+  expect(openReviews().all()).toEqual([createReview('Why?'), createReview('When “not”?\nNever?')])
+  expect(await reviews.remove()).toEqual(createReview('When “not”?\nNever?'))
+  expect(openReviews().all()).toEqual([createReview('Why?')])
 })
 
-test('reviews: what another hand wrote stays, and counts if it can', async () => {
+test('preserves lines from other writers and reads those that are valid', async () => {
   const later =
     '{"lab":"retry","question":"Why?","grade":3,"at":"2027-01-01T00:00:00Z","mood":"ok"}'
   const lines = ['{"half a li', later, '{"lab":"retry","question":"Why?","grade":9}']
   writeFileSync(file, `${lines.join('\r\n')}`)
-  const reviews = reviewsNow()
+  const reviews = openReviews()
   expect(reviews.all()).toHaveLength(1)
-  await reviews.add(said('How?'))
+  await reviews.add(createReview('How?'))
   expect(readFileSync(file, 'utf8').split('\n').slice(0, 3)).toEqual(lines)
 })
 
-const toLine = (question: string) => `${JSON.stringify(said(question))}\n`
+const toLine = (question: string) => `${JSON.stringify(createReview(question))}\n`
 const readBackups = () =>
   readdirSync(folder)
     .filter((name) => name.startsWith('reviews.jsonl.as-it-was-'))
@@ -53,16 +53,20 @@ test.each([
   ['a line in Latin-1', [Buffer.from(toLine('Höhe?'), 'latin1'), first], 1],
   ['a leading NUL byte', [Buffer.from(`\0${toLine('Why?')}`), first], 1],
   ['truncated UTF-16', [Buffer.from(`\uFEFF${first}{"lab`, 'utf16le').subarray(0, -1)], 2],
-])('reviews: %s affects only its line, and the bytes are backed up', async (_, parts, line) => {
+])('limits %s to its line and backs up the original bytes', async (_, parts, line) => {
   const original = Buffer.concat(parts)
   writeFileSync(file, original)
   const notices: string[] = []
   const { reviews } = new Study(folder, undefined, (message) => notices.push(message))
-  expect(reviews.all()).toEqual([said('Größe?')])
+  expect(reviews.all()).toEqual([createReview('Größe?')])
   expect(readFileSync(file)).toEqual(original)
-  await reviews.add(said('How?'))
-  await reviews.add(said('When?'))
-  expect(reviewsNow().all()).toEqual([said('Größe?'), said('How?'), said('When?')])
+  await reviews.add(createReview('How?'))
+  await reviews.add(createReview('When?'))
+  expect(openReviews().all()).toEqual([
+    createReview('Größe?'),
+    createReview('How?'),
+    createReview('When?'),
+  ])
   expect(readBackups()).toEqual([original])
   expect(notices).toEqual([
     `Orrery skipped line ${line} of reviews.jsonl because it is not valid text.`,
@@ -70,12 +74,12 @@ test.each([
   ])
 })
 
-test('reviews: a file that cannot be opened is not overwritten', () => {
+test('does not overwrite a file that cannot be opened', () => {
   mkdirSync(file)
-  expect(() => reviewsNow().add(said('Why?'))).toThrow('can’t be read: it is a folder.')
+  expect(() => openReviews().add(createReview('Why?'))).toThrow('can’t be read: it is a folder.')
 })
 
-test('cards of one’s own: one of the same question takes the place of the other', async () => {
+test('replaces a custom card that has the same question', async () => {
   const { cards } = new Study(folder)
   const card = (question: string, answer: string) => ({ lab: 'retry', question, answer })
   await cards.add(card('Why?', 'So.'))

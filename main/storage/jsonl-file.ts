@@ -1,4 +1,6 @@
-/** Files of one entry a line, as JSON, the oldest first: `reviews.jsonl`, `cards.jsonl`. */
+/**
+ * Stores JSON Lines files such as `reviews.jsonl` and `cards.jsonl`, with the oldest entry first.
+ */
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { createError } from '../../app/contract/errors.ts'
@@ -8,109 +10,113 @@ import { decodeLines } from './damaged-text.ts'
 import { isMissing, reasonOf } from './fs-errors.ts'
 import type { Say } from './json-file.ts'
 
-/** What the entries of a file are. */
 export interface Entry<Value> {
-  /** In a sentence: `What you said to cards`. */
+  /** The name of the file's contents in error messages, such as `Your card reviews`. */
   readonly called: string
   isValid(value: unknown): value is Value
 }
 
-/** Such a file, read anew for each question: it is the reader's. */
+/** The file is read again for every operation because the user may edit it. */
 export class Lines<Value extends object> {
   readonly #file: string
-  readonly #entry: Entry<Value>
+  readonly #entryType: Entry<Value>
   readonly #writer: AtomicWriter
-  readonly #say: Say
+  readonly #notify: Say
   /** The numbers of the lines that the last read could not decode. */
   #damagedLines: readonly number[] = []
 
-  constructor(file: string, entry: Entry<Value>, writer = new AtomicWriter(), say: Say = () => {}) {
-    this.#say = say
+  constructor(
+    file: string,
+    entryType: Entry<Value>,
+    writer = new AtomicWriter(),
+    notify: Say = () => {},
+  ) {
+    this.#notify = notify
     this.#file = file
-    this.#entry = entry
+    this.#entryType = entryType
     this.#writer = writer
   }
 
-  /** All entries. Lines that Orrery does not understand stay, and count for nothing. */
+  /** Returns the valid entries. Unrecognized lines are ignored but preserved. */
   all(): Value[] {
-    return this.#lines().flatMap((line) => this.#entryIn(line) ?? [])
+    return this.#readLines().flatMap((line) => this.#parseEntry(line) ?? [])
   }
 
-  /** Adds one; resolves when it is on the disk. */
+  /** Appends an entry and resolves when it is on disk. */
   add(value: Value): Promise<void> {
-    return this.#save([...this.#lines(), JSON.stringify(value)])
+    return this.#save([...this.#readLines(), JSON.stringify(value)])
   }
 
-  /** Puts one in the place of the entry that is meant, else at the end. */
-  put(value: Value, isMeant: (value: Value) => boolean): Promise<void> {
-    const lines = this.#lines()
-    const at = this.#lastOf(lines, isMeant)
-    lines.splice(at < 0 ? lines.length : at, 1, JSON.stringify(value))
+  /** Replaces the last matching entry, or appends the entry if none matches. */
+  put(value: Value, matches: (value: Value) => boolean): Promise<void> {
+    const lines = this.#readLines()
+    const index = this.#findLastIndex(lines, matches)
+    lines.splice(index < 0 ? lines.length : index, 1, JSON.stringify(value))
     return this.#save(lines)
   }
 
   /**
-   * Adds one in place of the entry that is meant. Beyond the bounds the oldest entries go, but
-   * never the new one.
+   * Appends an entry and removes the last matching one. If a limit is exceeded, the oldest entries
+   * are evicted, but never the new one.
    */
   addLast(
     value: Value,
-    isMeant: (value: Value) => boolean,
-    most: { readonly entries: number; readonly characters: number },
+    matches: (value: Value) => boolean,
+    limits: { readonly entries: number; readonly characters: number },
   ): Promise<void> {
-    const old = this.#lines()
-    const before = this.#lastOf(old, isMeant)
-    const lines = old.filter((_, at) => at !== before)
-    const isEntry = lines.map((line) => this.#entryIn(line) !== null)
+    const old = this.#readLines()
+    const matchIndex = this.#findLastIndex(old, matches)
+    const lines = old.filter((_, index) => index !== matchIndex)
+    const isEntry = lines.map((line) => this.#parseEntry(line) !== null)
     const last = JSON.stringify(value)
     let entries = 1 + isEntry.filter(Boolean).length
     let characters = lines.reduce((sum, { length }) => sum + length, last.length)
-    const kept = lines.filter((line, at) => {
-      const isWithin = entries <= most.entries && characters <= most.characters
-      if (isWithin || !isEntry[at]) return true
+    const retained = lines.filter((line, index) => {
+      const isWithin = entries <= limits.entries && characters <= limits.characters
+      if (isWithin || !isEntry[index]) return true
       entries -= 1
       characters -= line.length
       return false
     })
-    return this.#save([...kept, last])
+    return this.#save([...retained, last])
   }
 
-  /** Takes the last one away that is meant, and answers it. */
-  async remove(isMeant: (value: Value) => boolean = () => true): Promise<Value | null> {
-    const lines = this.#lines()
-    const at = this.#lastOf(lines, isMeant)
-    if (at < 0) return null
-    const [line] = lines.splice(at, 1)
+  /** Removes and returns the last matching entry. */
+  async remove(matches: (value: Value) => boolean = () => true): Promise<Value | null> {
+    const lines = this.#readLines()
+    const index = this.#findLastIndex(lines, matches)
+    if (index < 0) return null
+    const [line] = lines.splice(index, 1)
     await this.#save(lines)
-    return this.#entryIn(line!)
+    return this.#parseEntry(line!)
   }
 
-  /** Resolves when everything is on the disk. */
+  /** Resolves when every pending write has completed or failed. */
   flush(): Promise<void> {
     return this.#writer.flush()
   }
 
-  /** Puts everything on the disk before it returns. */
+  /** Writes all pending changes synchronously. */
   flushNow(): void {
     this.#writer.flushNow()
   }
 
-  #lines(): string[] {
+  #readLines(): string[] {
     const unsaved = this.#writer.unsaved(this.#file)
     return unsaved?.split('\n').filter((line) => line !== '') ?? this.#readFromDisk()
   }
 
-  #lastOf(lines: readonly string[], isMeant: (value: Value) => boolean): number {
+  #findLastIndex(lines: readonly string[], matches: (value: Value) => boolean): number {
     return lines.findLastIndex((line) => {
-      const value = this.#entryIn(line)
-      return value !== null && isMeant(value)
+      const value = this.#parseEntry(line)
+      return value !== null && matches(value)
     })
   }
 
-  #entryIn(line: string): Value | null {
+  #parseEntry(line: string): Value | null {
     try {
       const value: unknown = JSON.parse(line)
-      return this.#entry.isValid(value) ? value : null
+      return this.#entryType.isValid(value) ? value : null
     } catch {
       return null
     }
@@ -127,7 +133,7 @@ export class Lines<Value extends object> {
     try {
       const copy = backUpFile(this.#file)
       this.#damagedLines = []
-      this.#say(`The damaged ${name} was backed up as ${path.basename(copy)}.`, copy)
+      this.#notify(`The damaged ${name} was backed up as ${path.basename(copy)}.`, copy)
     } catch (error) {
       const reason = `it is damaged, and a backup copy could not be written (${reasonOf(error)})`
       throw createError('storage', `${name} could not be saved: ${reason}.`, this.#file)
@@ -141,7 +147,7 @@ export class Lines<Value extends object> {
       bytes = readFileSync(this.#file)
     } catch (error) {
       if (!isMissing(error)) {
-        const message = `${this.#entry.called} can’t be read: ${reasonOf(error)}.`
+        const message = `${this.#entryType.called} can’t be read: ${reasonOf(error)}.`
         throw createError('storage', message, this.#file)
       }
     }
@@ -150,7 +156,7 @@ export class Lines<Value extends object> {
     if (damaged.length > 0 && String(damaged) !== String(this.#damagedLines)) {
       const where = `line ${damaged[0]} of ${path.basename(this.#file)}`
       const total = damaged.length > 1 ? ` The file has ${damaged.length} such lines.` : ''
-      this.#say(`Orrery skipped ${where} because it is not valid text.${total}`, this.#file)
+      this.#notify(`Orrery skipped ${where} because it is not valid text.${total}`, this.#file)
     }
     this.#damagedLines = damaged
     return lines.filter(({ isDamaged }) => !isDamaged).map(({ text }) => text)

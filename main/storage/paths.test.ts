@@ -2,7 +2,7 @@ import path from 'node:path'
 import { expect, test } from 'vitest'
 import { defaultDataFolder, placesFrom } from './paths.ts'
 
-test('places: beside the entry from a clone, outside the archive in a packaged app', () => {
+test('finds build output next to the entry point in a clone and outside the archive in a packaged app', () => {
   expect(placesFrom(path.join('/clone', 'out', 'main'))).toEqual({
     renderer: '/clone/out/renderer',
     labProcess: '/clone/out/workers/lab.process.js',
@@ -10,12 +10,12 @@ test('places: beside the entry from a clone, outside the archive in a packaged a
     descriptions: '/clone/out/main/descriptions.json',
   })
   const archive = path.join('/app', 'resources', 'app.asar')
-  const places = placesFrom(path.join(archive, 'out', 'main'), '/app/resources')
-  expect(places.renderer).toBe('/app/resources/app.asar/out/renderer')
-  expect(places.labProcess).toBe('/app/resources/app.asar.unpacked/out/workers/lab.process.js')
+  const paths = placesFrom(path.join(archive, 'out', 'main'), '/app/resources')
+  expect(paths.renderer).toBe('/app/resources/app.asar/out/renderer')
+  expect(paths.labProcess).toBe('/app/resources/app.asar.unpacked/out/workers/lab.process.js')
 })
 
-test('places: the reader’s data lies where the platform keeps a program’s own', () => {
+test("uses the platform's application data folder", () => {
   const { XDG_DATA_HOME } = process.env
   process.env.XDG_DATA_HOME = '/somewhere'
   const folder = defaultDataFolder()

@@ -1,9 +1,9 @@
-/** Where things lie: the reader's data, and what was built. */
+/** Locates the data folder and the build output. */
 import { existsSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 
-/** The platform's folder for a program's own data. */
+/** Returns the platform's application data folder for Orrery. */
 export function defaultDataFolder(): string {
   const home = os.homedir()
   if (process.platform === 'darwin') {
@@ -13,25 +13,25 @@ export function defaultDataFolder(): string {
     return path.join(process.env.LOCALAPPDATA ?? path.join(home, 'AppData', 'Local'), 'Orrery')
   }
   const data = process.env.XDG_DATA_HOME
-  // The standard has relative values ignored.
+  // The XDG specification requires relative paths to be ignored.
   const base = data !== undefined && path.isAbsolute(data) ? data : path.join(home, '.local/share')
   return path.join(base, 'orrery')
 }
 
-/** What a host finds by its own place, `out/main`. */
+/** The paths that a host derives from its own location in `out/main`. */
 export interface Places {
-  /** The built window. */
+  /** The built renderer. */
   readonly renderer: string
-  /** The program of a lab process. */
+  /** The entry point of a lab process. */
   readonly labProcess: string
   readonly patterns: string
-  /** What these labs say of themselves. */
+  /** The precomputed lab descriptions. */
   readonly descriptions: string
 }
 
 /**
- * Finds the built parts from the folder of the running entry. `resources` is the packaged app's
- * folder beside its archive: programs that other processes start lie outside the archive.
+ * Resolves the build output from the entry point's folder. `resources` is the packaged app's
+ * resources folder. Programs that run as separate processes are stored outside the archive.
  */
 export function placesFrom(entryFolder: string, resources?: string): Places {
   const out = path.dirname(entryFolder)

@@ -1,4 +1,6 @@
-/** How far the reader has come: a stage for each lab, exercises solved, questions answered. */
+/**
+ * Stores the user's progress, which consists of each lab's stage, solved exercises, and answers.
+ */
 import path from 'node:path'
 import { type LessonAnswer, lessonAnswer } from '../../app/contract/study.ts'
 import type { Json } from '../../app/protocol/schemas.ts'
@@ -6,38 +8,38 @@ import { type LabProgress, progress as stage } from '../../app/protocol/schemas.
 import type { AtomicWriter } from './atomic-writer.ts'
 import { type Changes, Entries, type Say } from './json-file.ts'
 
-/** `progress.json`, `exercises.json` and `answers.json`. */
+/** Manages `progress.json`, `exercises.json`, and `answers.json`. */
 export class ProgressFiles {
-  /** Lab → stage. */
+  /** The stage of each lab. */
   readonly #labs: Entries
-  /** Lab → solved exercise → when, as an ISO date. */
+  /** The ISO timestamp at which each exercise was solved, by lab and exercise. */
   readonly #exercises: Entries
-  /** Lab → question of its lesson → what was said. */
+  /** The user's answers, by lab and question. */
   readonly #answers: Entries
-  readonly #say: Say
-  /** That nothing can be saved is known to the reader. */
-  readonly #isRefused: () => boolean
+  readonly #notify: Say
+  /** Returns whether the user has already been notified that nothing can be saved. */
+  readonly #isUnwritable: () => boolean
 
-  constructor(folder: string, writer: AtomicWriter, say: Say, isRefused: () => boolean) {
-    this.#labs = new Entries(path.join(folder, 'progress.json'), writer, say)
-    this.#exercises = new Entries(path.join(folder, 'exercises.json'), writer, say)
-    this.#answers = new Entries(path.join(folder, 'answers.json'), writer, say)
-    this.#say = say
-    this.#isRefused = isRefused
+  constructor(folder: string, writer: AtomicWriter, notify: Say, isUnwritable: () => boolean) {
+    this.#labs = new Entries(path.join(folder, 'progress.json'), writer, notify)
+    this.#exercises = new Entries(path.join(folder, 'exercises.json'), writer, notify)
+    this.#answers = new Entries(path.join(folder, 'answers.json'), writer, notify)
+    this.#notify = notify
+    this.#isUnwritable = isUnwritable
   }
 
-  /** What this Orrery does not understand, in words. */
+  /** Describes the entries that this version does not recognize. */
   unknown(): string[] {
-    const words = (value: Json) => JSON.stringify(value).slice(0, 40)
+    const preview = (value: Json) => JSON.stringify(value).slice(0, 40)
     return [
       ...[...this.#labs.all()].flatMap(([lab, value]) =>
-        isStage(value) ? [] : [`the progress ${words(value)} of ${lab}`],
+        isStage(value) ? [] : [`the progress ${preview(value)} of ${lab}`],
       ),
       ...[...this.#exercises.all()].flatMap(([lab, value]) =>
-        entriesOf(value) === null ? [`the exercises ${words(value)} of ${lab}`] : [],
+        asObject(value) === null ? [`the exercises ${preview(value)} of ${lab}`] : [],
       ),
       ...[...this.#answers.all()].flatMap(([lab, value]) =>
-        entriesOf(value) === null ? [`the answers ${words(value)} of ${lab}`] : [],
+        asObject(value) === null ? [`the answers ${preview(value)} of ${lab}`] : [],
       ),
     ]
   }
@@ -45,71 +47,73 @@ export class ProgressFiles {
   of(lab: string): LabProgress {
     const value = this.#labs.all().get(lab)
     if (value === undefined) return 'new'
-    // Whoever wrote another word there knew the lab.
+    // An unrecognized stage still shows that the lab was opened.
     return isStage(value) ? value : 'opened'
   }
 
-  /** Raises a lab's stage, or clears it for `new`; answers whether that changed anything. */
-  raise(lab: string, to: LabProgress): boolean {
+  /**
+   * Advances a lab's stage, or resets all its progress for `new`. Returns whether anything changed.
+   */
+  raise(lab: string, newStage: LabProgress): boolean {
     const before = this.#labs.all().get(lab)
-    if (to === 'new') {
-      const begun = [
+    if (newStage === 'new') {
+      const filesWithProgress = [
         ...(before === undefined ? [] : [this.#labs]),
         ...(this.solved(lab).length === 0 ? [] : [this.#exercises]),
         ...(Object.keys(this.answers(lab)).length === 0 ? [] : [this.#answers]),
       ]
-      for (const entries of begun) this.#save(entries, { [lab]: undefined })
-      return begun.length > 0
+      for (const entries of filesWithProgress) this.#save(entries, { [lab]: undefined })
+      return filesWithProgress.length > 0
     }
-    const isOurs = before === undefined || isStage(before)
-    const isHigher = stage.options.indexOf(to) > stage.options.indexOf(this.of(lab))
-    if (!isOurs || !isHigher) return false
-    this.#save(this.#labs, { [lab]: to })
+    const isRecognized = before === undefined || isStage(before)
+    const isHigher = stage.options.indexOf(newStage) > stage.options.indexOf(this.of(lab))
+    if (!isRecognized || !isHigher) return false
+    this.#save(this.#labs, { [lab]: newStage })
     return true
   }
 
-  /** Ids of the exercises of a lab that the reader has solved. */
+  /** Returns the IDs of a lab's solved exercises. */
   solved(lab: string): string[] {
-    return Object.keys(entriesOf(this.#exercises.all().get(lab)) ?? {})
+    return Object.keys(asObject(this.#exercises.all().get(lab)) ?? {})
   }
 
-  /** Keeps that an exercise is solved, or is not; answers whether that changed anything. */
+  /** Marks an exercise as solved or unsolved. Returns whether anything changed. */
   mark(lab: string, exercise: string, isSolved: boolean): boolean {
     const before = this.#exercises.all().get(lab)
-    const known = entriesOf(before ?? {})
-    if (known === null || Object.hasOwn(known, exercise) === isSolved) return false
-    const { [exercise]: _, ...others } = known
+    const existing = asObject(before ?? {})
+    if (existing === null || Object.hasOwn(existing, exercise) === isSolved) return false
+    const { [exercise]: _, ...others } = existing
     const solved = isSolved ? { ...others, [exercise]: new Date().toISOString() } : others
     this.#save(this.#exercises, { [lab]: solved })
-    // A lab is passed when all of its exercises are: not any more.
+    // A lab is passed only while all of its exercises are solved.
     if (!isSolved && this.of(lab) === 'passed') this.#save(this.#labs, { [lab]: 'run' })
     return true
   }
 
-  /** What was said to the questions of a lab's lesson, by their words. */
+  /** Returns the user's answers to a lesson's questions, by question text. */
   answers(lab: string): Record<string, LessonAnswer> {
-    const known = Object.entries(entriesOf(this.#answers.all().get(lab)) ?? {})
+    const existing = Object.entries(asObject(this.#answers.all().get(lab)) ?? {})
     return Object.fromEntries(
-      known.flatMap(([question, value]) => {
+      existing.flatMap(([question, value]) => {
         const { data } = lessonAnswer.safeParse(value)
         return data === undefined ? [] : [[question, data]]
       }),
     )
   }
 
-  /** Keeps what was said to a question; null forgets it. */
+  /** Saves an answer. Null removes it. */
   answer(lab: string, question: string, answer: LessonAnswer | null): void {
-    const known = entriesOf(this.#answers.all().get(lab) ?? {})
-    if (known === null) return
-    const { [question]: _, ...others } = known
-    const said = answer === null ? others : { ...others, [question]: { ...answer } }
-    this.#save(this.#answers, { [lab]: Object.keys(said).length === 0 ? undefined : said })
+    const existing = asObject(this.#answers.all().get(lab) ?? {})
+    if (existing === null) return
+    const { [question]: _, ...others } = existing
+    const answers = answer === null ? others : { ...others, [question]: { ...answer } }
+    this.#save(this.#answers, { [lab]: Object.keys(answers).length === 0 ? undefined : answers })
   }
 
-  /** Nobody waits for it, so a disk that refuses is said. */
+  /** Callers do not await the write, so a failure is reported as a notice. */
   #save(entries: Entries, changes: Changes): void {
     entries.change(changes).catch(({ message, detail }) => {
-      if (!this.#isRefused()) this.#say(message, detail)
+      if (!this.#isUnwritable()) this.#notify(message, detail)
     })
   }
 }
@@ -118,6 +122,6 @@ function isStage(value: Json): value is LabProgress {
   return stage.safeParse(value).success
 }
 
-function entriesOf(value: Json | undefined): Record<string, Json> | null {
+function asObject(value: Json | undefined): Record<string, Json> | null {
   return typeof value === 'object' && value !== null && !Array.isArray(value) ? value : null
 }

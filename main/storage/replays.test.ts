@@ -30,7 +30,7 @@ let folder: string
 let replays: Replays
 beforeEach(() => {
   folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-runs-'))
-  // What is saved is written at once: nobody types here.
+  // These tests do not need the write delay.
   const after = (_ms: number, task: () => void) => {
     queueMicrotask(task)
     return () => {}
@@ -40,7 +40,7 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 const onDisk = () => readdirSync(path.join(folder, 'runs')).sort()
 
-test('replays: kept by its fingerprint, read, removed, and kept again', async () => {
+test('saves a replay by fingerprint, reads it, removes it, and saves it again', async () => {
   expect(await replays.keep(text)).toBe(file)
   expect(await replays.keep(text)).toBe(file)
   expect(onDisk()).toEqual([file])
@@ -54,20 +54,20 @@ test('replays: kept by its fingerprint, read, removed, and kept again', async ()
   expect(await replays.keep(removed)).toBe(file)
 })
 
-test('replays: another run of the same fingerprint takes no place', async () => {
+test('does not overwrite a different replay with the same fingerprint', async () => {
   await replays.keep(text)
   const edited = { ...replay, code: { 'order.ts': '// mine' } }
-  const twin = await replays.keep(writeReplay(edited))
-  expect(twin).toBe(`${replay.fingerprint}-2.orrery`)
+  const secondFile = await replays.keep(writeReplay(edited))
+  expect(secondFile).toBe(`${replay.fingerprint}-2.orrery`)
   expect(await replays.read({ file })).toEqual(replay)
-  expect(await replays.read({ file: twin })).toEqual(edited)
-  // Rows and batches are for comfort: the same run with them takes its own place.
-  const whole = { ...replay, rows: ['AAAA'] }
-  expect(await replays.keep(writeReplay(whole))).toBe(file)
-  expect(await replays.read({ file })).toEqual(whole)
+  expect(await replays.read({ file: secondFile })).toEqual(edited)
+  // Rows and batches are optional, so the same run with them replaces its own file.
+  const withRows = { ...replay, rows: ['AAAA'] }
+  expect(await replays.keep(writeReplay(withRows))).toBe(file)
+  expect(await replays.read({ file })).toEqual(withRows)
 })
 
-test('replays: a file that can not be read is told of and left alone', async () => {
+test('reports an unreadable file and leaves it unchanged', async () => {
   expect(await replays.list()).toEqual({ replays: [], unread: [] })
   mkdirSync(path.join(folder, 'runs'))
   writeFileSync(path.join(folder, 'runs', file), 'half a f')
@@ -81,14 +81,14 @@ test('replays: a file that can not be read is told of and left alone', async () 
   await expect(replays.remove(`${'0'.repeat(64)}.orrery`)).rejects.toThrow('is no longer among')
 })
 
-test('replays: a file the reader put there is read, whatever its name and form', async () => {
+test('reads a file that the user added, regardless of its name and encoding', async () => {
   const edited = { ...replay, code: { 'order.ts': '// für “dich”' } }
   const windows = `\uFEFF${writeReplay(edited).replaceAll('\n', '\r\n')}`
   mkdirSync(path.join(folder, 'runs'))
   writeFileSync(path.join(folder, 'runs', 'Für Ada (2).orrery'), Buffer.from(windows, 'utf16le'))
   const { replays: listed, unread } = await replays.list()
   expect(unread).toEqual([])
-  expect(listed.map((one) => one.file)).toEqual(['Für Ada (2).orrery'])
+  expect(listed.map((entry) => entry.file)).toEqual(['Für Ada (2).orrery'])
   expect(await replays.read({ file: 'Für Ada (2).orrery' })).toEqual(edited)
   await replays.remove('Für Ada (2).orrery')
   expect(onDisk()).toEqual([])

@@ -1,4 +1,4 @@
-/** Kept runs: replay files below the data folder, which the reader may copy, send and remove. */
+/** Stores saved runs as replay files, which the user can copy, share, and delete. */
 import { readdir, readFile, stat } from 'node:fs/promises'
 import path from 'node:path'
 import { createError } from '../../app/contract/errors.ts'
@@ -9,10 +9,13 @@ import { type Replay, replayCharacters, writeReplay } from '../../app/replay/rep
 import { AtomicWriter } from './atomic-writer.ts'
 import { isMissing, reasonOf } from './fs-errors.ts'
 
-/** Files of one fingerprint that differ, say in code that made no difference. */
-const mostTwins = 100
+/**
+ * The limit on different replays with one fingerprint, such as those whose code edits had no
+ * effect.
+ */
+const maxReplaysPerFingerprint = 100
 
-/** The folder `runs/`. */
+/** Manages the `runs/` folder. */
 export class Replays {
   readonly #folder: string
   readonly #writer: AtomicWriter
@@ -22,16 +25,20 @@ export class Replays {
     this.#writer = writer
   }
 
-  /** Keeps a replay as its writer would write it; the same one twice is one file. */
+  /** Saves a replay in canonical form. Saving the same replay twice produces one file. */
   async keep(text: string): Promise<string> {
-    const replay = parsed(text)
-    const settings = (of: Replay) => writeReplay({ ...of, rows: [], batches: [] })
-    for (let twin = 1; twin <= mostTwins; twin++) {
-      const file = `${replay.fingerprint}${twin === 1 ? '' : `-${twin}`}.orrery`
-      const known = await this.#textOf(file)
-      const other = known === null ? null : readReplay(known)
-      // What stands there and can't be read may be mended by hand: it is left alone.
-      if (other !== null && (typeof other === 'string' || settings(other) !== settings(replay))) {
+    const replay = parseOrThrow(text)
+    const serializeSettings = (candidate: Replay) =>
+      writeReplay({ ...candidate, rows: [], batches: [] })
+    for (let suffix = 1; suffix <= maxReplaysPerFingerprint; suffix++) {
+      const file = `${replay.fingerprint}${suffix === 1 ? '' : `-${suffix}`}.orrery`
+      const existingText = await this.#readText(file)
+      const other = existingText === null ? null : readReplay(existingText)
+      // An unreadable file is not overwritten, because the user may be able to repair it.
+      if (
+        other !== null &&
+        (typeof other === 'string' || serializeSettings(other) !== serializeSettings(replay))
+      ) {
         continue
       }
       await this.#writer.save(path.join(this.#folder, file), writeReplay(replay))
@@ -39,16 +46,16 @@ export class Replays {
     }
     throw createError(
       'storage',
-      `${mostTwins} kept runs have this fingerprint: remove one of them first.`,
+      `${maxReplaysPerFingerprint} kept runs have this fingerprint: remove one of them first.`,
     )
   }
 
-  /** All that are there, the last first. */
+  /** Lists the saved replays, newest first. */
   async list(): Promise<{ replays: KeptReplay[]; unread: string[] }> {
     const replays: KeptReplay[] = []
     const unread: string[] = []
-    for (const file of await this.#names()) {
-      const text = await this.#textOf(file).catch(() => null)
+    for (const file of await this.#listFileNames()) {
+      const text = await this.#readText(file).catch(() => null)
       const replay = text === null ? '' : readReplay(text)
       if (typeof replay === 'string' || !isReplayFile(file)) {
         unread.push(file)
@@ -67,11 +74,11 @@ export class Replays {
     return { replays, unread }
   }
 
-  async #names(): Promise<string[]> {
+  async #listFileNames(): Promise<string[]> {
     try {
       return (await readdir(this.#folder)).filter((name) => /^[^.].*\.orrery$/i.test(name))
     } catch (error) {
-      // It is made with the first run that is kept.
+      // The folder does not exist until the first replay is saved.
       if (isMissing(error)) return []
       throw createError(
         'storage',
@@ -81,40 +88,40 @@ export class Replays {
     }
   }
 
-  /** What a file, or a text, says. Throws `not-found`, or `invalid` with the sentence. */
+  /** Parses a saved file or a text. Throws `not-found` or `invalid`. */
   async read(source: { readonly text: string } | { readonly file: string }): Promise<Replay> {
-    return parsed('text' in source ? source.text : await this.#existing(source.file))
+    return parseOrThrow('text' in source ? source.text : await this.#readRequired(source.file))
   }
 
-  /** Removes a file; answers its text when it is off the disk. */
+  /** Deletes a file and returns its text. */
   async remove(file: string): Promise<string> {
-    const text = await this.#existing(file)
+    const text = await this.#readRequired(file)
     await this.#writer.save(path.join(this.#folder, file), null)
     return text
   }
 
-  /** Resolves when everything is on the disk that can be. */
+  /** Resolves when every pending write has completed or failed. */
   flush(): Promise<void> {
     return this.#writer.flush()
   }
 
-  /** The same before it returns. */
+  /** Writes all pending changes synchronously. */
   flushNow(): void {
     this.#writer.flushNow()
   }
 
-  async #existing(file: string): Promise<string> {
-    const text = await this.#textOf(file)
+  async #readRequired(file: string): Promise<string> {
+    const text = await this.#readText(file)
     if (text === null) throw createError('not-found', `${file} is no longer among the kept runs.`)
     return text
   }
 
-  async #textOf(name: string): Promise<string | null> {
+  async #readText(name: string): Promise<string | null> {
     const file = path.join(this.#folder, path.basename(name))
     const unsaved = this.#writer.unsaved(file)
     if (unsaved !== undefined) return unsaved
     try {
-      // Whatever is too long to be a replay is not read to be refused.
+      // A file that is too large to be a replay is rejected without being read.
       if ((await stat(file)).size > 4 * replayCharacters) return ''
       return textOfFile(await readFile(file)) ?? ''
     } catch (error) {
@@ -124,7 +131,7 @@ export class Replays {
   }
 }
 
-function parsed(text: string): Replay {
+function parseOrThrow(text: string): Replay {
   const replay = readReplay(text)
   if (typeof replay === 'string') throw createError('invalid', replay)
   return replay

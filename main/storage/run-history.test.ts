@@ -12,20 +12,20 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
-const run = (seed: number, more: Partial<Replay> = {}): Replay => ({
+const run = (seed: number, overrides: Partial<Replay> = {}): Replay => ({
   ...{ simulation: 2, lab: 'retry', variant: 'naive', scenario: 'steady', seed, knobs: {} },
   ...{ faults: [], withoutScenarioFaults: false, exercise: null, code: {} },
   ...{ shipped: 'a'.repeat(16), fingerprint: `${seed}`.padStart(64, '0'), events: 9 },
   ...{ batches: ['b'.repeat(16)], rows: [] },
-  ...more,
+  ...overrides,
 })
-const told = (title: string) => ({ title, verdict: '2 held, 1 failed', failed: true })
+const createSummary = (title: string) => ({ title, verdict: '2 held, 1 failed', failed: true })
 
-test('history: a run outlives its window, and the same one again takes its own place', async () => {
+test('persists runs and replaces an earlier entry for the same run', async () => {
   const history = new History(folder)
-  await history.keep(run(1), told('first'))
-  await history.keep(run(2, { lab: 'saga' }), told('second'))
-  await history.keep(run(1), told('first again'))
+  await history.keep(run(1), createSummary('first'))
+  await history.keep(run(2, { lab: 'saga' }), createSummary('second'))
+  await history.keep(run(1), createSummary('first again'))
   const later = new History(folder)
   expect(later.list().map(({ title, lab }) => [title, lab])).toEqual([
     ['first again', 'retry'],
@@ -37,21 +37,28 @@ test('history: a run outlives its window, and the same one again takes its own p
   expect(() => later.text('2020-01-01T00:00:00.000Z')).toThrow('no longer in the history')
 })
 
-test('history: the oldest go beyond the bounds, what another hand wrote stays', async () => {
-  const strange = '{"from":"a later Orrery"}'
+test('evicts the oldest runs at the limits and preserves unrecognized lines', async () => {
+  const unknownLine = '{"from":"a later Orrery"}'
   const old = (seed: number) => {
     const at = new Date(seed).toISOString()
-    return JSON.stringify({ at, ...told(`${seed}`), run: { orrery: 1, lab: 'retry', seed } })
+    return JSON.stringify({
+      at,
+      ...createSummary(`${seed}`),
+      run: { orrery: 1, lab: 'retry', seed },
+    })
   }
-  const lines = [strange, ...Array.from({ length: 1_000 }, (_, seed) => old(seed))]
+  const lines = [unknownLine, ...Array.from({ length: 1_000 }, (_, seed) => old(seed))]
   writeFileSync(path.join(folder, 'history.jsonl'), lines.join('\n'))
   const history = new History(folder)
-  await history.keep(run(7, { code: { 'order.ts': 'x'.repeat(600_000) } }), told('large'))
+  await history.keep(run(7, { code: { 'order.ts': 'x'.repeat(600_000) } }), createSummary('large'))
   expect(history.list()).toHaveLength(1_000)
   expect(history.list().at(-1)!.title).toBe('1')
   for (const seed of [8, 9, 10]) {
-    await history.keep(run(seed, { code: { 'order.ts': 'y'.repeat(600_000) } }), told(`${seed}`))
+    await history.keep(
+      run(seed, { code: { 'order.ts': 'y'.repeat(600_000) } }),
+      createSummary(`${seed}`),
+    )
   }
   expect(history.list().map(({ title }) => title)).toEqual(['10', '9', '8'])
-  expect(readFileSync(path.join(folder, 'history.jsonl'), 'utf8').split('\n')[0]).toBe(strange)
+  expect(readFileSync(path.join(folder, 'history.jsonl'), 'utf8').split('\n')[0]).toBe(unknownLine)
 })

@@ -1,4 +1,4 @@
-/** `history.jsonl`: the runs that the reader made, each as what makes it again. */
+/** Stores the inputs that reproduce each of the user's runs in `history.jsonl`. */
 import path from 'node:path'
 import { createError } from '../../app/contract/errors.ts'
 import { isPastEntry, type PastEntry, type PastRun } from '../../app/contract/history.ts'
@@ -7,40 +7,39 @@ import { AtomicWriter } from './atomic-writer.ts'
 import type { Say } from './json-file.ts'
 import { Lines } from './jsonl-file.ts'
 
-/** Beyond this the oldest go: a year of study, or a month with much code of one's own. */
-const most = { entries: 1_000, characters: 2_000_000 }
+/** These limits hold about a year of study, or a month if many runs contain user code. */
+const limits = { entries: 1_000, characters: 2_000_000 }
 
-/** What is told of a run besides what makes it. */
+/** The display fields that are stored with a run. */
 export type Told = Pick<PastRun, 'title' | 'verdict' | 'failed'>
 
-/** The runs of all days. */
 export class History {
   readonly #lines: Lines<PastEntry>
 
-  constructor(folder: string, writer = new AtomicWriter(), say?: Say) {
+  constructor(folder: string, writer = new AtomicWriter(), notify?: Say) {
     const entry = { called: 'The runs of other days', isValid: isPastEntry }
-    this.#lines = new Lines(path.join(folder, 'history.jsonl'), entry, writer, say)
+    this.#lines = new Lines(path.join(folder, 'history.jsonl'), entry, writer, notify)
   }
 
-  /** Keeps a run; the same one made before is forgotten. */
-  keep(replay: Replay, told: Told): Promise<void> {
-    // What a run is compared by on its way is larger than all that makes it.
+  /** Records a run and removes any earlier entry for the same run. */
+  keep(replay: Replay, summary: Told): Promise<void> {
+    // Rows and batch hashes are omitted because they are larger than the run's inputs.
     const run = JSON.parse(writeReplay({ ...replay, rows: [], batches: [] }))
     const at = new Date().toISOString()
-    const made = JSON.stringify(run)
+    const serializedRun = JSON.stringify(run)
     return this.#lines.addLast(
-      { at, ...told, run },
-      (one) => one.at === at || JSON.stringify(one.run) === made,
-      most,
+      { at, ...summary, run },
+      (existing) => existing.at === at || JSON.stringify(existing.run) === serializedRun,
+      limits,
     )
   }
 
-  /** Of one lab or of all, the last first. */
-  list(lab?: string, atMost = Number.POSITIVE_INFINITY): PastRun[] {
+  /** Lists the runs of one lab or all labs, newest first. */
+  list(lab?: string, limit = Number.POSITIVE_INFINITY): PastRun[] {
     const entries = this.#lines.all().filter(({ run }) => lab === undefined || run.lab === lab)
     return entries
       .reverse()
-      .slice(0, atMost)
+      .slice(0, limit)
       .map(({ run, ...entry }) => ({
         ...entry,
         lab: run.lab,
@@ -50,19 +49,19 @@ export class History {
       }))
   }
 
-  /** The run of that time as a replay file's text. Throws `not-found`. */
+  /** Returns the run with this timestamp as replay text. Throws `not-found`. */
   text(at: string): string {
-    const entry = this.#lines.all().find((one) => one.at === at)
+    const entry = this.#lines.all().find((existing) => existing.at === at)
     if (entry === undefined) throw createError('not-found', 'This run is no longer in the history.')
     return JSON.stringify(entry.run)
   }
 
-  /** Resolves when everything is on the disk that can be. */
+  /** Resolves when every pending write has completed or failed. */
   flush(): Promise<void> {
     return this.#lines.flush()
   }
 
-  /** The same before it returns. */
+  /** Writes all pending changes synchronously. */
   flushNow(): void {
     this.#lines.flushNow()
   }

@@ -5,11 +5,11 @@ import { connectInMemory } from '../../app/contract/memory-transport.ts'
 import { startTestOrrery } from '../../tests/fixtures/orrery.ts'
 import { Catalogue } from '../labs/catalogue.ts'
 
-test('study: of two answers given at once the later one stays, also if it is looked up sooner', async () => {
+test('keeps the later of two concurrent answers even if its lab lookup finishes first', async () => {
   const orrery = startTestOrrery()
   const client = createClient(connectInMemory(orrery.app.host))
   const { lab } = Catalogue.prototype
-  const slowly = vi.spyOn(Catalogue.prototype, 'lab').mockImplementationOnce(async function (
+  const slowLookup = vi.spyOn(Catalogue.prototype, 'lab').mockImplementationOnce(async function (
     this: Catalogue,
     id,
   ) {
@@ -22,11 +22,11 @@ test('study: of two answers given at once the later one stays, also if it is loo
     await Promise.all(
       answers.map((answer) => client.saveAnswer({ lab: 'outbox', question, answer })),
     )
-    expect(slowly).toHaveBeenCalledTimes(2)
-    const { answers: kept } = await client.openLab({ lab: 'outbox' })
-    expect(kept).toEqual({ [question]: answers[1] })
+    expect(slowLookup).toHaveBeenCalledTimes(2)
+    const { answers: saved } = await client.openLab({ lab: 'outbox' })
+    expect(saved).toEqual({ [question]: answers[1] })
   } finally {
-    slowly.mockRestore()
+    slowLookup.mockRestore()
     await orrery.close()
   }
 })

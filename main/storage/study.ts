@@ -1,4 +1,3 @@
-/** What a reader has of cards, and what their answers to exercises came to. */
 import path from 'node:path'
 import { type ExerciseResult, isResult } from '../../app/contract/exercises.ts'
 import { isCard, isReview, type StudyCard } from '../../app/contract/study.ts'
@@ -7,7 +6,7 @@ import { AtomicWriter } from './atomic-writer.ts'
 import type { Say } from './json-file.ts'
 import { type Entry, Lines } from './jsonl-file.ts'
 
-/** `reviews.jsonl`, `cards.jsonl` and `results.jsonl`. */
+/** Stores card reviews, custom cards, and exercise results in JSON Lines files. */
 export class Study {
   readonly reviews: Lines<Review>
   readonly cards: Lines<StudyCard>
@@ -15,24 +14,27 @@ export class Study {
 
   readonly #writer: AtomicWriter
 
-  constructor(folder: string, writer = new AtomicWriter(), say?: Say) {
-    const lines = <Value extends object>(file: string, entry: Entry<Value>) =>
-      new Lines(path.join(folder, file), entry, writer, say)
+  constructor(folder: string, writer = new AtomicWriter(), notify?: Say) {
+    const openFile = <Value extends object>(file: string, entryType: Entry<Value>) =>
+      new Lines(path.join(folder, file), entryType, writer, notify)
     this.#writer = writer
-    this.reviews = lines('reviews.jsonl', { called: 'What you said to cards', isValid: isReview })
-    this.cards = lines('cards.jsonl', { called: 'The cards that you made', isValid: isCard })
-    this.results = lines('results.jsonl', {
+    this.reviews = openFile('reviews.jsonl', {
+      called: 'What you said to cards',
+      isValid: isReview,
+    })
+    this.cards = openFile('cards.jsonl', { called: 'The cards that you made', isValid: isCard })
+    this.results = openFile('results.jsonl', {
       called: 'What your answers came to',
       isValid: isResult,
     })
   }
 
-  /** Resolves when everything is on the disk. */
+  /** Resolves when every pending write has completed or failed. */
   flush(): Promise<void> {
     return this.#writer.flush()
   }
 
-  /** Puts everything on the disk before it returns. */
+  /** Writes all pending changes synchronously. */
   flushNow(): void {
     this.#writer.flushNow()
   }

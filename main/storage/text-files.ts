@@ -1,4 +1,6 @@
-/** Text files that the reader writes here or in any editor: read in the form they were saved in. */
+/**
+ * Reads and saves text files that the user edits in Orrery or another editor, in UTF-8 or UTF-16.
+ */
 import { mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import path from 'node:path'
@@ -27,21 +29,20 @@ interface Version {
   readonly content: string | Buffer
 }
 
-/** The reader's text files. */
 export class Texts {
   readonly #writer: AtomicWriter
-  readonly #say: Say
-  /** Files that are there and could not be read: what is not known is not written over. */
-  readonly #unread = new Set<string>()
+  readonly #notify: Say
+  /** Files that exist but could not be read. They are renamed instead of overwritten. */
+  readonly #unreadable = new Set<string>()
   /** For each file with a pending write, the hashes of the versions that the write may replace. */
   readonly #replaceable = new Map<string, readonly (string | undefined)[]>()
 
-  constructor(writer: AtomicWriter, say: Say) {
+  constructor(writer: AtomicWriter, notify: Say) {
     this.#writer = writer
-    this.#say = say
+    this.#notify = notify
   }
 
-  /** What was last saved, whether the disk has it yet or not; null where nothing can be read. */
+  /** Returns the latest text, including unsaved changes, or null if the file cannot be read. */
   async read(file: string): Promise<string | null> {
     const unsaved = this.#writer.unsaved(file)
     if (unsaved !== undefined) return unsaved
@@ -49,15 +50,15 @@ export class Texts {
     try {
       const text = textOfFile(await readFile(file))
       if (text !== null) {
-        this.#unread.delete(file)
+        this.#unreadable.delete(file)
         return text
       }
     } catch (error) {
       if (isMissing(error)) return null
       reason = reasonOf(error)
     }
-    this.#unread.add(file)
-    this.#say(`${path.basename(file)} could not be read and is left as it is: ${reason}.`, file)
+    this.#unreadable.add(file)
+    this.#notify(`${path.basename(file)} could not be read and is left as it is: ${reason}.`, file)
     return null
   }
 
@@ -66,13 +67,17 @@ export class Texts {
    * save wins, but any version that its author has not seen is first kept in a copy.
    */
   async save(file: string, text: string | null, options: SaveOptions): Promise<void> {
-    if (this.#unread.has(file)) this.#setAside(file)
+    if (this.#unreadable.has(file)) this.#moveToBackup(file)
     const pending = this.#writer.unsaved(file)
-    const current = pending === undefined ? this.#readVersion(file) : versionOf(pending)
+    const current = pending === undefined ? this.#readVersion(file) : createVersion(pending)
     const { baseHash = current?.hash } = options
-    if (current !== null && current.hash !== baseHash && current.hash !== versionOf(text)?.hash) {
+    if (
+      current !== null &&
+      current.hash !== baseHash &&
+      current.hash !== createVersion(text)?.hash
+    ) {
       try {
-        keepCopy(file, current, options)
+        saveConflictCopy(file, current, options)
       } catch (error) {
         const reason = `it was changed elsewhere, and that version could not be copied: ${reasonOf(error)}`
         throw createError('storage', `${path.basename(file)} could not be saved: ${reason}.`, file)
@@ -85,9 +90,10 @@ export class Texts {
   /** The writer delays each write, and an external editor can change the file during the delay. */
   #beforeReplace(file: string, text: string | null, options: SaveOptions): void {
     const onDisk = this.#readVersion(file)
-    const hash = versionOf(text)?.hash
+    const hash = createVersion(text)?.hash
     const replaceable = [...(this.#replaceable.get(file) ?? []), hash]
-    if (onDisk !== null && !replaceable.includes(onDisk.hash)) keepCopy(file, onDisk, options)
+    if (onDisk !== null && !replaceable.includes(onDisk.hash))
+      saveConflictCopy(file, onDisk, options)
     // The write can still fail, so the next attempt may find either version.
     this.#replaceable.set(file, [onDisk?.hash, hash])
   }
@@ -98,27 +104,27 @@ export class Texts {
       const content = readFileSync(file)
       return { content, hash: hashText(textOfFile(content) ?? content.toString('utf8')) }
     } catch {
-      if (isFile(file)) this.#setAside(file)
+      if (isFile(file)) this.#moveToBackup(file)
       return null
     }
   }
 
-  #setAside(file: string): void {
+  #moveToBackup(file: string): void {
     const name = path.basename(file)
-    const aside = copyNameOf(name)
+    const backupName = getBackupName(name)
     try {
-      renameSync(file, path.join(path.dirname(file), aside))
-      this.#say(`The ${name} that could not be read is kept as ${aside}.`, file)
+      renameSync(file, path.join(path.dirname(file), backupName))
+      this.#notify(`The ${name} that could not be read is kept as ${backupName}.`, file)
     } catch (error) {
       const reason = `it is there, can’t be read, and can’t be moved: ${reasonOf(error)}`
       if (!isMissing(error))
         throw createError('storage', `${name} could not be saved: ${reason}.`, file)
     }
-    this.#unread.delete(file)
+    this.#unreadable.delete(file)
   }
 }
 
-function versionOf(text: string | null): Version | null {
+function createVersion(text: string | null): Version | null {
   return text === null ? null : { content: text, hash: hashText(text) }
 }
 
@@ -130,12 +136,12 @@ function isFile(file: string): boolean {
   }
 }
 
-function copyNameOf(name: string): string {
+function getBackupName(name: string): string {
   return `${name}.as-it-was-${new Date().toISOString().replace(/[:.]/g, '-')}`
 }
 
-function keepCopy(file: string, { content }: Version, options: SaveOptions): void {
-  const name = copyNameOf(options.copyPrefix ?? file)
+function saveConflictCopy(file: string, { content }: Version, options: SaveOptions): void {
+  const name = getBackupName(options.copyPrefix ?? file)
   let copy = name
   for (let number = 2; isFile(copy); number++) copy = `${name}-${number}`
   mkdirSync(path.dirname(copy), { recursive: true, mode: 0o700 })

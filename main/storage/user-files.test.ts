@@ -14,31 +14,31 @@ import type { Emit } from '../../app/contract/dispatcher.ts'
 import { UserFiles } from './user-files.ts'
 
 let folder: string
-const said: unknown[] = []
-const broadcast: Emit = (event, payload) => void said.push([event, payload])
+const events: unknown[] = []
+const broadcast: Emit = (event, payload) => void events.push([event, payload])
 const open = () => new UserFiles(folder, broadcast)
-const at = (...parts: string[]) => path.join(folder, ...parts)
+const dataPath = (...parts: string[]) => path.join(folder, ...parts)
 
 beforeEach(() => {
   folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-files-'))
-  said.length = 0
+  events.length = 0
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
-test('files: an edit is there at once, on the disk soon, and after a restart', async () => {
+test('makes an edit visible immediately and persists it across a restart', async () => {
   const files = open()
   const saved = files.saveEdit('outbox', 'order.ts', 'mine')
   expect(await files.edits('outbox')).toEqual({ 'order.ts': 'mine' })
   expect(files.isEdited('outbox')).toBe(true)
   await files.flush()
   await saved
-  expect(said).toEqual([['fileSaved', { lab: 'outbox', file: 'order.ts' }]])
-  expect(readFileSync(at('workspace', 'outbox', 'order.ts'), 'utf8')).toBe('mine')
+  expect(events).toEqual([['fileSaved', { lab: 'outbox', file: 'order.ts' }]])
+  expect(readFileSync(dataPath('workspace', 'outbox', 'order.ts'), 'utf8')).toBe('mine')
   expect(open().isEdited('outbox')).toBe(true)
   expect(await open().edits('outbox')).toEqual({ 'order.ts': 'mine' })
 })
 
-test('files: a reset answers what it removed, one file or all', async () => {
+test('returns the removed text when resetting one file or all files', async () => {
   const files = open()
   for (const name of ['order.ts', 'relay.ts']) void files.saveEdit('outbox', name, `my ${name}`)
   await files.flush()
@@ -50,19 +50,19 @@ test('files: a reset answers what it removed, one file or all', async () => {
   expect(files.isEdited('outbox')).toBe(false)
   await files.flush()
   await Promise.all([one.saved, all.saved])
-  expect(readdirSync(at('workspace', 'outbox'))).toEqual([])
+  expect(readdirSync(dataPath('workspace', 'outbox'))).toEqual([])
   expect((await files.removeEdits('outbox')).removed).toEqual({})
 })
 
-test('files: what another program changed on the disk is seen', async () => {
+test('reads changes that another program made on disk', async () => {
   const files = open()
-  mkdirSync(at('workspace', 'outbox'))
-  writeFileSync(at('workspace', 'outbox', 'order.ts'), 'by another editor')
-  writeFileSync(at('workspace', 'outbox', 'order.ts~'), 'its backup')
+  mkdirSync(dataPath('workspace', 'outbox'))
+  writeFileSync(dataPath('workspace', 'outbox', 'order.ts'), 'by another editor')
+  writeFileSync(dataPath('workspace', 'outbox', 'order.ts~'), 'its backup')
   expect(await files.edits('outbox')).toEqual({ 'order.ts': 'by another editor' })
 })
 
-test('files: notes, preferences and progress survive a restart', async () => {
+test('persists notes, preferences, and progress across a restart', async () => {
   const files = open()
   void files.saveNote('outbox', '# Mine')
   void files.preferences.save({ theme: 'dark', layout: { left: 20 }, lastLab: 'outbox' })
@@ -82,39 +82,42 @@ test('files: notes, preferences and progress survive a restart', async () => {
   expect(again.progress.of('outbox')).toBe('new')
   void again.saveNote('outbox', '')
   await again.flush()
-  expect(existsSync(at('notes', 'outbox.md'))).toBe(false)
+  expect(existsSync(dataPath('notes', 'outbox.md'))).toBe(false)
 })
 
-const asItWas = () => readdirSync(folder).filter((name) => name.includes('.as-it-was-'))
+const listBackups = () => readdirSync(folder).filter((name) => name.includes('.as-it-was-'))
 const notice = (message: string) => [
   'notice',
   { message: expect.stringContaining(message), detail: expect.any(String) },
 ]
 
-test('files: an entry nobody knows costs no other, and is written back as it was', async () => {
-  const strange = { theme: 'sepia', zoom: 1.5, layout: { left: 20 }, tabs: ['a'] }
-  writeFileSync(at('preferences.json'), JSON.stringify(strange))
-  writeFileSync(at('progress.json'), '{"cqrs":"mastered","retry":"run","A lab":7}')
-  writeFileSync(at('exercises.json'), '{"cqrs":{"split":{"at":1}},"retry":["jitter"]}')
-  writeFileSync(at('answers.json'), '{"cqrs":{"When?":"soon","Who?":{"said":null,"shown":null}}}')
+test('preserves unrecognized entries and still reads the others', async () => {
+  const unknownPreferences = { theme: 'sepia', zoom: 1.5, layout: { left: 20 }, tabs: ['a'] }
+  writeFileSync(dataPath('preferences.json'), JSON.stringify(unknownPreferences))
+  writeFileSync(dataPath('progress.json'), '{"cqrs":"mastered","retry":"run","A lab":7}')
+  writeFileSync(dataPath('exercises.json'), '{"cqrs":{"split":{"at":1}},"retry":["jitter"]}')
+  writeFileSync(
+    dataPath('answers.json'),
+    '{"cqrs":{"When?":"soon","Who?":{"said":null,"shown":null}}}',
+  )
   const files = open()
   expect(files.preferences.read()).toEqual({ zoom: 1.5, layout: { left: 20 }, tabs: ['a'] })
   expect(['cqrs', 'retry'].map((lab) => files.progress.of(lab))).toEqual(['opened', 'run'])
   expect(['cqrs', 'retry'].map((lab) => files.progress.solved(lab))).toEqual([['split'], []])
-  expect(said).toEqual([
+  expect(events).toEqual([
     notice('does not know the theme "sepia", the progress "mastered" of cqrs, the progress 7 of'),
   ])
   expect(files.progress.answers('cqrs')).toEqual({ 'Who?': { said: null, shown: null } })
   files.progress.answer('cqrs', 'Who?', null)
-  // Whoever only opens the lab has chosen nothing in the place of what is there.
+  // Using a lab must not overwrite a stage that this version does not recognize.
   expect(files.progress.raise('cqrs', 'run')).toBe(false)
   expect(files.progress.raise('retry', 'passed')).toBe(true)
   expect(files.progress.mark('retry', 'jitter', true)).toBe(false)
   expect(files.progress.mark('cqrs', 'rebuild', true)).toBe(true)
   void files.preferences.save({ zoom: 2 })
   await files.flush()
-  const json = (name: string) => JSON.parse(readFileSync(at(name), 'utf8'))
-  expect(json('preferences.json')).toEqual({ ...strange, zoom: 2 })
+  const json = (name: string) => JSON.parse(readFileSync(dataPath(name), 'utf8'))
+  expect(json('preferences.json')).toEqual({ ...unknownPreferences, zoom: 2 })
   expect(json('progress.json')).toEqual({ cqrs: 'mastered', retry: 'passed', 'A lab': 7 })
   const rebuild = expect.stringMatching(/^\d{4}-/)
   const exercises = { cqrs: { split: { at: 1 }, rebuild }, retry: ['jitter'] }
@@ -123,27 +126,27 @@ test('files: an entry nobody knows costs no other, and is written back as it was
   void files.preferences.save({ theme: 'dark' })
   await files.flush()
   expect(open().preferences.read().theme).toBe('dark')
-  expect(asItWas()).toEqual([])
+  expect(listBackups()).toEqual([])
 })
 
-const kept = '{\r\n  "theme": "dark",\r\n  "layout": { "folded": ["Für"] }\r\n}\r\n'
-const littleEndian = Buffer.from(`\uFEFF${kept}`, 'utf16le')
+const preferencesText = '{\r\n  "theme": "dark",\r\n  "layout": { "folded": ["Für"] }\r\n}\r\n'
+const littleEndian = Buffer.from(`\uFEFF${preferencesText}`, 'utf16le')
 test.each<[string, string | Buffer]>([
-  ['as Windows does', `\uFEFF${kept}`],
+  ['as Windows does', `\uFEFF${preferencesText}`],
   ['in UTF-16', littleEndian],
   ['in UTF-16, the other way round', Buffer.from(littleEndian).swap16()],
-  ['with a comma too many', kept.replace('] }', '],},')],
-  ['with a comment', `// mine\n${kept}`],
-])('files: preferences saved by hand (%s) are read, and lose nothing', async (what, text) => {
-  writeFileSync(at('preferences.json'), text)
+  ['with a comma too many', preferencesText.replace('] }', '],},')],
+  ['with a comment', `// mine\n${preferencesText}`],
+])('reads hand-edited preferences (%s) without losing data', async (label, text) => {
+  writeFileSync(dataPath('preferences.json'), text)
   const files = open()
   expect(files.preferences.read()).toEqual({ theme: 'dark', layout: { folded: ['Für'] } })
   void files.preferences.save({ zoom: 2 })
   await files.flush()
   expect(Object.keys(open().preferences.read())).toEqual(['theme', 'layout', 'zoom'])
-  expect(said).toEqual([])
-  // JSON has no place for a comment.
-  expect(asItWas().length > 0).toBe(/a com/.test(what))
+  expect(events).toEqual([])
+  // JSON cannot store the comment, so the original is backed up.
+  expect(listBackups().length > 0).toBe(/a com/.test(label))
 })
 
 test.each<[string, string | Buffer, object]>([
@@ -152,54 +155,54 @@ test.each<[string, string | Buffer, object]>([
   ['no Unicode', Buffer.from('{"zoom": 1.5, "tabs": "für"}', 'latin1'), { zoom: 1.5, tabs: 'für' }],
   ['another shape', '[1]', {}],
   ['nothing', '', {}],
-])('files: of damaged preferences (%s) the rest is there, and a copy', async (_, text, left) => {
-  writeFileSync(at('preferences.json'), text)
+])('recovers and backs up damaged preferences (%s)', async (_, text, recovered) => {
+  writeFileSync(dataPath('preferences.json'), text)
   const files = open()
-  expect(files.preferences.read()).toEqual(left)
-  const [copy = '', ...others] = asItWas()
+  expect(files.preferences.read()).toEqual(recovered)
+  const [copy = '', ...others] = listBackups()
   expect(others).toEqual([])
-  expect(readFileSync(at(copy))).toEqual(Buffer.from(text))
-  expect(said).toEqual([notice(copy)])
+  expect(readFileSync(dataPath(copy))).toEqual(Buffer.from(text))
+  expect(events).toEqual([notice(copy)])
   await files.flush()
-  expect(open().preferences.read()).toEqual(left)
-  expect(said).toHaveLength(1)
+  expect(open().preferences.read()).toEqual(recovered)
+  expect(events).toHaveLength(1)
 })
 
-test('files: what a hand changes meanwhile is no less true', async () => {
+test('preserves manual changes that are made while the app runs', async () => {
   const files = open()
   void files.preferences.save({ theme: 'dark', zoom: 2 })
   await files.flush()
-  writeFileSync(at('preferences.json'), '{"theme": "light", "mine": true}')
+  writeFileSync(dataPath('preferences.json'), '{"theme": "light", "mine": true}')
   void files.preferences.save({ lastLab: 'outbox' })
   await files.flush()
-  const text = readFileSync(at('preferences.json'), 'utf8')
+  const text = readFileSync(dataPath('preferences.json'), 'utf8')
   expect(JSON.parse(text)).toEqual({ theme: 'light', mine: true, lastLab: 'outbox' })
 })
 
-test('files: texts are read in the form they were saved in', async () => {
-  mkdirSync(at('workspace', 'outbox'), { recursive: true })
-  mkdirSync(at('notes'))
-  writeFileSync(at('workspace', 'outbox', 'order.ts'), Buffer.from('\uFEFF// für', 'utf16le'))
-  writeFileSync(at('workspace', 'outbox', 'relay.ts'), '\uFEFF// für\r\n')
-  writeFileSync(at('notes', 'outbox.md'), '\uFEFF# Für')
+test('reads text files in their saved encoding', async () => {
+  mkdirSync(dataPath('workspace', 'outbox'), { recursive: true })
+  mkdirSync(dataPath('notes'))
+  writeFileSync(dataPath('workspace', 'outbox', 'order.ts'), Buffer.from('\uFEFF// für', 'utf16le'))
+  writeFileSync(dataPath('workspace', 'outbox', 'relay.ts'), '\uFEFF// für\r\n')
+  writeFileSync(dataPath('notes', 'outbox.md'), '\uFEFF# Für')
   const files = open()
   expect(await files.edits('outbox')).toEqual({ 'order.ts': '// für', 'relay.ts': '// für\r\n' })
   expect(await files.note('outbox')).toBe('# Für')
-  expect(said).toEqual([])
+  expect(events).toEqual([])
 })
 
-test('files: a text that can not be read is named, and never written over', async () => {
-  mkdirSync(at('workspace', 'outbox', 'relay.ts'), { recursive: true })
-  mkdirSync(at('notes'))
+test('reports an unreadable text file and never overwrites it', async () => {
+  mkdirSync(dataPath('workspace', 'outbox', 'relay.ts'), { recursive: true })
+  mkdirSync(dataPath('notes'))
   const latin = Buffer.from('// für', 'latin1')
-  writeFileSync(at('workspace', 'outbox', 'order.ts'), latin)
-  writeFileSync(at('workspace', 'outbox', 'stock.ts'), '// sound')
-  writeFileSync(at('notes', 'outbox.md'), latin)
+  writeFileSync(dataPath('workspace', 'outbox', 'order.ts'), latin)
+  writeFileSync(dataPath('workspace', 'outbox', 'stock.ts'), '// sound')
+  writeFileSync(dataPath('notes', 'outbox.md'), latin)
   const files = open()
   expect(await files.edits('outbox')).toEqual({ 'stock.ts': '// sound' })
   expect(await files.edits('outbox')).toEqual({ 'stock.ts': '// sound' })
   expect(await files.note('outbox')).toBe('')
-  expect(said).toEqual([
+  expect(events).toEqual([
     notice('order.ts could not be read and is left as it is: it is no text in UTF-8'),
     notice('relay.ts could not be read and is left as it is: it is a folder.'),
     notice('outbox.md could not be read'),
@@ -208,17 +211,17 @@ test('files: a text that can not be read is named, and never written over', asyn
   void files.saveEdit('outbox', 'order.ts', '// new')
   void files.saveNote('outbox', 'new')
   await files.flush()
-  const inLab = readdirSync(at('workspace', 'outbox'))
+  const inLab = readdirSync(dataPath('workspace', 'outbox'))
   const [copy] = inLab.filter((name) => name.startsWith('order.ts.as-it-was-'))
-  expect(readFileSync(at('workspace', 'outbox', copy!))).toEqual(latin)
-  expect(readdirSync(at('notes'))).toHaveLength(2)
+  expect(readFileSync(dataPath('workspace', 'outbox', copy!))).toEqual(latin)
+  expect(readdirSync(dataPath('notes'))).toHaveLength(2)
   expect(await files.edits('outbox')).toEqual({ 'order.ts': '// new' })
 })
 
-test('files: a folder that can not be written opens for reading, and says so', async () => {
-  writeFileSync(at('progress.json'), '{"cqrs":"run"}')
-  // A file where the folder should be: no user, root included, can write below it.
-  writeFileSync(at('workspace'), '')
+test('opens an unwritable folder for reading and reports the problem', async () => {
+  writeFileSync(dataPath('progress.json'), '{"cqrs":"run"}')
+  // A file in place of the folder makes the write fail for every user, including root.
+  writeFileSync(dataPath('workspace'), '')
   const files = open()
   const message = expect.stringMatching(
     /^Nothing can be saved in .*orrery-files-.*: what should be/,
@@ -231,35 +234,38 @@ test('files: a folder that can not be written opens for reading, and says so', a
   await Promise.all([saved, files.flush()])
   expect(await files.edits('outbox')).toEqual({ 'order.ts': 'mine' })
   expect(files.unsaved('outbox')).toEqual(['order.ts'])
-  rmSync(at('workspace'))
+  rmSync(dataPath('workspace'))
   expect(files.refusal()).toBeNull()
   await files.flush()
   expect(files.unsaved('outbox')).toEqual([])
   expect(await open().edits('outbox')).toEqual({ 'order.ts': 'mine' })
 })
 
-test('files: what a crash left half written is cleared away', async () => {
-  mkdirSync(at('workspace', 'outbox'), { recursive: true })
-  writeFileSync(at('workspace', 'outbox', '.order.ts.later.writing'), 'hal')
-  writeFileSync(at('.progress.json.now.writing'), '{')
-  writeFileSync(at('workspace', 'a file, not a folder'), '')
+test('removes temporary files that a crash left behind', async () => {
+  mkdirSync(dataPath('workspace', 'outbox'), { recursive: true })
+  writeFileSync(dataPath('workspace', 'outbox', '.order.ts.later.writing'), 'hal')
+  writeFileSync(dataPath('.progress.json.now.writing'), '{')
+  writeFileSync(dataPath('workspace', 'a file, not a folder'), '')
   const files = open()
-  expect(readdirSync(at('workspace', 'outbox'))).toEqual([])
+  expect(readdirSync(dataPath('workspace', 'outbox'))).toEqual([])
   expect(readdirSync(folder)).toEqual(['notes', 'workspace'])
   expect(files.isEdited('outbox')).toBe(false)
-  // Another window asks how the folder is while something is being written.
-  writeFileSync(at('.progress.json.later.writing'), '{')
+  // Another window can check the folder while a write is in progress.
+  writeFileSync(dataPath('.progress.json.later.writing'), '{')
   expect(files.refusal()).toBeNull()
   expect(readdirSync(folder)).toContain('.progress.json.later.writing')
 })
 
-test.each(['../escape', '..', 'a/b', '', 'C:', 'outbox\0'])('files: %j is no lab', async (lab) => {
-  const files = open()
-  await expect(files.edits(lab)).rejects.toThrow()
-  await expect(files.saveEdit(lab, 'order.ts', '')).rejects.toThrow()
-  expect(files.isEdited(lab)).toBe(false)
-  expect(() => files.saveNote(lab, 'x')).toThrow()
-})
+test.each(['../escape', '..', 'a/b', '', 'C:', 'outbox\0'])(
+  'rejects %j as a lab ID',
+  async (lab) => {
+    const files = open()
+    await expect(files.edits(lab)).rejects.toThrow()
+    await expect(files.saveEdit(lab, 'order.ts', '')).rejects.toThrow()
+    expect(files.isEdited(lab)).toBe(false)
+    expect(() => files.saveNote(lab, 'x')).toThrow()
+  },
+)
 
 test.each([
   '../order.ts',
@@ -269,6 +275,6 @@ test.each([
   'order.js',
   'order.ts::$DATA',
   'o\0.ts',
-])('files: %j is no file', async (file) => {
+])('rejects %j as a file name', async (file) => {
   await expect(open().saveEdit('outbox', file, '')).rejects.toThrow()
 })

@@ -1,6 +1,6 @@
 /**
- * What belongs to the reader, as files they own: edits, notes, preferences, progress. Files are
- * the truth; the disk is read again for each lab, so that another editor's changes are seen.
+ * Stores the user's edits, notes, preferences, and progress as plain files. The files are the
+ * source of truth and are read again for each lab, so changes from other editors are picked up.
  */
 import { existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
@@ -16,15 +16,15 @@ import { PreferencesFile } from './preferences.ts'
 import { ProgressFiles } from './progress.ts'
 import { Texts } from './text-files.ts'
 
-/** What a full disk has no room for any more: one block. */
+/** The size of the test write, which is one block so that it fails on a full disk. */
 const probeBytes = 4_096
-/** Strange entries that are told by name. */
-const mostNamed = 4
+/** The maximum number of unrecognized entries that a notice lists. */
+const maxListedEntries = 4
 
 const isEditName = (file: string): boolean =>
   expandFileName(file).every((name) => fileName.safeParse(name).success)
 
-/** The reader's files below one data folder, which nobody else writes meanwhile. */
+/** The user's files in one data folder. No other instance writes to the folder concurrently. */
 export class UserFiles {
   readonly #folder: string
   readonly #broadcast: Emit
@@ -32,87 +32,94 @@ export class UserFiles {
   readonly #texts: Texts
   readonly preferences: PreferencesFile
   readonly progress: ProgressFiles
-  /** Labs with edits, as far as known. */
+  /** The labs that are known to have edits. */
   readonly #edited = new Set<string>()
-  /** What was said already: a disk that refuses does so at every key. */
-  readonly #said = new Set<string>()
-  #refusal: Payload<'notice'> | null = null
+  /**
+   * Messages that were already shown, because a failing disk would otherwise report on every
+   * keystroke.
+   */
+  readonly #shownMessages = new Set<string>()
+  #storageNotice: Payload<'notice'> | null = null
   #isCleared = false
 
-  /** A folder that can't be written or read is used as far as it goes: see {@link refusal}. */
+  /** An unwritable or unreadable folder is used as far as possible. See {@link checkWritable}. */
   constructor(folder: string, broadcast: Emit, writer = new AtomicWriter()) {
     this.#folder = folder
     this.#broadcast = broadcast
     this.#writer = writer
-    const say = (message: string, detail: string) => this.#say(message, detail)
-    this.#texts = new Texts(writer, say)
-    this.preferences = new PreferencesFile(folder, writer, say)
-    this.progress = new ProgressFiles(folder, writer, say, () => this.#refusal !== null)
+    const notify = (message: string, detail: string) => this.#notifyOnce(message, detail)
+    this.#texts = new Texts(writer, notify)
+    this.preferences = new PreferencesFile(folder, writer, notify)
+    this.progress = new ProgressFiles(folder, writer, notify, () => this.#storageNotice !== null)
     this.refusal()
     this.findEditedLabs()
-    this.#sayUnknown()
+    this.#reportUnknownEntries()
   }
 
   /** Records the labs that have edits on the disk. An import can add such labs at any time. */
   findEditedLabs(): void {
-    const labs = foldersIn(path.join(this.#folder, 'workspace')).map((lab) => path.basename(lab))
+    const labs = listFolders(path.join(this.#folder, 'workspace')).map((lab) => path.basename(lab))
     for (const lab of labs) if (this.#hasEdits(lab)) this.#edited.add(lab)
   }
 
-  /** Whether a folder that refuses everything was told by {@link refusal}. */
+  /** True if {@link checkWritable} found that nothing can be saved. */
   get isRefused(): boolean {
-    return this.#refusal !== null
+    return this.#storageNotice !== null
   }
 
   /**
-   * Makes the folders, clears away what a crash left, and tries whether there is room. Answers what
-   * a reader has to know before they begin; null if all is well.
+   * Creates the folders, removes leftover temporary files, and tests a write. Returns a notice for
+   * the user if nothing can be saved, or null otherwise.
    */
   refusal(): Payload<'notice'> | null {
-    this.#refusal = null
+    this.#storageNotice = null
     try {
       for (const name of ['workspace', 'notes']) {
         mkdirSync(path.join(this.#folder, name), { recursive: true, mode: 0o700 })
       }
-      // Only at the start: later such a file is being written.
+      // This is safe only at startup. Later, a temporary file may belong to a write in progress.
       if (!this.#isCleared) clearTemporaries(this.#folder)
       this.#isCleared = true
       const probe = path.join(this.#folder, `.probe${temporaryEnd}`)
       writeFileSync(probe, Buffer.alloc(probeBytes))
       rmSync(probe)
     } catch (error) {
-      const what = `Nothing can be saved in ${this.#folder}: ${reasonOf(error)}.`
-      const message = `${what} What you change is there only until Orrery is closed.`
-      this.#refusal = { message, detail: String(error) }
+      const problem = `Nothing can be saved in ${this.#folder}: ${reasonOf(error)}.`
+      const message = `${problem} What you change is there only until Orrery is closed.`
+      this.#storageNotice = { message, detail: String(error) }
     }
-    return this.#refusal
+    return this.#storageNotice
   }
 
-  #say(message: string, detail: string): void {
-    if (this.#said.has(message)) return
-    this.#said.add(message)
+  #notifyOnce(message: string, detail: string): void {
+    if (this.#shownMessages.has(message)) return
+    this.#shownMessages.add(message)
     this.#broadcast('notice', { message, detail })
   }
 
-  /** Names what a later Orrery, or a hand, wrote there and this one does not understand. */
-  #sayUnknown(): void {
+  /** Reports unrecognized entries, which were written by hand or by a later version. */
+  #reportUnknownEntries(): void {
     const unknown = [...this.preferences.unknown(), ...this.progress.unknown()]
-    const more = unknown.length > mostNamed ? ` and ${unknown.length - mostNamed} more` : ''
+    const more =
+      unknown.length > maxListedEntries ? ` and ${unknown.length - maxListedEntries} more` : ''
     if (unknown.length === 0) return
-    const named = unknown.slice(0, mostNamed).join(', ')
-    this.#say(`This Orrery does not know ${named}${more}: it stays in the file as it is.`, '')
+    const named = unknown.slice(0, maxListedEntries).join(', ')
+    this.#notifyOnce(
+      `This Orrery does not know ${named}${more}: it stays in the file as it is.`,
+      '',
+    )
   }
 
-  // ---- edits -------------------------------------------------------------------------------
+  // ---- Edits -------------------------------------------------------------------------------
 
-  /** Names of the reader's files of a lab that the disk refused. */
+  /** Returns the names of a lab's edited files that could not be written. */
   unsaved(lab: string): string[] {
     const folder = this.#labFolder(lab)
-    const refused = this.#writer.unsavedFiles().filter((file) => this.#writer.isRefused(file))
-    return refused.flatMap((file) => (path.dirname(file) === folder ? path.basename(file) : []))
+    const failed = this.#writer.unsavedFiles().filter((file) => this.#writer.isRefused(file))
+    return failed.flatMap((file) => (path.dirname(file) === folder ? path.basename(file) : []))
   }
 
-  /** The reader's own service files of a lab: file → text. */
+  /** Returns the user's edited service files of a lab, by name. */
   async edits(lab: string): Promise<Record<string, string>> {
     return oneForEach(await this.#storedEdits(lab))
   }
@@ -121,7 +128,7 @@ export class UserFiles {
   async #storedEdits(lab: string): Promise<Record<string, string>> {
     const folder = this.#labFolder(lab)
     const edits: Record<string, string> = {}
-    for (const name of await this.#namesIn(folder)) {
+    for (const name of await this.#listEditNames(folder)) {
       const text = await this.#texts.read(path.join(folder, name))
       if (text !== null) edits[name] = text
     }
@@ -134,17 +141,17 @@ export class UserFiles {
     return edits
   }
 
-  async #namesIn(folder: string): Promise<string[]> {
+  async #listEditNames(folder: string): Promise<string[]> {
     try {
       const names = await readdir(folder)
       for (const name of names.filter((name) => /^[^.].*\.ts$/.test(name) && !isEditName(name))) {
-        this.#say(`${name} is not used because it is not named after a service.`, folder)
+        this.#notifyOnce(`${name} is not used because it is not named after a service.`, folder)
       }
       return names.filter(isEditName)
     } catch (error) {
       if (!isMissing(error)) {
         const name = path.basename(folder)
-        this.#say(`Your files of ${name} could not be read: ${reasonOf(error)}.`, folder)
+        this.#notifyOnce(`Your files of ${name} could not be read: ${reasonOf(error)}.`, folder)
       }
       return []
     }
@@ -157,7 +164,7 @@ export class UserFiles {
     await this.#save(target, text, { lab, file }, baseHash)
   }
 
-  /** Saves a text and tells every window about the save and about any conflict. */
+  /** Saves a text and notifies every window of the save and of any conflict. */
   async #save(
     target: string,
     text: string | null,
@@ -170,8 +177,8 @@ export class UserFiles {
   }
 
   /**
-   * Removes one edit, or all of a lab; answers what they were, and when they are off the disk.
-   * If `baseHashes` is given, any version that it does not list is kept in a copy.
+   * Removes one edit or all edits of a lab. Returns their texts and a promise for the deletion. If
+   * `baseHashes` is given, any version that it does not list is kept in a copy.
    */
   async removeEdits(
     lab: string,
@@ -181,7 +188,8 @@ export class UserFiles {
     const stored = await this.#storedEdits(lab)
     const edits = oneForEach(stored)
     const names = file === undefined ? Object.keys(edits) : [file].filter((name) => name in edits)
-    const isAffected = (name: string) => expandFileName(name).some((one) => names.includes(one))
+    const isAffected = (name: string) =>
+      expandFileName(name).some((service) => names.includes(service))
     const obsolete = Object.keys(stored).filter(isAffected)
     // A shared file's other services get files of their own before that file is removed.
     const kept = obsolete.flatMap(expandFileName).filter((name) => !names.includes(name))
@@ -190,7 +198,7 @@ export class UserFiles {
     const saved = obsolete.map((name) => {
       // A window knows a shared file under the names of its services.
       const hash = hashText(stored[name]!)
-      const isSeen = expandFileName(name).some((one) => baseHashes?.[one] === hash)
+      const isSeen = expandFileName(name).some((service) => baseHashes?.[service] === hash)
       const baseHash = baseHashes && (isSeen ? hash : null)
       return this.#save(path.join(folder, name), null, { lab, file: name }, baseHash)
     })
@@ -203,30 +211,30 @@ export class UserFiles {
     return this.#edited.has(lab)
   }
 
-  /** Ids of labs that the reader changed files of, or wrote a note on. */
+  /** Returns the IDs of the labs that have edits or a note. */
   written(): string[] {
     const folder = path.join(this.#folder, 'notes')
-    const files = namesIn(folder).map((name) => path.join(folder, name))
+    const files = listNames(folder).map((name) => path.join(folder, name))
     const unsaved = this.#writer.unsavedFiles().filter((file) => path.dirname(file) === folder)
     const notes = [...files, ...unsaved].map((file) => path.parse(file))
     const noted = notes.filter(({ name, ext }) => ext === '.md' && labId.safeParse(name).success)
     return [...new Set([...this.#edited, ...noted.map(({ name }) => name)])]
   }
 
-  /** Whether something of the reader's belongs to a lab of this id, be it there or not. */
+  /** Returns whether any user data exists for this lab ID, even if the lab itself does not. */
   knows(lab: string): boolean {
-    const there = [this.#labFolder(lab), this.#notePath(lab)]
-    return this.progress.of(lab) !== 'new' || there.some((file) => existsSync(file))
+    const paths = [this.#labFolder(lab), this.#notePath(lab)]
+    return this.progress.of(lab) !== 'new' || paths.some((file) => existsSync(file))
   }
 
-  // ---- notes -------------------------------------------------------------------------------
+  // ---- Notes -------------------------------------------------------------------------------
 
-  /** The reader's note on a lab; empty if there is none. */
+  /** Returns the user's note for a lab, or an empty string. */
   async note(lab: string): Promise<string> {
     return (await this.#texts.read(this.#notePath(lab))) ?? ''
   }
 
-  /** Resolves when the note is on the disk; an empty one is removed. */
+  /** Resolves when the note is on disk. An empty note is deleted. */
   saveNote(lab: string, text: string, baseHash?: string | null): Promise<void> {
     const target = this.#notePath(lab)
     const subject = { lab, file: path.basename(target), kind: 'note' } as const
@@ -235,19 +243,19 @@ export class UserFiles {
     return this.#save(target, text === '' ? null : text, subject, base)
   }
 
-  // ---- the end -----------------------------------------------------------------------------
+  // ---- Shutdown ----------------------------------------------------------------------------
 
-  /** Resolves when everything is on the disk that can be. */
+  /** Resolves when every pending write has completed or failed. */
   flush(): Promise<void> {
     return this.#writer.flush()
   }
 
-  /** The same before it returns. */
+  /** Writes all pending changes synchronously. */
   flushNow(): void {
     this.#writer.flushNow()
   }
 
-  // ---- paths: names were checked on their way in, and are again where they become paths ------
+  // Names are validated at the API boundary and again here, where they become paths.
 
   #labFolder(lab: string): string {
     return path.join(this.#folder, 'workspace', labId.parse(lab))
@@ -263,21 +271,24 @@ export class UserFiles {
 
   #hasEdits(lab: string): boolean {
     if (!labId.safeParse(lab).success) return false
-    return namesIn(this.#labFolder(lab)).some(isEditName)
+    return listNames(this.#labFolder(lab)).some(isEditName)
   }
 }
 
-/** Removes what a crash left half written in a folder, at any depth: it was never acknowledged. */
+/**
+ * Recursively removes temporary files that a crash left behind. Their writes were never
+ * acknowledged.
+ */
 function clearTemporaries(folder: string): void {
-  for (const name of namesIn(folder)) {
+  for (const name of listNames(folder)) {
     const file = path.join(folder, name)
     if (name.startsWith('.') && name.endsWith(temporaryEnd)) rmSync(file, { recursive: true })
     else if (statSync(file, { throwIfNoEntry: false })?.isDirectory()) clearTemporaries(file)
   }
 }
 
-/** None where there is no such folder, or none that can be read. */
-function namesIn(folder: string): string[] {
+/** Returns an empty list if the folder is missing or unreadable. */
+function listNames(folder: string): string[] {
   try {
     return readdirSync(folder)
   } catch {
@@ -285,7 +296,7 @@ function namesIn(folder: string): string[] {
   }
 }
 
-function foldersIn(folder: string): string[] {
-  const paths = namesIn(folder).map((name) => path.join(folder, name))
+function listFolders(folder: string): string[] {
+  const paths = listNames(folder).map((name) => path.join(folder, name))
   return paths.filter((file) => statSync(file, { throwIfNoEntry: false })?.isDirectory())
 }

@@ -37,7 +37,9 @@ const getActions = ({ files, rejected }: ImportSummary) =>
 
 function readTree(folder: string): Record<string, Buffer> {
   const entries = readdirSync(folder, { recursive: true, withFileTypes: true })
-  const files = entries.filter((it) => it.isFile()).map((it) => path.join(it.parentPath, it.name))
+  const files = entries
+    .filter((item) => item.isFile())
+    .map((item) => path.join(item.parentPath, item.name))
   return Object.fromEntries(
     files.map((file) => [path.relative(folder, file).replaceAll('\\', '/'), readFileSync(file)]),
   )
@@ -245,7 +247,9 @@ test('import: the preview finds code in every kind of file that can hold it', as
   const unchanged = { 'workspace/saga/shop.ts': '// mine' }
   const without = { ...unchanged, 'runs/plain.orrery': '{"code":{}}', 'notes/a.md': '' }
   const { files } = await createFolder(unchanged).preview(toExport({ ...withCode, ...without }))
-  expect(files.filter((it) => it.hasCode).map((it) => it.file)).toEqual(Object.keys(withCode))
+  expect(files.filter((item) => item.hasCode).map((item) => item.file)).toEqual(
+    Object.keys(withCode),
+  )
 })
 
 test('import: the hook sees every accepted file before anything is written', async () => {
@@ -270,7 +274,9 @@ test('import: the hook sees every accepted file before anything is written', asy
 
 test('import: stopping after a batch leaves whole labs, and a second import finishes', async () => {
   const names = ['lab.ts', 'checks.ts', 'exercises.ts', 'note.md', 'cards.md', 'services/a.ts']
-  const files = Array.from({ length: 10 }, (_, lab) => names.map((it) => `labs/my-${lab}/${it}`))
+  const files = Array.from({ length: 10 }, (_, lab) =>
+    names.map((item) => `labs/my-${lab}/${item}`),
+  )
   const bytes = toExport(Object.fromEntries(files.flat().map((file) => [file, file])))
   const { folder, handlers, caller, preview, applyBatch, importAll } = createFolder()
   await preview(bytes)

@@ -1,14 +1,14 @@
 /**
- * A letter that only who has a key can read, or can have written, and that answers one question:
- * sent again to another it is worth nothing. Its reader is `renderer/shell/decrypt-message.ts`.
+ * Encrypts and authenticates a message with AES-GCM. The message is bound to one challenge, so it
+ * cannot be replayed. `renderer/shell/decrypt-message.ts` decrypts it.
  */
 import { createCipheriv, randomBytes } from 'node:crypto'
 
-/** Seals a text for whoever has the key (32 bytes in hexadecimal) and asked `question`. */
-export function seal(text: string, key: string, question: string): string {
+/** `key` is 32 bytes in hexadecimal, and `challenge` is used as additional authenticated data. */
+export function seal(text: string, key: string, challenge: string): string {
   const iv = randomBytes(12)
   const cipher = createCipheriv('aes-256-gcm', Buffer.from(key, 'hex'), iv)
-  cipher.setAAD(Buffer.from(question))
-  const sealed = [cipher.update(text, 'utf8'), cipher.final()]
-  return Buffer.concat([iv, ...sealed, cipher.getAuthTag()]).toString('hex')
+  cipher.setAAD(Buffer.from(challenge))
+  const ciphertext = [cipher.update(text, 'utf8'), cipher.final()]
+  return Buffer.concat([iv, ...ciphertext, cipher.getAuthTag()]).toString('hex')
 }

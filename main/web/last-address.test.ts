@@ -10,7 +10,7 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
-test('address: kept from one start to the next, for its owner alone', () => {
+test('persists the address in a file that only its owner can read', () => {
   const first = addressBefore(folder)
   expect(first).toEqual({ port: 0, key: expect.stringMatching(/^[0-9a-f]{64}$/) })
   keepAddress(folder, { ...first, port: 4_711 })
@@ -21,7 +21,7 @@ test('address: kept from one start to the next, for its owner alone', () => {
 })
 
 test.each(['', '{', 'null', '{"port":0,"key":"ab"}', '{"port":80}'])(
-  'address: %j is no address, and hinders no start',
+  'ignores the invalid address %j',
   (text) => {
     mkdirSync(path.join(folder, 'cache'))
     writeFileSync(path.join(folder, 'cache', 'address.json'), text)
@@ -29,7 +29,7 @@ test.each(['', '{', 'null', '{"port":0,"key":"ab"}', '{"port":80}'])(
   },
 )
 
-test('address: a folder that takes nothing hinders no start', () => {
+test('does not throw if the folder is unwritable', () => {
   writeFileSync(path.join(folder, 'file'), '')
   keepAddress(path.join(folder, 'file', 'below'), { port: 1, key: '' })
 })

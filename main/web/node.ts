@@ -1,4 +1,7 @@
-/** Orrery without Electron: the same app in the reader's own browser, over loopback. */
+/**
+ * The Node.js entry point, which serves the app to the user's browser over loopback without
+ * Electron.
+ */
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
@@ -19,21 +22,21 @@ const usage = `Usage: npm start -- [--web] [--port N] [--data DIR] [--no-open] [
   --no-open   do not open the browser
   FILE        a run that was kept, to be made again
 `
-/** Saving takes milliseconds; a disk that takes longer must not keep the process for ever, ms. */
-const closeMs = 2_000
+/** Saving normally takes milliseconds. This timeout stops a stalled disk from blocking the exit. */
+const closeTimeoutMs = 2_000
 
 interface Settings {
-  /** Null: the one before, or whichever is free. */
+  /** Null selects the previous port, or any free port. */
   readonly port: number | null
   readonly dataFolder: string
   readonly opens: boolean
-  /** Replays to begin with. */
+  /** The replay files to open at startup. */
   readonly files: readonly string[]
 }
 
-function settingsFrom(parameters: string[]): Settings {
+function parseSettings(args: string[]): Settings {
   const { values, positionals } = parseArgs({
-    args: parameters,
+    args,
     options: {
       web: { type: 'boolean' },
       port: { type: 'string' },
@@ -42,7 +45,7 @@ function settingsFrom(parameters: string[]): Settings {
     },
     allowPositionals: true,
   })
-  const unknown = positionals.find((word) => !isReplayWord(word))
+  const unknown = positionals.find((arg) => !isReplayWord(arg))
   if (unknown !== undefined) throw new TypeError(`${unknown} is no .orrery file.`)
   const port = Number(values.port ?? 0)
   if (!Number.isInteger(port) || port < 0 || port > 65_535) {
@@ -60,16 +63,16 @@ async function start(settings: Settings): Promise<void> {
     console.log(lock.url === null ? 'Orrery is open in its window.' : `Orrery is at ${lock.url}`)
     return
   }
-  const places = placesFrom(path.dirname(fileURLToPath(import.meta.url)))
+  const paths = placesFrom(path.dirname(fileURLToPath(import.meta.url)))
   const app = startApp({
     version,
     host: 'node',
     dataFolder: settings.dataFolder,
-    patternsFolder: places.patterns,
-    descriptionsFile: places.descriptions,
-    fork: nodeFork(places.labProcess, process.env.ORRERY_COLD ? 'cold' : 'warm'),
+    patternsFolder: paths.patterns,
+    descriptionsFile: paths.descriptions,
+    fork: nodeFork(paths.labProcess, process.env.ORRERY_COLD ? 'cold' : 'warm'),
   })
-  const assets = listAssets(places.renderer, app.theme)
+  const assets = listAssets(paths.renderer, app.theme)
   const loopback = await serve(settings, { assets, host: app.host })
   const show = () => void (settings.opens && openBrowser(loopback.ticket()))
   app.open(settings.files)
@@ -79,11 +82,13 @@ async function start(settings: Settings): Promise<void> {
   show()
 }
 
-/** Serves where it was served last, so that tabs of then find it; else at a port that is free. */
-async function serve({ port, dataFolder }: Settings, what: LoopbackOptions): Promise<Loopback> {
-  const { port: before, key } = addressBefore(dataFolder)
-  const at = (port: number) => serveLoopback({ ...what, port, key })
-  const loopback = await (port === null ? at(before).catch(() => at(0)) : at(port))
+/** Reuses the previous port if possible, so that open tabs can reconnect. */
+async function serve({ port, dataFolder }: Settings, options: LoopbackOptions): Promise<Loopback> {
+  const { port: lastPort, key } = addressBefore(dataFolder)
+  const listenOn = (port: number) => serveLoopback({ ...options, port, key })
+  const loopback = await (port === null
+    ? listenOn(lastPort).catch(() => listenOn(0))
+    : listenOn(port))
   keepAddress(dataFolder, { port: Number(new URL(loopback.url).port), key })
   return loopback
 }
@@ -93,8 +98,8 @@ function closeOnSignals(app: App, loopback: Loopback, lock: Held): void {
   const close = (code: number) => {
     if (isClosing) return
     isClosing = true
-    setTimeout(() => process.exit(code), closeMs).unref()
-    // Windows last, so that they still hear that all is saved.
+    setTimeout(() => process.exit(code), closeTimeoutMs).unref()
+    // The server closes last so that windows still receive their save confirmations.
     void app
       .close()
       .then(() => loopback.close())
@@ -104,14 +109,14 @@ function closeOnSignals(app: App, loopback: Loopback, lock: Held): void {
       })
   }
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => close(0))
-  // Whoever started us may stop reading; that is no reason to lose an edit.
+  // The parent process may close stdout, which must not crash the app and lose an edit.
   process.stdout.on('error', () => {})
   process.on('exit', () => app.saveNow())
 }
 
 let settings: Settings | null = null
 try {
-  settings = settingsFrom(process.argv.slice(2))
+  settings = parseSettings(process.argv.slice(2))
 } catch (error) {
   process.stderr.write(`${(error as Error).message}\n\n${usage}`)
   process.exitCode = 2

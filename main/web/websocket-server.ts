@@ -1,4 +1,4 @@
-/** The contract over WebSockets; who may open one is decided before. */
+/** Serves the contract over WebSockets. The HTTP server authorizes connections beforehand. */
 import type { IncomingMessage } from 'node:http'
 import type { Duplex } from 'node:stream'
 import { type WebSocket, WebSocketServer } from 'ws'
@@ -7,29 +7,29 @@ import { pack, unpack } from '../../app/contract/codec.ts'
 import type { Host } from '../../app/contract/dispatcher.ts'
 import { type Failure, failureOf } from '../../app/contract/errors.ts'
 
-/** What both ends of the socket must speak. */
+/** The required WebSocket subprotocol. */
 const protocol = 'orrery.1'
-/** The longest call is a few edited files. */
+/** The largest call contains a few edited files. */
 const maxFrameBytes = 4 << 20
 const maxWindows = 16
-/** A window that does not answer a goodbye is cut off, ms. */
-const goodbyeMs = 300
-/** More calls than this in a second are no person's. */
+/** A socket that does not complete the closing handshake in this time is terminated. */
+const closeTimeoutMs = 300
+/** Interactive use never reaches this rate. */
 const maxCallsPerSecond = 1_000
-/** A window that has left this much unread is cut off; a whole trace with its payloads is less. */
-const maxUnreadBytes = 512 << 20
-/** Events that the next one of their kind replaces are left out while this much is unread. */
+/**
+ * A socket with this much buffered data is terminated. A complete trace with payloads is smaller.
+ */
+const maxBufferedBytes = 512 << 20
+/** Above this much buffered data, events that the next event supersedes are dropped. */
 const busyBytes = 4 << 20
 const replaceable: ReadonlySet<Event> = new Set(['progress', 'alive'])
 
-/** Open sockets. */
 export interface Sockets {
   upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void
-  /** Says goodbye, after what was sent before; resolves when all are gone. */
+  /** Closes each socket after its pending messages and resolves when all are closed. */
   close(): Promise<void>
 }
 
-/** Serves a host to every socket that is let in. */
 export function serveSockets(host: Host): Sockets {
   const server = new WebSocketServer({
     noServer: true,
@@ -45,52 +45,55 @@ export function serveSockets(host: Host): Sockets {
     },
     close: async () => {
       server.close()
-      // Answers that are ready are sent within this turn of the loop.
+      // Responses that are ready are sent during this turn of the event loop.
       await new Promise((resolve) => setImmediate(resolve))
-      const gone = [...server.clients].map((socket) => {
+      const closing = [...server.clients].map((socket) => {
         const closed = new Promise((resolve) => socket.once('close', resolve))
         socket.close(1001, 'Orrery was closed')
-        setTimeout(() => socket.terminate(), goodbyeMs).unref()
+        setTimeout(() => socket.terminate(), closeTimeoutMs).unref()
         return closed
       })
-      await Promise.all(gone)
+      await Promise.all(closing)
     },
   }
 }
 
 function serveWindow(host: Host, socket: WebSocket): void {
-  const send = (message: unknown, instead: (failure: Failure) => unknown) => {
+  const send = (message: unknown, toErrorMessage: (failure: Failure) => unknown) => {
     if (socket.readyState !== socket.OPEN) return
-    if (socket.bufferedAmount > maxUnreadBytes) return socket.terminate()
-    socket.send(packed(message, instead))
+    if (socket.bufferedAmount > maxBufferedBytes) return socket.terminate()
+    socket.send(encodeOrReport(message, toErrorMessage))
   }
   const session = host.connect((event, payload) => {
     if (replaceable.has(event) && socket.bufferedAmount > busyBytes) return
     send({ event, payload }, (failure) => ({ event: 'notice', payload: failure }))
   })
-  const isTooFast = callCounter()
+  const isRateExceeded = createRateLimiter()
   socket.on('message', async (data, isBinary) => {
-    if (isTooFast()) return socket.close(1008, 'too many calls')
-    const call = isBinary ? callOf(data as Buffer) : undefined
+    if (isRateExceeded()) return socket.close(1008, 'too many calls')
+    const call = isBinary ? decodeCall(data as Buffer) : undefined
     if (call === undefined) return socket.close(1003, 'not a call')
-    const answer = await session.call(call.method, call.params)
-    send({ id: call.id, answer }, (failure) => ({ id: call.id, answer: { failure } }))
+    const response = await session.call(call.method, call.params)
+    send({ id: call.id, answer: response }, (failure) => ({ id: call.id, answer: { failure } }))
   })
-  // A frame that is too long or malformed arrives here; the library then closes the socket.
+  // An oversized or malformed frame causes this event, and the library then closes the socket.
   socket.on('error', () => {})
   socket.on('close', () => session.close())
 }
 
-/** What can't be carried, such as rows nested a thousand deep, is said instead of sent. */
-function packed(message: unknown, instead: (failure: Failure) => unknown): Uint8Array {
+/** Encodes a message. If that fails, such as for deeply nested rows, encodes the error instead. */
+function encodeOrReport(
+  message: unknown,
+  toErrorMessage: (failure: Failure) => unknown,
+): Uint8Array {
   try {
     return pack(message)
   } catch (error) {
-    return pack(instead(failureOf(error)))
+    return pack(toErrorMessage(failureOf(error)))
   }
 }
 
-function callOf(data: Buffer): { id: number; method: unknown; params: unknown } | undefined {
+function decodeCall(data: Buffer): { id: number; method: unknown; params: unknown } | undefined {
   try {
     const call = unpack(data)
     if (typeof call !== 'object' || call === null || !('id' in call)) return undefined
@@ -101,7 +104,7 @@ function callOf(data: Buffer): { id: number; method: unknown; params: unknown } 
   }
 }
 
-function callCounter(): () => boolean {
+function createRateLimiter(): () => boolean {
   let second = 0
   let calls = 0
   return () => {

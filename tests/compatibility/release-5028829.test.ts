@@ -1,6 +1,6 @@
 /**
- * What readers have stored opens, whole: a data folder and replay files as the first released
- * version wrote them, by typing, running, keeping and `--save`. They are never to be made anew.
+ * Verifies that a data folder and replay files from the first release still open completely. That
+ * release wrote the samples, so they must never be regenerated.
  */
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
@@ -28,9 +28,9 @@ beforeAll(() => {
 })
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-test('released: a data folder opens whole, and looking at it changes nothing', async () => {
-  const said: unknown[] = []
-  const files = new UserFiles(folder, (...event) => void said.push(event))
+test('opens a data folder from the first release without changing it', async () => {
+  const events: unknown[] = []
+  const files = new UserFiles(folder, (...event) => void events.push(event))
   expect(files.preferences.read()).toEqual(JSON.parse(stored['preferences.json']!))
   expect(files.preferences.read()).toMatchObject({
     theme: 'light',
@@ -46,14 +46,14 @@ test('released: a data folder opens whole, and looking at it changes nothing', a
   expect(await files.note('transactional-outbox')).toBe(stored['notes/transactional-outbox.md'])
   expect(await files.note('retry')).toBe('Backoff *with* jitter.')
   await files.flush()
-  expect(said).toEqual([])
+  expect(events).toEqual([])
   for (const [name, text] of Object.entries(stored)) {
     expect(readFileSync(path.join(folder, name), 'utf8'), name).toBe(text)
   }
 })
 
-/** It is read, its lab can make it, and the events it holds are there. */
-async function openWhole(replay: Replay | string): Promise<Replay> {
+/** Asserts that a replay parses, is valid for its lab, and contains all of its events. */
+async function expectOpens(replay: Replay | string): Promise<Replay> {
   if (typeof replay === 'string') throw new Error(replay)
   const spec = specOf(replay, readLabFiles(path.join(root, 'patterns'), replay.lab))
   expect(spec).toMatchObject({ scenario: replay.scenario, seed: replay.seed })
@@ -62,13 +62,13 @@ async function openWhole(replay: Replay | string): Promise<Replay> {
   return replay
 }
 
-test('released: kept runs are listed and open whole', async () => {
+test('lists and opens saved runs from the first release', async () => {
   const replays = new Replays(folder)
   const { replays: listed, unread } = await replays.list()
   expect(unread).toEqual([])
   expect(listed).toHaveLength(readdirSync(path.join(folder, 'runs')).length)
   const opened: Replay[] = []
-  for (const { file } of listed) opened.push(await openWhole(await replays.read({ file })))
+  for (const { file } of listed) opened.push(await expectOpens(await replays.read({ file })))
   opened.sort((a, b) => (a.scenario < b.scenario ? -1 : 1))
   const order = stored['workspace/transactional-outbox/order.ts']
   const when = { side: 'after', point: 'commit', nth: 5 }
@@ -79,18 +79,18 @@ test('released: kept runs are listed and open whole', async () => {
   ])
 })
 
-test.each(['by-window', 'by-command'])('released: a file saved %s opens whole', async (name) => {
+test.each(['by-window', 'by-command'])('opens a replay that was saved %s', async (name) => {
   const file = path.join(root, 'tests/compatibility', `${name}.orrery`)
-  const replay = await openWhole(readReplay(readFileSync(file, 'utf8')))
+  const replay = await expectOpens(readReplay(readFileSync(file, 'utf8')))
   if (name === 'by-window') return
   expect(replay).toMatchObject({ knobs: { pollMs: 50, rate: 20 }, seed: 1 })
   expect(replay.faults.map(({ kind }) => kind)).toEqual(['pause', 'drop'])
   expect(replay.code['shipping.ts']).toContain("('lens', 99)")
 })
 
-test('released: a run with a cut shows its own events, and why it is another today', async () => {
+test('shows the recorded events of a partitioned run and explains why it now diverges', async () => {
   const file = path.join(root, 'tests/compatibility/with-a-cut.orrery')
-  const replay = await openWhole(readReplay(readFileSync(file, 'utf8')))
+  const replay = await expectOpens(readReplay(readFileSync(file, 'utf8')))
   const rows = (await unpackedRows(replay.rows)) as TraceReader
   const lost = Array.from({ length: rows.count }, (_, at) => at + 1).filter(
     (row) => rows.kindName(row) === 'drop',
@@ -98,10 +98,10 @@ test('released: a run with a cut shows its own events, and why it is another tod
   expect(lost.map((row) => rows.lane(rows.peer(row)).name)).toEqual(lost.map(() => 'broker'))
   expect(lost.length).toBeGreaterThan(0)
   const event = lost[0]!
-  const parted = { kind: 'diverged', event, until: event, fields: ['kind'] } as const
-  expect(reasonOf(replay, rows, parted)).toMatchInlineSnapshot(
+  const divergence = { kind: 'diverged', event, until: event, fields: ['kind'] } as const
+  expect(reasonOf(replay, rows, divergence)).toMatchInlineSnapshot(
     `"When this run was recorded, a network partition dropped the messages that were sent across it. Now such messages arrive late, or the connection breaks and both ends are notified."`,
   )
-  // A file of today that parts here does so for another reason.
-  expect(reasonOf({ simulation: simulationVersion }, rows, parted)).toBeNull()
+  // A current replay that diverges at the same event does so for a different reason.
+  expect(reasonOf({ simulation: simulationVersion }, rows, divergence)).toBeNull()
 })

@@ -57,7 +57,7 @@ function openDataFolder(files: Files) {
   return { app, call, dataFolder, notices }
 }
 
-test('57951d8: a data folder opens whole, and reading it changes nothing', async () => {
+test('opens a data folder from release 57951d8 without changing it', async () => {
   const { app, call, dataFolder, notices } = openDataFolder(stored)
   expect(await call('readPreferences', {})).toEqual(JSON.parse(stored['preferences.json']!))
 
@@ -105,7 +105,7 @@ test('57951d8: a removed lab can be restored', async () => {
   expect(summary).toMatchObject({ own: true, problem: null })
 })
 
-test('57951d8: an export imports whole', async () => {
+test('imports every file of an export from release 57951d8', async () => {
   const { app, call, dataFolder } = openDataFolder({})
   expect(Object.keys(exported).length).toBeGreaterThan(15)
   for (const [file, text] of Object.entries(exported)) await call('restoreDataFile', { file, text })
@@ -115,14 +115,17 @@ test('57951d8: an export imports whole', async () => {
   }
 })
 
-test.each(['with-code', 'without-code'])('57951d8: the replay %s opens whole', async (name) => {
-  const { call } = openDataFolder({})
-  const { replay } = await call('readReplay', { text: readSample(`${name}.orrery`) })
-  expect(replay.simulation).toBe(2)
-  expect(Object.keys(replay.code)).toEqual(name === 'with-code' ? ['order.ts'] : [])
-  const trace = (await unpackedRows(replay.rows)) as TraceReader
-  expect(trace.count).toBe(replay.events)
-})
+test.each(['with-code', 'without-code'])(
+  'opens the replay %s from release 57951d8',
+  async (name) => {
+    const { call } = openDataFolder({})
+    const { replay } = await call('readReplay', { text: readSample(`${name}.orrery`) })
+    expect(replay.simulation).toBe(2)
+    expect(Object.keys(replay.code)).toEqual(name === 'with-code' ? ['order.ts'] : [])
+    const trace = (await unpackedRows(replay.rows)) as TraceReader
+    expect(trace.count).toBe(replay.events)
+  },
+)
 
 async function replaySample(name: string) {
   const { code, out } = await orrery(

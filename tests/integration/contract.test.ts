@@ -1,4 +1,4 @@
-/** One suite over each transport that runs without Electron. */
+/** Runs the same suite over each transport that works without Electron. */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
@@ -21,13 +21,13 @@ interface Window {
   readonly client: Client
   close(): void
 }
-/** Opens windows on one Orrery. */
-interface Line {
+/** Opens windows on one backend. */
+interface WindowFactory {
   open(): Window
   close(): Promise<void>
 }
 
-const transports: Record<string, (orrery: TestOrrery) => Promise<Line>> = {
+const transports: Record<string, (orrery: TestOrrery) => Promise<WindowFactory>> = {
   'in memory': async ({ app }) => ({
     open: () => {
       const transport = connectInMemory(app.host)
@@ -50,11 +50,11 @@ const transports: Record<string, (orrery: TestOrrery) => Promise<Line>> = {
   },
 }
 
-/** The next such event, or the first that passes. */
-function next<E extends Event>(client: Client, event: E, passes = (_: unknown) => true) {
+/** Resolves with the next event of this type that satisfies the predicate. */
+function next<E extends Event>(client: Client, event: E, predicate = (_: unknown) => true) {
   return new Promise<Parameters<Parameters<typeof client.on<E>>[1]>[0]>((resolve) => {
     const off = client.on(event, (payload) => {
-      if (!passes(payload)) return
+      if (!predicate(payload)) return
       off()
       resolve(payload)
     })
@@ -73,27 +73,27 @@ const run = {
 
 describe.each(Object.keys(transports))('contract %s', (name) => {
   let orrery: TestOrrery
-  let line: Line
+  let factory: WindowFactory
   let client: Client
   const windows: Window[] = []
   const openWindow = () => {
-    const window = line.open()
+    const window = factory.open()
     windows.push(window)
     return window
   }
 
   beforeEach(async () => {
     orrery = startTestOrrery({ 'preferences.json': 'half a f' })
-    line = await transports[name]!(orrery)
+    factory = await transports[name]!(orrery)
     client = openWindow().client
   })
   afterEach(async () => {
     for (const window of windows.splice(0)) window.close()
-    await line.close()
+    await factory.close()
     await orrery.close()
   })
 
-  test('the catalogue comes at once, descriptions follow', async () => {
+  test('returns the catalogue immediately and sends descriptions later', async () => {
     const described = new Set<string>()
     const all = next(client, 'labChanged', (payload) => {
       const { id, description } = payload as { id: string; description: unknown }
@@ -114,7 +114,7 @@ describe.each(Object.keys(transports))('contract %s', (name) => {
     expect((await client.catalogue()).labs[1]!.description?.services).toEqual(['order'])
   })
 
-  test('a lab comes with all that its panes show, and without its solutions', async () => {
+  test("returns a lab's contents without its solutions", async () => {
     const lab = await client.openLab({ lab: 'outbox' })
     expect(lab.variants).toEqual({
       pattern: { 'order.ts': '// order', 'relay.ts': '// relay' },
@@ -130,7 +130,7 @@ describe.each(Object.keys(transports))('contract %s', (name) => {
     expect(JSON.stringify(lab)).not.toContain('the solution')
   })
 
-  test('an edit is kept, run, compared and reset', async () => {
+  test('saves, runs, and resets an edit', async () => {
     const saved = next(client, 'fileSaved')
     for (const text of ['// 1', '// 2', '// mine ✓']) {
       void client.saveFile({ lab: 'outbox', file: 'order.ts', text })
@@ -151,14 +151,15 @@ describe.each(Object.keys(transports))('contract %s', (name) => {
     expect((await client.openLab({ lab: 'outbox' })).edits).toEqual({})
   })
 
-  test('a run brings its trace, byte for byte, to its window only', async () => {
+  test("sends a run's exact trace bytes only to the window that started it", async () => {
     const other = openWindow().client
     const seen: unknown[] = []
-    for (const event of ['trace', 'done', 'alive'] as const) other.on(event, (it) => seen.push(it))
+    for (const event of ['trace', 'done', 'alive'] as const)
+      other.on(event, (item) => seen.push(item))
     const trace = next(client, 'trace')
     const done = next(client, 'done')
     const alive = next(client, 'alive')
-    // What runs of a lab nobody has opened is no progress of theirs.
+    // A run counts as progress only if the lab has been opened.
     await client.openLab({ lab: 'outbox' })
     const started = await client.startRun({ ...run, variant: 'naive' })
     expect(await trace).toStrictEqual(tracePart(started.run))
@@ -169,7 +170,7 @@ describe.each(Object.keys(transports))('contract %s', (name) => {
     expect(seen).toEqual([])
   })
 
-  test('an endless run is stopped, also fifty times, and says so', async () => {
+  test('stops an endless run, tolerates 50 stop requests, and reports the stop', async () => {
     const problem = next(client, 'runProblem')
     const done = next(client, 'done')
     const trace = next(client, 'trace')
@@ -181,18 +182,18 @@ describe.each(Object.keys(transports))('contract %s', (name) => {
     await client.stopRun({ run: 999 })
   })
 
-  test('a run nobody watches any more is stopped', async () => {
-    const gone = openWindow()
-    for (let i = 0; i < 4; i++) await gone.client.startRun({ ...run, scenario: 'endless' })
+  test('stops the runs of a closed window', async () => {
+    const closedWindow = openWindow()
+    for (let i = 0; i < 4; i++) await closedWindow.client.startRun({ ...run, scenario: 'endless' })
     await expect(client.startRun(run)).rejects.toMatchObject({ code: 'invalid' })
-    gone.close()
+    closedWindow.close()
     const done = next(client, 'done')
     const startAgain = (): Promise<unknown> => client.startRun(run).catch(startAgain)
     await startAgain()
     await done
   })
 
-  test('exercises are solved one by one, and the last one passes the lab', async () => {
+  test('marks a lab as passed when its last exercise is solved', async () => {
     const seen: unknown[] = []
     const code = { 'order.ts': '// mine' }
     for (const exercise of ['hard', 'easy', 'simple']) {
@@ -209,7 +210,7 @@ describe.each(Object.keys(transports))('contract %s', (name) => {
     ])
     const mark = (exercise: string, solved: boolean) =>
       client.markExercise({ lab: 'outbox', exercise, solved })
-    const changed = next(client, 'labChanged', (it) => (it as LabSummary).progress === 'passed')
+    const changed = next(client, 'labChanged', (item) => (item as LabSummary).progress === 'passed')
     const all = ['easy', 'simple', 'hard']
     expect(await mark('hard', true)).toEqual({ solved: all, progress: 'passed' })
     expect((await changed).solved).toEqual(all)
@@ -219,7 +220,7 @@ describe.each(Object.keys(transports))('contract %s', (name) => {
     expect((await client.openLab({ lab: 'outbox' })).summary.solved).toEqual([])
   })
 
-  test('a solution comes as a diff, with the answer to its question', async () => {
+  test('returns a solution as a diff with the answer to its question', async () => {
     const { changes, answer } = await client.exerciseSolution({ lab: 'outbox', exercise: 'easy' })
     expect(changes).toEqual([
       {
@@ -237,7 +238,7 @@ describe.each(Object.keys(transports))('contract %s', (name) => {
     ).rejects.toMatchObject({ code: 'not-found' })
   })
 
-  test('preferences are merged, progress only rises, notes are kept', async () => {
+  test('merges preferences, only advances progress, and saves notes', async () => {
     await client.savePreferences({ theme: 'dark', layout: { left: [20, 80] } })
     await client.savePreferences({ theme: null, zoom: 1.5 })
     expect(await client.readPreferences()).toEqual({ layout: { left: [20, 80] }, zoom: 1.5 })
@@ -250,15 +251,15 @@ describe.each(Object.keys(transports))('contract %s', (name) => {
     expect((await client.openLab({ lab: 'queue' })).ownNote).toBe('# Mine')
   })
 
-  test('what happened before there was a window is told to the first', async () => {
+  test('delivers startup notices to the first window', async () => {
     const notice = next(client, 'notice')
     await client.about()
     expect((await notice).message).toMatch(/^preferences\.json could not be understood; .* kept as/)
-    const aside = readdirSync(orrery.dataFolder).filter((it) => it.includes('.as-it-was-'))
-    expect(aside).toHaveLength(1)
+    const backups = readdirSync(orrery.dataFolder).filter((item) => item.includes('.as-it-was-'))
+    expect(backups).toHaveLength(1)
   })
 
-  test('a lab with a broken note is shown, and says what is wrong', async () => {
+  test('lists a lab with an invalid lesson and reports the error', async () => {
     writeFileSync(path.join(orrery.patternsFolder, 'queue/note.md'), '# No head')
     const { chapters } = await client.catalogue()
     expect(chapters.map((chapter) => chapter.labs)).toEqual([['outbox'], ['queue']])
@@ -274,7 +275,7 @@ describe.each(Object.keys(transports))('contract %s', (name) => {
     ['a number', 7, 'invalid'],
     ['nothing', null, 'invalid'],
     ['a key too many', { lab: 'outbox', also: 1 }, 'invalid'],
-  ])('openLab: %s is refused with a code and a sentence', async (_, params, code) => {
+  ])('rejects openLab with an error code and a message when given %s', async (_, params, code) => {
     await expect(client.openLab(params as { lab: string })).rejects.toMatchObject({
       name: 'OrreryError',
       code,
@@ -282,7 +283,7 @@ describe.each(Object.keys(transports))('contract %s', (name) => {
     })
   })
 
-  test('saveFile: only service files of the lab, however named', async () => {
+  test("allows saveFile only for the lab's service files", async () => {
     const save = (file: string, code: string) =>
       expect(client.saveFile({ lab: 'outbox', file, text: '' })).rejects.toMatchObject({ code })
     await save('other.ts', 'not-found')
@@ -292,43 +293,43 @@ describe.each(Object.keys(transports))('contract %s', (name) => {
     expect(readdirSync(path.join(orrery.dataFolder, 'workspace'))).toEqual([])
   })
 
-  test('queryTables: a run of this window that has ended, and no other', async () => {
-    const asked = { service: 'order', at: 2, sql: 'select 1' }
-    await expect(client.queryTables({ run: 4_711, ...asked })).rejects.toMatchObject({
+  test('allows queryTables only for a finished run of the calling window', async () => {
+    const query = { service: 'order', at: 2, sql: 'select 1' }
+    await expect(client.queryTables({ run: 4_711, ...query })).rejects.toMatchObject({
       code: 'not-found',
     })
     const spec = { lab: 'outbox', variant: 'pattern', seed: 1, knobs: {}, faults: [] }
     const ended = next(client, 'done')
     const { run } = await client.startRun({ ...spec, scenario: 'steady', history: true })
     await ended
-    expect(await client.queryTables({ run, ...asked })).toMatchObject({
+    expect(await client.queryTables({ run, ...query })).toMatchObject({
       at: 2,
       rows: [[`${run}`, 'select 1']],
     })
-    const still = await client.startRun({ ...spec, scenario: 'endless', history: true })
-    await expect(client.queryTables({ run: still.run, ...asked })).rejects.toMatchObject({
+    const running = await client.startRun({ ...spec, scenario: 'endless', history: true })
+    await expect(client.queryTables({ run: running.run, ...query })).rejects.toMatchObject({
       code: 'invalid',
       message: 'The run is still going: its tables can be asked when it has ended.',
     })
-    await client.stopRun({ run: still.run })
+    await client.stopRun({ run: running.run })
   })
 
-  test('methods that do not exist are refused, also those every object has', async () => {
+  test('rejects unknown methods, including those inherited from Object', async () => {
     const any = client as unknown as Record<string, () => Promise<unknown>>
     for (const method of ['nope', 'constructor', '__proto__', 'toString', 'hasOwnProperty']) {
       await expect(any[method]!()).rejects.toMatchObject({ code: 'invalid' })
     }
   })
 
-  test('a window that listens late still learns that main is there', async () => {
+  test('sends the connection state to a listener that subscribes late', async () => {
     await client.about()
     expect(await next(client, 'connection')).toEqual({ state: 'open' })
   })
 })
 
-test('contract: the reference names every method and event with its sentence', async () => {
+test('documents every method and event in the reference', async () => {
   const text = reference()
-  // Written by `npx vitest run tests/integration/contract.test.ts -u`.
+  // Regenerate the file with `npx vitest run tests/integration/contract.test.ts -u`.
   await expect(text).toMatchFileSnapshot('../../app/contract/reference.md')
   for (const [name, { says }] of [...Object.entries(methods), ...Object.entries(events)]) {
     expect(text).toContain(`| \`${name}\` |`)

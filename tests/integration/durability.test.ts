@@ -1,4 +1,6 @@
-/** kill -9 while typing: nothing that was acknowledged is lost, and the next start is clean. */
+/**
+ * Verifies that SIGKILL during typing loses no acknowledged write and that the next start is clean.
+ */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import os from 'node:os'
@@ -23,33 +25,33 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
-/** What the typist had acknowledged when it was killed: file → number. */
-interface Killed {
+/** The highest acknowledged write number of each file at the time of the kill. */
+interface KillResult {
   readonly acknowledged: ReadonlyMap<string, number>
   readonly atMs: number
-  /** When it said that it typed; 0 if it never did. */
+  /** The time at which the typist reported that it had started, or 0 if it never did. */
   readonly sinceMs: number
 }
 
-function killAfter(acknowledgements: number, speed: number): Promise<Killed> {
+function killAfter(acknowledgements: number, speed: number): Promise<KillResult> {
   const child: ChildProcess = spawn(process.execPath, [typist.file, folder, String(speed)], {
     stdio: ['ignore', 'pipe', 'inherit'],
   })
   return new Promise((resolve, reject) => {
-    let said = ''
+    let output = ''
     let atMs = 0
     let sinceMs = 0
     child.stdout?.on('data', (bytes) => {
-      said += bytes
+      output += bytes
       if (sinceMs === 0) sinceMs = Date.now()
-      if (atMs !== 0 || said.split('\n').length - 2 < acknowledgements) return
+      if (atMs !== 0 || output.split('\n').length - 2 < acknowledgements) return
       atMs = Date.now()
       child.kill('SIGKILL')
     })
     child.once('error', reject)
     child.once('close', (_, signal) => {
       if (signal !== 'SIGKILL') return reject(new Error(`the typist ended by itself: ${signal}`))
-      const lines = said.split('\n').slice(0, -1)
+      const lines = output.split('\n').slice(0, -1)
       const acknowledged = new Map<string, number>()
       for (const line of lines.slice(1)) {
         const [file, n] = line.split(' ') as [string, string]
@@ -60,77 +62,83 @@ function killAfter(acknowledgements: number, speed: number): Promise<Killed> {
   })
 }
 
-/** What is found of a file: its number, and when that was typed if it tells. */
-interface Found {
+/** The write number that a file contains, and its timestamp if it has one. */
+interface StoredWrite {
   readonly n: number
   readonly typedMs: number
 }
 
-/** A text that is whole. */
-function whole(text: string): Found {
-  const [first, typedMs, filling, last] = text.split(' ')
-  expect([filling?.length, last]).toEqual([19_000, first])
+/** Asserts that a text is complete and parses it. */
+function parseCompleteText(text: string): StoredWrite {
+  const [first, typedMs, padding, last] = text.split(' ')
+  expect([padding?.length, last]).toEqual([19_000, first])
   return { n: Number(first), typedMs: Number(typedMs) }
 }
 
-/** The last of the numbers; nothing for none. */
-const last = (numbers: readonly number[]): readonly Found[] =>
+/** Returns the highest number, or an empty list if there is none. */
+const last = (numbers: readonly number[]): readonly StoredWrite[] =>
   numbers.length === 0 ? [] : [{ n: Math.max(...numbers), typedMs: 0 }]
 
-/** Starts as Orrery does, and reads everything back. */
-async function read(): Promise<ReadonlyMap<string, Found>> {
+/** Opens the data folder as the app does and reads everything back. */
+async function read(): Promise<ReadonlyMap<string, StoredWrite>> {
   const lock = await takeLock(folder)
   if (!lock.held) throw new Error('the lock outlived its process')
   const notices: unknown[] = []
   const files = new UserFiles(folder, (_, payload) => void notices.push(payload))
   const study = new Study(folder)
-  const own = new OwnLabs(folder)
+  const customLabs = new OwnLabs(folder)
   const { replays, unread } = await new Replays(folder).list()
   const note = await files.note('outbox')
-  const labs = foldersOf('labs')
-  const edited = textOf('labs/my-outbox/lab.ts')
-  const found: Readonly<Record<string, readonly Found[]>> = {
+  const labs = listFolders('labs')
+  const edited = readText('labs/my-outbox/lab.ts')
+  const found: Readonly<Record<string, readonly StoredWrite[]>> = {
     'preferences.json': last([Number(files.preferences.read().n ?? 0)]),
-    'notes/outbox.md': note === '' ? [] : [whole(note)],
+    'notes/outbox.md': note === '' ? [] : [parseCompleteText(note)],
     'reviews.jsonl': last(study.reviews.all().map(({ question }) => Number(question))),
-    'cards.jsonl': study.cards.all().map(({ answer }) => whole(answer)),
+    'cards.jsonl': study.cards.all().map(({ answer }) => parseCompleteText(answer)),
     'results.jsonl': last(study.results.all().map(({ seeds }) => seeds)),
     'history.jsonl': last(new History(folder).list().map(({ title }) => Number(title))),
     'runs/': last(replays.map(({ seed }) => seed)),
-    // Besides the one that is edited.
+    // The count excludes the lab that is being edited.
     'labs/': last([labs.length - 1]),
-    'labs/my-outbox/lab.ts': / /.test(edited) ? [whole(edited)] : [],
+    'labs/my-outbox/lab.ts': / /.test(edited) ? [parseCompleteText(edited)] : [],
     ...Object.fromEntries(
-      Object.entries(await files.edits('outbox')).map(([name, text]) => [name, [whole(text)]]),
+      Object.entries(await files.edits('outbox')).map(([name, text]) => [
+        name,
+        [parseCompleteText(text)],
+      ]),
     ),
   }
   expect([notices, unread]).toEqual([[], []])
   for (const lab of labs) {
-    expect([own.has(lab), textOf(`labs/${lab}/services/order.ts`).length]).toEqual([true, 19_000])
+    expect([customLabs.has(lab), readText(`labs/${lab}/services/order.ts`).length]).toEqual([
+      true,
+      19_000,
+    ])
   }
   for (const file of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
     expect(file).not.toContain('writing')
-    if (file.endsWith('.jsonl')) for (const line of linesOf(file)) JSON.parse(line)
-    else if (file.endsWith('.json')) JSON.parse(textOf(file))
+    if (file.endsWith('.jsonl')) for (const line of readLines(file)) JSON.parse(line)
+    else if (file.endsWith('.json')) JSON.parse(readText(file))
   }
   lock.release()
-  return new Map(Object.entries(found).flatMap(([name, [one]]) => (one ? [[name, one]] : [])))
+  return new Map(Object.entries(found).flatMap(([name, [write]]) => (write ? [[name, write]] : [])))
 }
 
-const textOf = (file: string) => readFileSync(path.join(folder, file), 'utf8')
-const linesOf = (file: string) => textOf(file).split('\n').filter(Boolean)
-const foldersOf = (name: string) =>
+const readText = (file: string) => readFileSync(path.join(folder, file), 'utf8')
+const readLines = (file: string) => readText(file).split('\n').filter(Boolean)
+const listFolders = (name: string) =>
   existsSync(path.join(folder, name)) ? readdirSync(path.join(folder, name)) : []
 
 const kills = Number(process.env.ORRERY_KILLS ?? 20)
 
 test(
-  `durability: kill -9 while saving (${kills} times, twenty times as fast as a person)`,
+  `loses no acknowledged write in ${kills} kills at twenty times typing speed`,
   async () => {
     let acknowledgements = 0
     const kinds = new Set<string>()
     for (let i = 0; i < kills; i++) {
-      // Also at once after the start, and in the middle of everything.
+      // The kill points range from immediately after startup to the middle of many writes.
       const { acknowledged, sinceMs } = await killAfter((i * 37) % 120, 20)
       expect(sinceMs).toBeGreaterThan(0)
       const found = await read()
@@ -142,25 +150,25 @@ test(
       for (const name of readdirSync(folder)) rmSync(path.join(folder, name), { recursive: true })
     }
     expect(acknowledgements).toBeGreaterThan(kills)
-    // Of some kinds the first is there after a while only.
+    // Some kinds of file are first written only after a while.
     expect(kinds.size).toBe(12)
   },
   119_000 + kills * 2_000,
 )
 
-test('durability: at a person’s speed no more than the last second is lost (2 kills)', async () => {
+test('loses at most the last second at normal typing speed (2 kills)', async () => {
   for (const acknowledgements of [150, 400]) {
     const { atMs, sinceMs } = await killAfter(acknowledgements, 1)
     const found = await read()
     for (const file of ['file0.ts', 'file1.ts', 'file2.ts']) {
-      // A file that is not there yet was begun no more than a second before.
+      // A missing file must have been started no more than one second earlier.
       const { typedMs } = found.get(file) ?? { typedMs: sinceMs }
       expect(atMs - typedMs, file).toBeLessThan(1_000)
     }
   }
 }, 60_000)
 
-test('durability: what is on the disk is what was typed last, once it is quiet', async () => {
+test('stores the last of many rapid saves', async () => {
   const files = new UserFiles(folder, () => {})
   const saves = Array.from({ length: 100 }, (_, i) => files.saveEdit('outbox', 'a.ts', `${i}`))
   await files.flush()

@@ -1,4 +1,7 @@
-/** Attacks on the loopback server; whoever has no token, or is another page, gets nothing. */
+/**
+ * Verifies that the loopback server rejects requests without the token and requests from other
+ * origins.
+ */
 import { randomBytes } from 'node:crypto'
 import http from 'node:http'
 import net from 'node:net'
@@ -37,13 +40,13 @@ afterAll(async () => {
 })
 
 type Headers = Record<string, string | string[]>
-interface Answer {
+interface HttpResponse {
   status: number
   headers: http.IncomingHttpHeaders
   body: string
 }
 
-function request(path: string, headers: Headers = {}, method = 'GET'): Promise<Answer> {
+function request(path: string, headers: Headers = {}, method = 'GET'): Promise<HttpResponse> {
   return new Promise((resolve, reject) => {
     const all = { Host: `127.0.0.1:${port}`, ...headers }
     const options = { host: '127.0.0.1', port, path, method, headers: all, agent: false }
@@ -61,21 +64,21 @@ function request(path: string, headers: Headers = {}, method = 'GET'): Promise<A
   })
 }
 
-/** Sends bytes as they are and answers the first line that comes back. */
-function raw(text: string | Buffer): Promise<string> {
+/** Sends raw bytes and returns the first line of the response. */
+function sendRaw(text: string | Buffer): Promise<string> {
   return new Promise((resolve) => {
-    let heard = ''
+    let received = ''
     const socket = net.connect(port, '127.0.0.1', () => socket.write(text))
     socket.on('data', (bytes) => {
-      heard += bytes
+      received += bytes
       socket.destroy()
     })
     socket.on('error', () => {})
-    socket.on('close', () => resolve(heard.split('\r\n')[0] ?? ''))
+    socket.on('close', () => resolve(received.split('\r\n')[0] ?? ''))
   })
 }
 
-/** Resolves to `open`, or to the status that refused it. */
+/** Resolves to `open`, or to the status code of the rejection. */
 function dial(path: string, headers: Headers, protocols = ['orrery.1']): Promise<string> {
   return new Promise((resolve) => {
     const socket = new WebSocket(`ws://127.0.0.1:${port}${path}`, protocols, { headers })
@@ -97,8 +100,8 @@ function open(): Promise<WebSocket> {
   })
 }
 
-/** A call over a new socket: the server still works. */
-async function works(): Promise<void> {
+/** Asserts that the server still works by making a call over a new socket. */
+async function expectServerWorks(): Promise<void> {
   const socket = await open()
   socket.send(pack({ id: 1, method: 'about', params: {} }))
   const frame = await new Promise<Buffer>((resolve) => socket.once('message', resolve))
@@ -106,8 +109,8 @@ async function works(): Promise<void> {
   socket.close()
 }
 
-describe('loopback: requests', () => {
-  test('the page comes with the token, and with every header that protects it', async () => {
+describe('HTTP requests', () => {
+  test('serves the page with all security headers to a request with the token', async () => {
     const { status, body, headers } = await request(prefix)
     expect([status, body]).toEqual([200, page])
     expect(headers['content-type']).toBe('text/html; charset=utf-8')
@@ -125,7 +128,7 @@ describe('loopback: requests', () => {
     expect(headers['set-cookie']).toBeUndefined()
   })
 
-  test.each(['same-origin', 'none'])('Sec-Fetch-Site %s is let in', async (site) => {
+  test.each(['same-origin', 'none'])('accepts Sec-Fetch-Site %s', async (site) => {
     expect((await request(prefix, { 'Sec-Fetch-Site': site })).status).toBe(200)
   })
 
@@ -148,9 +151,9 @@ describe('loopback: requests', () => {
     ['a malformed origin', () => ({ Origin: '://' }), 403],
     ['a cross-site request', () => ({ 'Sec-Fetch-Site': 'cross-site' }), 403],
     ['another port, same site', () => ({ 'Sec-Fetch-Site': 'same-site' }), 403],
-  ])('%s is refused, though it has the token', async (_, headers, status) => {
-    const answer = await request(prefix, headers())
-    expect([answer.status, answer.body]).toEqual([status, ''])
+  ])('rejects %s even with the token', async (_, headers, status) => {
+    const response = await request(prefix, headers())
+    expect([response.status, response.body]).toEqual([status, ''])
   })
 
   test.each([
@@ -162,9 +165,9 @@ describe('loopback: requests', () => {
     ['an absolute address', () => `http://127.0.0.1:${port}${prefix}`],
     ['another host in the path', () => `//evil.example${prefix}`],
     ['an unknown ticket', () => `/open/${'A'.repeat(43)}`],
-  ])('%s is refused', async (_, path) => {
-    const answer = await request(path())
-    expect([answer.status, answer.body]).toEqual([403, ''])
+  ])('rejects %s', async (_, path) => {
+    const response = await request(path())
+    expect([response.status, response.body]).toEqual([403, ''])
   })
 
   test.each([
@@ -181,25 +184,25 @@ describe('loopback: requests', () => {
     ['bad percent coding', '%zz', 404],
     ['an import query', 'package.json?import&raw??', 404],
     ['a prototype', '__proto__', 404],
-  ])('traversal by %s finds nothing', async (_, path, status) => {
-    const answer = await request(prefix + path)
-    expect([answer.status, answer.body]).toEqual([status, ''])
+  ])('blocks path traversal by %s', async (_, path, status) => {
+    const response = await request(prefix + path)
+    expect([response.status, response.body]).toEqual([status, ''])
   })
 
   test.each(['POST', 'PUT', 'DELETE', 'OPTIONS', 'TRACE', 'HEAD'])(
-    '%s is refused',
+    'rejects the %s method',
     async (method) => {
-      const answer = await request(
+      const response = await request(
         prefix,
         { 'Access-Control-Request-Private-Network': 'true' },
         method,
       )
-      expect(answer.status).toBe(405)
-      expect(answer.headers['access-control-allow-origin']).toBeUndefined()
+      expect(response.status).toBe(405)
+      expect(response.headers['access-control-allow-origin']).toBeUndefined()
     },
   )
 
-  test('a ticket leads to the page once', async () => {
+  test('accepts a ticket only once', async () => {
     const { pathname } = new URL(loopback.ticket())
     expect(pathname).not.toContain(prefix.slice(3, -1))
     const first = await request(pathname)
@@ -210,27 +213,27 @@ describe('loopback: requests', () => {
     expect((await request(second)).status).toBe(303)
   })
 
-  test('a page of before finds the next Orrery, and nobody else does', async () => {
+  test('reveals the new URL only to a previously authorized page', async () => {
     const key = (await request(`${prefix}key`)).body
-    const question = randomHex(16)
-    const { status, body } = await request(`/where/${question}`, {
+    const challenge = randomHex(16)
+    const { status, body } = await request(`/where/${challenge}`, {
       'Sec-Fetch-Site': 'same-origin',
     })
     expect(status).toBe(200)
-    expect(await unseal(body, key, question)).toBe(loopback.url)
+    expect(await unseal(body, key, challenge)).toBe(loopback.url)
     expect(body).not.toContain(prefix.slice(3, -1))
-    // Neither with another key, nor the same letter sent to whoever asks later.
-    expect(await unseal(body, randomHex(32), question)).toBeNull()
+    // Decryption fails with a different key or when the message is replayed for another challenge.
+    expect(await unseal(body, randomHex(32), challenge)).toBeNull()
     expect(await unseal(body, key, randomHex(16))).toBeNull()
     const otherEnd = body.endsWith('00') ? '01' : '00'
-    expect(await unseal(body.slice(0, -2) + otherEnd, key, question)).toBeNull()
-    expect((await request(`/where/${question}`, { 'Sec-Fetch-Site': 'same-site' })).status).toBe(
+    expect(await unseal(body.slice(0, -2) + otherEnd, key, challenge)).toBeNull()
+    expect((await request(`/where/${challenge}`, { 'Sec-Fetch-Site': 'same-site' })).status).toBe(
       403,
     )
     expect((await request('/key')).status).toBe(403)
   })
 
-  test('whoever reloads a page of before is told what to do', async () => {
+  test('explains what to do when an expired page is reloaded', async () => {
     const old = `/t/${'A'.repeat(43)}/`
     const { status, body } = await request(old, { 'Sec-Fetch-Dest': 'document' })
     expect([status, body]).toEqual([403, expect.stringContaining('Start Orrery again')])
@@ -250,18 +253,18 @@ describe('loopback: requests', () => {
         'Transfer-Encoding: chunked\r\n\r\n0\r\n\r\n',
       4,
     ],
-  ])('raw: %s is refused', async (_, text, hundreds) => {
-    expect(await raw(text())).toMatch(new RegExp(`^HTTP/1\\.1 ${hundreds}\\d\\d `))
-    await works()
+  ])('rejects a raw request with %s', async (_, text, hundreds) => {
+    expect(await sendRaw(text())).toMatch(new RegExp(`^HTTP/1\\.1 ${hundreds}\\d\\d `))
+    await expectServerWorks()
   })
 
-  test('a request that comes drop by drop is cut off within 5 s, and holds nobody up', async () => {
+  test('closes slow requests within 5 s without blocking other clients', async () => {
     const startedMs = performance.now()
     const slow = Array.from({ length: 20 }, () => {
       return new Promise<void>((resolve) => {
         const socket = net.connect(port, '127.0.0.1', () => socket.write('GET / HTTP/1.1\r\nHo'))
         const timer = setInterval(() => socket.write('s'), 200)
-        // It does not read either: ending the server's half must be enough.
+        // The client does not read either, so closing the server's side must be sufficient.
         socket.on('error', () => {})
         socket.on('close', () => {
           clearInterval(timer)
@@ -269,14 +272,14 @@ describe('loopback: requests', () => {
         })
       })
     })
-    await works()
+    await expectServerWorks()
     await Promise.all(slow)
     expect(performance.now() - startedMs).toBeLessThan(5_000)
   })
 })
 
-describe('loopback: sockets', () => {
-  test('the page may open one', async () => {
+describe('WebSockets', () => {
+  test('accepts a socket from the page', async () => {
     expect(await dial(`${prefix}socket`, { Origin: origin })).toBe('open')
   })
 
@@ -297,21 +300,21 @@ describe('loopback: sockets', () => {
       () => [`${prefix}socket`, { Origin: origin, 'Sec-Fetch-Site': 'cross-site' }],
       '403',
     ],
-  ])('%s is refused', async (_, parameters, expected) => {
+  ])('rejects a socket with %s', async (_, parameters, expected) => {
     const [path, headers] = parameters()
     expect(await dial(path, headers)).toBe(expected)
   })
 
-  test('a way around is refused', async () => {
+  test('rejects a socket path that contains dot segments', async () => {
     const upgrade =
       `GET /x/..${prefix}socket HTTP/1.1\r\nHost: 127.0.0.1:${port}\r\nOrigin: ${origin}\r\n` +
       'Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\n' +
       'Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n'
-    expect(await raw(upgrade)).toBe('HTTP/1.1 403 Refused')
-    expect(await raw(upgrade.replace('/x/..', ''))).toMatch(/ 101 /)
+    expect(await sendRaw(upgrade)).toBe('HTTP/1.1 403 Refused')
+    expect(await sendRaw(upgrade.replace('/x/..', ''))).toMatch(/ 101 /)
   })
 
-  test('another protocol is not spoken', async () => {
+  test('rejects another subprotocol', async () => {
     expect(await dial(`${prefix}socket`, { Origin: origin }, ['other.1'])).toBe('failed')
   })
 
@@ -339,34 +342,34 @@ describe('loopback: sockets', () => {
       },
       1008,
     ],
-  ])('%s closes the socket (and nothing else)', async (_, attack, code) => {
+  ])('closes only the socket that sends %s', async (_, attack, code) => {
     const socket = await open()
     const closed = new Promise<number>((resolve) => socket.once('close', resolve))
     attack(socket)
     expect(await closed).toBe(code)
-    await works()
+    await expectServerWorks()
   })
 
-  test('bytes that are no WebSocket frame close the socket', async () => {
+  test('closes a socket that sends an invalid WebSocket frame', async () => {
     const socket = await open()
     const closed = new Promise((resolve) => socket.once('close', resolve))
-    // Unmasked, as no client may send.
+    // The frame is unmasked, which is invalid for a client.
     ;(socket as unknown as { _socket: net.Socket })._socket.write(Buffer.from([0x82, 0x01, 0x41]))
     await closed
-    await works()
+    await expectServerWorks()
   })
 
-  test('no more than 16 windows at once', async () => {
+  test('allows at most 16 windows', async () => {
     const sockets = await Promise.all(Array.from({ length: 16 }, open))
     await expect(open()).rejects.toThrow()
     const closed = sockets.map((socket) => new Promise((resolve) => socket.once('close', resolve)))
     for (const socket of sockets) socket.close()
     await Promise.all(closed)
-    await works()
+    await expectServerWorks()
   })
 })
 
-test('loopback: a port that is taken is an error, not another port', async () => {
+test('fails instead of choosing another port when the port is in use', async () => {
   const taken = serveLoopback({ assets: new Map(), host: orrery.app.host, port })
   await expect(taken).rejects.toMatchObject({ code: 'EADDRINUSE' })
 })

@@ -1,4 +1,4 @@
-/** The plain Node host as a process: how it starts, starts twice, and ends. */
+/** Tests startup, a second launch, and shutdown of the Node.js host as a real process. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
@@ -29,30 +29,30 @@ afterAll(() => program.remove())
 
 interface Started {
   readonly child: ChildProcess
-  /** What it said first. */
+  /** The first line of output. */
   readonly line: string
   readonly ended: Promise<{ code: number | null; said: string }>
 }
 
 function start(...parameters: string[]): Promise<Started> {
-  const words = [program.file, '--data', data, '--no-open', ...parameters]
-  const child = spawn(process.execPath, words, { stdio: 'pipe' })
+  const args = [program.file, '--data', data, '--no-open', ...parameters]
+  const child = spawn(process.execPath, args, { stdio: 'pipe' })
   started.push(child)
-  let said = ''
+  let output = ''
   const ended = new Promise<{ code: number | null; said: string }>((resolve) =>
-    child.once('close', (code) => resolve({ code, said })),
+    child.once('close', (code) => resolve({ code, said: output })),
   )
   return new Promise((resolve) => {
-    const hear = (bytes: Buffer) => {
-      said += bytes
-      if (said.includes('\n')) resolve({ child, line: said.split('\n')[0]!, ended })
+    const onData = (bytes: Buffer) => {
+      output += bytes
+      if (output.includes('\n')) resolve({ child, line: output.split('\n')[0]!, ended })
     }
-    child.stdout.on('data', hear)
-    child.stderr.on('data', hear)
+    child.stdout.on('data', onData)
+    child.stderr.on('data', onData)
   })
 }
 
-const urlIn = (line: string) => new URL(line.replace(/^Orrery is at /, ''))
+const parseUrl = (line: string) => new URL(line.replace(/^Orrery is at /, ''))
 
 function connect(url: URL) {
   const address = `${url}socket`.replace('http', 'ws')
@@ -64,10 +64,10 @@ function connect(url: URL) {
   return { client: createClient(transport), close: () => transport.close() }
 }
 
-test('node host: starts, serves its page, and tells a second start where it is', async () => {
+test('serves the page and gives its URL to a second instance', async () => {
   const first = await start()
   expect(first.line).toMatch(/^Orrery is at http:\/\/127\.0\.0\.1:\d+\/t\/[\w-]{43}\/$/)
-  const response = await fetch(urlIn(first.line))
+  const response = await fetch(parseUrl(first.line))
   expect([response.status, await response.text()]).toEqual([200, '<!doctype html>'])
   const second = await start()
   expect(second.line).toBe(first.line)
@@ -76,14 +76,14 @@ test('node host: starts, serves its page, and tells a second start where it is',
   expect((await first.ended).code).toBe(0)
 })
 
-test('node host: what was typed last is saved when it is asked to end', async () => {
+test('saves the last edit when it receives SIGTERM', async () => {
   const { child, line, ended } = await start()
-  const { client, close } = connect(urlIn(line))
+  const { client, close } = connect(parseUrl(line))
   const { edited } = (await client.catalogue()).labs[0]!
   expect(edited).toBe(false)
   await client.openLab({ lab: 'load-balancer' }).catch(() => {})
   const acknowledged = client.saveFile({ lab: 'load-balancer', file: 'balancer.ts', text: '// ✓' })
-  // The call has certainly arrived when one that was made after it is answered.
+  // The response to a later call proves that the save request has arrived.
   await client.about()
   child.kill('SIGTERM')
   await acknowledged
@@ -94,20 +94,20 @@ test('node host: what was typed last is saved when it is asked to end', async ()
   expect(existsSync(path.join(data, 'instance.json'))).toBe(false)
 })
 
-test('node host: killed, it leaves nothing that stops the next start (5 times)', async () => {
+test('starts again after being killed (5 times)', async () => {
   const addresses = new Set<string>()
   for (let i = 0; i < 5; i++) {
     const { child, line, ended } = await start()
-    addresses.add(urlIn(line).pathname)
+    addresses.add(parseUrl(line).pathname)
     child.kill('SIGKILL')
     await ended
   }
   expect(addresses.size).toBe(5)
 })
 
-test('node host: takes the port it is given, or says why not', async () => {
+test('uses the requested port or reports why it cannot', async () => {
   const first = await start()
-  const { port } = urlIn(first.line)
+  const { port } = parseUrl(first.line)
   const elsewhere = path.join(data, 'elsewhere')
   const second = await start('--port', port, '--data', elsewhere)
   expect(second.line).toMatch(/^Orrery could not start: .*EADDRINUSE/)
@@ -115,14 +115,14 @@ test('node host: takes the port it is given, or says why not', async () => {
   first.child.kill('SIGTERM')
   await first.ended
   const third = await start('--port', port)
-  expect(urlIn(third.line).port).toBe(port)
+  expect(parseUrl(third.line).port).toBe(port)
 })
 
 test.each([['--port', 'abc'], ['--port', '70000'], ['--colour', 'blue'], ['outbox']])(
-  'node host: %s %s is wrong usage',
-  async (...words) => {
-    const { code, said } = await (await start(...words)).ended
+  'reports a usage error for %s %s',
+  async (...args) => {
+    const { code, said: output } = await (await start(...args)).ended
     expect(code).toBe(2)
-    expect(said).toContain('Usage: npm start')
+    expect(output).toContain('Usage: npm start')
   },
 )

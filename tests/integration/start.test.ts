@@ -1,4 +1,4 @@
-/** How `npm start` finds a window or a browser, with an Electron that only tells what it hears. */
+/** Tests how `npm start` chooses between a window and the browser, using a fake Electron. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
@@ -29,49 +29,49 @@ function write(name: string, text: string): string {
   return file
 }
 
-/** The package without its program; `installer` is what would fetch it. */
+/** Installs the package without its binary. `installer` is the script that would download it. */
 function installElectron(installer: string): void {
   write('node_modules/electron/package.json', '{ "name": "electron" }')
   write('node_modules/electron/install.js', installer)
 }
 
-const window = (does: string) => `#!${process.execPath}\n${does}\n`
+const window = (source: string) => `#!${process.execPath}\n${source}\n`
 
 interface Started {
   readonly child: ChildProcess
-  /** Resolves when this has been said. */
-  says(words: string): Promise<void>
+  /** Resolves when the output contains this text. */
+  says(args: string): Promise<void>
   readonly ended: Promise<{ code: number | null; said: string }>
 }
 
-function start(words: readonly string[] = [], more: NodeJS.ProcessEnv = {}): Started {
-  const env = { ...process.env, DISPLAY: ':77', ...more }
-  const child = spawn(process.execPath, [path.join(folder, 'main', 'orrery.mjs'), ...words], {
+function start(args: readonly string[] = [], extraEnv: NodeJS.ProcessEnv = {}): Started {
+  const env = { ...process.env, DISPLAY: ':77', ...extraEnv }
+  const child = spawn(process.execPath, [path.join(folder, 'main', 'orrery.mjs'), ...args], {
     env,
     stdio: ['ignore', 'pipe', 'pipe'],
   })
   started.push(child)
-  let said = ''
+  let output = ''
   const listeners = new Set<() => void>()
-  const hear = (bytes: Buffer) => {
-    said += bytes
+  const onData = (bytes: Buffer) => {
+    output += bytes
     for (const listener of listeners) listener()
   }
-  child.stdout.on('data', hear)
-  child.stderr.on('data', hear)
+  child.stdout.on('data', onData)
+  child.stderr.on('data', onData)
   return {
     child,
     says: (text) =>
       new Promise((resolve) => {
-        const look = () => void (said.includes(text) && resolve())
-        listeners.add(look)
-        look()
+        const check = () => void (output.includes(text) && resolve())
+        listeners.add(check)
+        check()
       }),
-    ended: new Promise((resolve) => child.once('close', (code) => resolve({ code, said }))),
+    ended: new Promise((resolve) => child.once('close', (code) => resolve({ code, said: output }))),
   }
 }
 
-test.runIf(isPosix)('start: one Ctrl-C told twice reaches the window once', async () => {
+test.runIf(isPosix)('forwards a duplicated Ctrl-C to the window once', async () => {
   installElectron('')
   write('node_modules/electron/path.txt', 'electron')
   write(
@@ -86,14 +86,14 @@ test.runIf(isPosix)('start: one Ctrl-C told twice reaches the window once', asyn
   await says('window --data here')
   child.kill('SIGINT')
   child.kill('SIGINT')
-  // It ended at once and not well, yet as it was asked to: that is no reason for a browser.
+  // The window exited early with an error, but on request, so the browser does not open.
   expect(await ended).toEqual({ code: 11, said: 'window --data here\n' })
 })
 
-test.runIf(isPosix)('start: a window that fails at once is followed by the browser', async () => {
-  const own = write('own/electron', window('process.exit(3)'))
+test.runIf(isPosix)('falls back to the browser if the window fails immediately', async () => {
+  const customBinary = write('own/electron', window('process.exit(3)'))
   installElectron('')
-  const { ended } = start([], { ELECTRON_OVERRIDE_DIST_PATH: path.dirname(own) })
+  const { ended } = start([], { ELECTRON_OVERRIDE_DIST_PATH: path.dirname(customBinary) })
   expect(await ended).toEqual({
     code: 0,
     said:
@@ -102,26 +102,26 @@ test.runIf(isPosix)('start: a window that fails at once is followed by the brows
   })
 })
 
-test.runIf(isPosix)('start: Electron is waited for once, and not at later starts', async () => {
-  const note = path.join(folder, 'came')
+test.runIf(isPosix)('waits for the Electron download only on the first launch', async () => {
+  const markerFile = path.join(folder, 'came')
   installElectron(`setTimeout(() => {
-    require('fs').appendFileSync(${JSON.stringify(note)}, 'x')
+    require('fs').appendFileSync(${JSON.stringify(markerFile)}, 'x')
     process.exit(1)
   }, 200)`)
   const first = await start().ended
   expect(first.said).toMatch(/^Fetching Electron, once …\nElectron could not be fetched: /)
-  expect(existsSync(note)).toBe(true)
-  rmSync(note)
+  expect(existsSync(markerFile)).toBe(true)
+  rmSync(markerFile)
   const second = await start().ended
   expect(second.said).toMatch(/^Electron could not be fetched the last time, and is tried again: /)
-  await expect.poll(() => existsSync(note), { timeout: 20_000 }).toBe(true)
+  await expect.poll(() => existsSync(markerFile), { timeout: 20_000 }).toBe(true)
 })
 
-test('start: without Electron beside it the browser it is; --web asks for nothing else', async () => {
+test('uses the browser if Electron is not installed or --web is given', async () => {
   expect((await start().ended).said).toMatch(/^Electron is not installed beside it: Orrery is /)
   expect((await start(['--web']).ended).said).toBe('in the browser --web\n')
 })
 
-test('start: a replay file opens the app', async () => {
+test('opens the app for a replay file', async () => {
   expect((await start(['--web', 'a.orrery']).ended).said).toBe('in the browser --web a.orrery\n')
 })

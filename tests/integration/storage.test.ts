@@ -1,4 +1,4 @@
-/** Databases that fail, and disks of an instance's own, through real lab processes. */
+/** Tests database failures and per-instance disks with real lab processes. */
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import type { LabFiles, RunDoneReport, RunSpec } from '../../app/protocol/run.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
@@ -17,7 +17,7 @@ beforeAll(() => {
 })
 afterAll(() => supervisor.close())
 
-/** `store` writes what it is told, one row each 10 ms; what is refused it logs. */
+/** The `store` service inserts one row every 10 ms and logs each failed insert. */
 const lab = (service: string, more = ''): LabFiles => ({
   id: 'storage',
   files: {
@@ -42,15 +42,19 @@ const lab = (service: string, more = ''): LabFiles => ({
   },
 })
 
-interface Ran {
+interface CompletedRun {
   readonly done: RunDoneReport
   readonly spec: RunSpec
   readonly logged: readonly string[]
 }
 
-async function run(files: LabFiles, faults: readonly Fault[], history = true): Promise<Ran> {
-  const whole = { lab: files, variant: 'pattern', scenario: 'all', seed: 1, knobs: {}, faults }
-  const spec: RunSpec = { ...whole, history }
+async function run(
+  files: LabFiles,
+  faults: readonly Fault[],
+  history = true,
+): Promise<CompletedRun> {
+  const settings = { lab: files, variant: 'pattern', scenario: 'all', seed: 1, knobs: {}, faults }
+  const spec: RunSpec = { ...settings, history }
   const trace = new TraceReader()
   const done = await supervisor.run(spec, (report) => {
     if (report.type === 'trace') trace.append(report)
@@ -62,67 +66,67 @@ async function run(files: LabFiles, faults: readonly Fault[], history = true): P
   return { done, spec, logged }
 }
 
-const numbers = ({ done }: Ran, owner: string) =>
+const numbers = ({ done }: CompletedRun, owner: string) =>
   (done.result.tables[owner]!.kept as { n: number }[]).map(({ n }) => n)
 
-/** The rows at an instant, as the history has them and as Postgres answers. */
-async function at({ done, spec }: Ran, service: string, event: number) {
+/** Returns the rows at an event, both from the recorded history and from Postgres. */
+async function at({ done, spec }: CompletedRun, service: string, event: number) {
   const history = new TableHistory(done.shapes, done.changes)
   history.extend(Number.POSITIVE_INFINITY)
-  const table = history.seek(event).find((one) => one.service === service)!
-  const told = table.slots.flatMap((cells) => (cells ? [cells.join(' ')] : []))
-  const question = { service, at: event, sql: 'select * from kept', rows: 100 }
-  const { rows, problem } = await supervisor.query(done.run, spec, question)
+  const table = history.seek(event).find((candidate) => candidate.service === service)!
+  const recorded = table.slots.flatMap((cells) => (cells ? [cells.join(' ')] : []))
+  const query = { service, at: event, sql: 'select * from kept', rows: 100 }
+  const { rows, problem } = await supervisor.query(done.run, spec, query)
   expect(problem).toBeNull()
-  return { told: told.sort(), asked: rows.map((cells) => cells.join(' ')).sort() }
+  return { told: recorded.sort(), asked: rows.map((cells) => cells.join(' ')).sort() }
 }
 
 const each = `{ replicas: 2, database: { each: 'instance' }, restartAfterMs: 20 }`
 
-test('each instance has a database: its rows are in no other, at any instant', async () => {
-  const ran = await run(lab(each), [])
-  expect(ran.done.result.error).toBeNull()
-  expect(numbers(ran, 'store#1')).toEqual([0, 1, 3, 5, 7, 9])
-  expect(numbers(ran, 'store#2')).toEqual([0, 2, 4, 6, 8, 10])
-  for (const event of [20, ran.done.result.events]) {
-    const { told, asked } = await at(ran, 'store#2', event)
+test('isolates the database of each instance at every point in the run', async () => {
+  const completed = await run(lab(each), [])
+  expect(completed.done.result.error).toBeNull()
+  expect(numbers(completed, 'store#1')).toEqual([0, 1, 3, 5, 7, 9])
+  expect(numbers(completed, 'store#2')).toEqual([0, 2, 4, 6, 8, 10])
+  for (const event of [20, completed.done.result.events]) {
+    const { told, asked } = await at(completed, 'store#2', event)
     expect(told).toEqual(asked)
   }
   const again = await run(lab(each), [], false)
-  expect(again.done.result.fingerprint).toBe(ran.done.result.fingerprint)
+  expect(again.done.result.fingerprint).toBe(completed.done.result.fingerprint)
 })
 
-test('a disk that is lost: its instance comes back to what there was at first', async () => {
+test('restarts an instance with its initial data after it loses its disk', async () => {
   const lost: Fault = { kind: 'crash', target: 'store#1', when: { atMs: 50 }, losesDisk: true }
-  const ran = await run(lab(each), [lost])
-  expect(ran.done.result.error).toBeNull()
-  expect(numbers(ran, 'store#1')).toEqual([0, 7, 9])
-  expect(numbers(ran, 'store#2')).toEqual([0, 2, 4, 5, 6, 8, 10])
-  const { events } = ran.done.result
+  const completed = await run(lab(each), [lost])
+  expect(completed.done.result.error).toBeNull()
+  expect(numbers(completed, 'store#1')).toEqual([0, 7, 9])
+  expect(numbers(completed, 'store#2')).toEqual([0, 2, 4, 5, 6, 8, 10])
+  const { events } = completed.done.result
   for (const event of [30, Math.round(events / 2), Math.round(events * 0.8), events]) {
-    const { told, asked } = await at(ran, 'store#1', event)
+    const { told, asked } = await at(completed, 'store#1', event)
     expect(told).toEqual(asked)
   }
 })
 
-test('a database that dies: who waits learns it, what is committed stays, and it comes back', async () => {
-  // Of the statement sent at 45 the row is written, and the answer never arrives.
+test('fails waiting queries, keeps committed rows, and recovers when a database crashes', async () => {
+  // The statement that is sent at 45 ms commits its row, but the response never arrives.
   const crash: Fault = {
     kind: 'crash',
     target: 'database/store',
     when: { atMs: 47.5 },
     restartAfterMs: 20,
   }
-  const ran = await run(lab('{ database: true }'), [crash])
-  expect(ran.done.result.error).toBeNull()
-  expect(ran.logged).toEqual(['4 08006', '5 08001', '6 08001'])
-  expect(numbers(ran, 'store')).toEqual([0, 1, 2, 3, 4, 7, 8, 9, 10])
+  const completed = await run(lab('{ database: true }'), [crash])
+  expect(completed.done.result.error).toBeNull()
+  expect(completed.logged).toEqual(['4 08006', '5 08001', '6 08001'])
+  expect(numbers(completed, 'store')).toEqual([0, 1, 2, 3, 4, 7, 8, 9, 10])
 })
 
 test.each([
   ['in a statement', "tx.query('select pg_sleep(0.05)')"],
   ['between two', 'new Promise((resolve) => setTimeout(resolve, 50))'],
-])('a database that dies with an open transaction rolls it back: %s', async (_, wait) => {
+])('rolls back an open transaction when the database crashes: %s', async (_, wait) => {
   const files = lab(
     '{ database: true }',
     `setTimeout(() => db.transaction(async (tx) => {
@@ -131,21 +135,21 @@ test.each([
     }).catch((error) => log('transaction', error.code)), 120)`,
   )
   const when = { atMs: 140 }
-  const ran = await run(files, [
+  const completed = await run(files, [
     { kind: 'crash', target: 'database/store', when, restartAfterMs: 0 },
   ])
-  expect(ran.done.result.error).toBeNull()
-  expect(ran.logged).toEqual(['transaction 08006'])
-  expect(numbers(ran, 'store')).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10])
+  expect(completed.done.result.error).toBeNull()
+  expect(completed.logged).toEqual(['transaction 08006'])
+  expect(numbers(completed, 'store')).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10])
 })
 
-test('a database that stands still answers later, a slow one takes longer', async () => {
-  const latest = ({ done }: Ran) => done.result.metrics['people.add']!.max
-  const usual = latest(await run(lab('{ database: true }'), []))
+test('delays responses from a paused or slow database', async () => {
+  const latest = ({ done }: CompletedRun) => done.result.metrics['people.add']!.max
+  const baseline = latest(await run(lab('{ database: true }'), []))
   const span = { target: 'database/store', fromMs: 40, untilMs: 80 }
   const paused = await run(lab('{ database: true }'), [{ kind: 'pause', ...span }])
   const slowed = await run(lab('{ database: true }'), [{ kind: 'slow', factor: 4, ...span }])
-  expect(usual).toBeCloseTo(4, 1)
+  expect(baseline).toBeCloseTo(4, 1)
   expect(latest(paused)).toBeGreaterThan(35)
   expect(latest(slowed)).toBeCloseTo(10, 1)
   expect(numbers(paused, 'store')).toHaveLength(11)
@@ -155,12 +159,12 @@ test.each([
   [{ kind: 'pause', target: 'database/shop', fromMs: 1, untilMs: 2 }, 'database/store'],
   [{ kind: 'stop', target: 'database/store', atMs: 1 }, 'but no stop so'],
   [{ kind: 'crash', target: 'store', when: { atMs: 1 }, losesDisk: true }, 'no disk of its own'],
-] as const)('refused with a sentence: %j', async (fault, told) => {
+] as const)('rejects the invalid fault %j', async (fault, told) => {
   const { done } = await run(lab('{ database: true }'), [fault])
   expect(done.result.error?.message).toContain(told)
 })
 
-test('the platform starts no instance that would need a disk', async () => {
+test('does not start an additional instance that would need its own disk', async () => {
   const { done } = await run(lab(each), [{ kind: 'start', service: 'store', atMs: 1 }])
   expect(done.result.error?.message).toContain('a disk of its own')
 })

@@ -1,6 +1,6 @@
 /**
- * The pattern as other people write it: a check judges what happened, not how it was written. A
- * call that is raced against a timer has timed out, though nobody told the call.
+ * Verifies that checks accept other implementations of a pattern. For example, a call that loses a
+ * race against a timer has timed out even though it has no `timeoutMs`.
  */
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -58,19 +58,19 @@ test.each([
   ['circuit-breaker', 'raced against a timer', racedCharge],
   ['retry', 'raced against a timer', racedReservation],
 ])(
-  '%s, %s: every check holds on 20 seeds of every scenario',
+  '%s, %s: every check passes on 20 seeds of every scenario',
   async (id, _, edits) => {
     const lab = readLabFiles(path.join(root, 'patterns'), id)
     const code = editedFiles(servicesOf(lab.files, 'pattern')!, edits)
     const { lab: description } = await supervisor.describe(lab)
-    const wrong: unknown[] = []
+    const failures: unknown[] = []
     for (const { id: scenario, seed } of description!.scenarios) {
       const base = { lab, variant: 'pattern', scenario, seed, knobs: {}, code }
       const { result } = await supervisor.sweep({ base, mode: 'seeds', seeds: 20 }).done
       const { violations, unfinished, first, error } = result
-      if (violations > 0 || unfinished || error) wrong.push([scenario, first, unfinished, error])
+      if (violations > 0 || unfinished || error) failures.push([scenario, first, unfinished, error])
     }
-    expect(wrong).toEqual([])
+    expect(failures).toEqual([])
   },
   120_000,
 )

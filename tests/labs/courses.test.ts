@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { courses, outlineOf } from '../../patterns/courses.ts'
 
-test('courses: five, with names of their own', () => {
+test('defines five courses with distinct IDs', () => {
   expect(new Set(courses.map(({ id }) => id)).size).toBe(5)
 })
 
-test('courses: every section names labs as folders are named', () => {
+test('uses valid lab IDs in every section', () => {
   for (const { outline } of courses)
     for (const { heading, labs } of outline) {
       expect(heading).not.toMatch(/[>]|^\s|\s$/)
@@ -13,7 +13,7 @@ test('courses: every section names labs as folders are named', () => {
     }
 })
 
-test('outline: a section inherits the labs of the one it lies in', () => {
+test('lets a section inherit the labs of its parent', () => {
   expect(outlineOf('\nA > x, y-z\n  B\n    C > w\n  D\n')).toEqual([
     { heading: 'A', level: 1, labs: ['x', 'y-z'] },
     { heading: 'B', level: 2, labs: ['x', 'y-z'] },
@@ -22,7 +22,7 @@ test('outline: a section inherits the labs of the one it lies in', () => {
   ])
 })
 
-test('outline: a level that is skipped and a section without labs are refused', () => {
+test('rejects a skipped level and a section without labs', () => {
   expect(() => outlineOf('A')).toThrow('outline: "A" names no lab and lies in no section')
   expect(() => outlineOf('A > x\n    C > w')).toThrow('outline: "C" is indented by 4 spaces')
 })

@@ -1,4 +1,4 @@
-/** What the window needs of a note: drawings of a kind it draws, questions it can tell apart. */
+/** Verifies that the UI can render each lesson's diagrams and distinguish its questions. */
 import path from 'node:path'
 import { expect, test } from 'vitest'
 import { parseBlocks } from '../../app/note/parse-blocks.ts'
@@ -9,19 +9,19 @@ import { root } from '../support/source-files.ts'
 
 const folder = path.join(root, 'patterns')
 
-const noteOf = (id: string) => readLabFiles(folder, id).files['note.md'] ?? ''
+const readNote = (id: string) => readLabFiles(folder, id).files['note.md'] ?? ''
 
-test.each(labIds(folder))('%s: its drawings are flowcharts or state diagrams', (id) => {
-  const drawings = [...noteOf(id).matchAll(/```mermaid\n(.*?)```/gs)].map(
+test.each(labIds(folder))('%s: every diagram is a flowchart or a state diagram', (id) => {
+  const diagrams = [...readNote(id).matchAll(/```mermaid\n(.*?)```/gs)].map(
     ([, source = '']) => source,
   )
-  expect(drawings.filter((source) => parseGraph(source) === null)).toEqual([])
+  expect(diagrams.filter((source) => parseGraph(source) === null)).toEqual([])
 })
 
-test.each(labIds(folder))('%s: no two of its questions ask with the same words', (id) => {
-  const asked = parseBlocks(noteOf(id)).flatMap((block) =>
+test.each(labIds(folder))('%s: every question has distinct text', (id) => {
+  const questions = parseBlocks(readNote(id)).flatMap((block) =>
     block.kind === 'question' ? [wordsOf(block)] : [],
   )
-  expect(asked).not.toEqual([])
-  expect(new Set(asked).size).toBe(asked.length)
+  expect(questions).not.toEqual([])
+  expect(new Set(questions).size).toBe(questions.length)
 })

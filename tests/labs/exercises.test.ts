@@ -1,4 +1,4 @@
-/** What every lab's exercises have to fulfil: they are judged as a reader's answers are. */
+/** Verifies every lab's exercises by grading them in the same way as user submissions. */
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { editedFiles } from '../../app/exercise/edits.ts'
@@ -16,7 +16,7 @@ import { allWrong, findingsKept, isDeep, programsOf } from '../support/result-ca
 import { root } from '../support/source-files.ts'
 
 const folder = path.join(root, 'patterns')
-const holds = findingsKept(import.meta.url)
+const cachedTest = findingsKept(import.meta.url)
 
 let supervisor: Supervisor
 beforeAll(() => {
@@ -25,24 +25,24 @@ beforeAll(() => {
 })
 afterAll(() => supervisor.close())
 
-/** The verdict in a line: what a reader is told. */
-function told({ solved, failed, error }: ExerciseVerdict): string {
+/** Formats a verdict as one line. */
+function formatVerdict({ solved, failed, error }: ExerciseVerdict): string {
   if (solved) return 'solved'
   if (failed === null) return `error: ${error?.message}`
   const { scenario, seed, check, because } = failed
   return `${scenario}, seed ${seed}: ${check}: ${because}`
 }
 
-/** Targets that a solution misses, or by which it cannot be measured. */
-function missed({ targets = [] }: Exercise, { measured }: ExerciseVerdict): string[] {
+/** Lists the targets that a solution misses or that cannot be measured. */
+function findMissedTargets({ targets = [] }: Exercise, { measured }: ExerciseVerdict): string[] {
   return targets.flatMap(({ title }) => {
-    const found = measured.find((it) => it.title === title)
+    const found = measured.find((item) => item.title === title)
     return found && isReached(found) ? [] : [`its solution misses “${title}”: ${found?.value}`]
   })
 }
 
-/** Files with the edits made; null where others have taken their place. */
-function fitting(code: Readonly<Record<string, string>>, edits: readonly Edit[]) {
+/** Applies the edits, or returns null if earlier edits have changed the text that they replace. */
+function tryApplyEdits(code: Readonly<Record<string, string>>, edits: readonly Edit[]) {
   try {
     return editedFiles(code, edits)
   } catch {
@@ -61,47 +61,48 @@ describe.each(ids.filter((id) => canRun(readLabFiles(folder, id))))('%s', (id) =
     exercises = module.default
   })
 
-  const judged = async (
+  const grade = async (
     { id: exercise, variant = 'pattern', solution }: Exercise,
     edits: readonly Edit[],
   ) => {
     const services = servicesOf(lab.files, variant)!
     const code = editedFiles(services, edits)
-    // What is wrong is refused by the first run that shows it.
+    // A wrong answer is rejected by the first run that exposes it, so only solutions need a budget.
     const enoughEvents =
       edits === solution ? eventsFor('solution', services, isOnServer(lab)) : undefined
     return (await supervisor.judge({ lab, exercise, code, enoughEvents }).done).verdict
   }
 
-  test('each exercise has two wrong answers, a hint, and an answer to its question', () => {
+  test('gives each exercise two wrong answers, a hint, and an answer to its question', () => {
     const incomplete = exercises.filter(({ wrong = [], hint = '', answer = '' }) => {
       return wrong.length < 2 || hint === '' || answer === ''
     })
     expect(incomplete.map((exercise) => exercise.id)).toEqual([])
   })
 
-  test('an exercise sets targets, and leaves the way open', () => {
+  test('has at least one exercise with measurable targets', () => {
     expect(exercises.flatMap(({ targets = [] }) => targets)).not.toEqual([])
   })
 
-  holds('who has solved the exercises before it can solve it in the same code', files, async () => {
-    const tries: { exercise: Exercise; code: Readonly<Record<string, string>> }[] = []
+  cachedTest('can solve each exercise on top of the earlier solutions', files, async () => {
+    const attempts: { exercise: Exercise; code: Readonly<Record<string, string>> }[] = []
     let code = servicesOf(lab.files, 'pattern')!
     for (const exercise of exercises) {
-      const edited = fitting(code, exercise.solution)
+      const edited = tryApplyEdits(code, exercise.solution)
       if (edited === null || (exercise.variant ?? 'pattern') !== 'pattern') continue
       code = { ...code, ...edited }
-      tries.push({ exercise, code })
+      attempts.push({ exercise, code })
     }
     const { scenarios } = (await supervisor.describe(lab)).lab!
-    return allWrong(tries.slice(1), async ({ exercise, code }) => {
+    return allWrong(attempts.slice(1), async ({ exercise, code }) => {
       const { id, scenario, knobs = {} } = exercise
       if (isDeep) {
         const { verdict } = await supervisor.judge({ lab, exercise: id, code }).done
-        return verdict.solved ? [] : [`${id}: ${told(verdict)}`]
+        return verdict.solved ? [] : [`${id}: ${formatVerdict(verdict)}`]
       }
-      // One run shows what solutions do to one another; by itself each is judged by all its runs.
-      const seed = exercise.seed ?? scenarios.find((it) => it.id === scenario)!.seed
+      // One run is enough to show conflicts between solutions. Each is also graded fully on its
+      // own.
+      const seed = exercise.seed ?? scenarios.find((item) => item.id === scenario)!.seed
       const spec = { lab, variant: 'pattern', scenario, seed, knobs, code, exercise: id }
       const { checks, error } = (await supervisor.run(spec).done).result
       const failure = failureIn(exercise, suspendedFor(exercises, exercise), scenario, checks)
@@ -110,29 +111,32 @@ describe.each(ids.filter((id) => canRun(readLabFiles(folder, id))))('%s', (id) =
     })
   })
 
-  holds(
-    'as shipped it is unsolved, by its solution solved, and wrong answers are told why',
+  cachedTest(
+    'fails the starting code, passes the solution, and explains each wrong answer',
     files,
     async () => {
-      const tries = exercises.flatMap((exercise) => [
+      const attempts = exercises.flatMap((exercise) => [
         { exercise, name: 'as shipped', edits: [], expected: /^(?!error|solved)/ },
         { exercise, name: 'its solution', edits: exercise.solution, expected: /^solved$/ },
         ...(exercise.wrong ?? []).map(({ title, edits, told: help }) => {
           return { exercise, name: title, edits, expected: help }
         }),
       ])
-      return allWrong(tries, async ({ exercise, name, edits, expected }) => {
-        const verdict = await judged(exercise, edits)
-        const said = told(verdict)
+      return allWrong(attempts, async ({ exercise, name, edits, expected }) => {
+        const verdict = await grade(exercise, edits)
+        const message = formatVerdict(verdict)
         const isRight =
           typeof expected === 'string'
             ? verdict.failed?.because.includes(expected)
-            : expected.test(said)
-        if (!isRight) return [`${exercise.id}, ${name}: ${said} (expected: ${expected})`]
-        if (verdict.solved) return missed(exercise, verdict)
+            : expected.test(message)
+        if (!isRight) return [`${exercise.id}, ${name}: ${message} (expected: ${expected})`]
+        if (verdict.solved) return findMissedTargets(exercise, verdict)
         const { measured } = verdict
-        const isThere = measured.length === exercise.targets?.length && measured.every(isReached)
-        return edits.length === 0 && isThere ? [`${exercise.id}: as shipped it is on target`] : []
+        const meetsTargets =
+          measured.length === exercise.targets?.length && measured.every(isReached)
+        return edits.length === 0 && meetsTargets
+          ? [`${exercise.id}: as shipped it is on target`]
+          : []
       })
     },
   )

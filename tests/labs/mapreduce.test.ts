@@ -1,6 +1,6 @@
 /**
- * MapReduce on real threads: whoever dies, the result is what one loop over the whole input gives.
- * How long it takes is the machine's affair; that it is faster with two workers is in `bench/`.
+ * Verifies that MapReduce on real threads produces the single-threaded result whichever process
+ * crashes. Timing depends on the machine, so the speedup is measured in `bench/`.
  */
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -11,8 +11,8 @@ import { readLabFiles } from '../../workers/read-labs.ts'
 import { build, realSupervisor } from '../support/build.ts'
 import { root } from '../support/source-files.ts'
 
-/** The shipped lab, with so much time that also a busy machine comes to the end of the job. */
-function patientLab(): LabFiles {
+/** Returns the shipped lab with enough time for a busy machine to finish the job. */
+function loadLabWithLongerRun(): LabFiles {
   const lab = readLabFiles(path.join(root, 'patterns'), 'mapreduce')
   const text = lab.files['lab.ts']!.replaceAll(/endMs: enough\([\d_]+\)/g, 'endMs: 12_000')
   return { ...lab, files: { ...lab.files, 'lab.ts': text } }
@@ -37,11 +37,11 @@ beforeAll(() => {
 })
 afterAll(() => supervisor.close())
 
-test('mapreduce on threads: the result is the single-threaded one under every fault plan', {
+test('produces the single-threaded result on threads under every fault plan', {
   timeout: 240_000,
 }, async () => {
-  const lab = patientLab()
-  const told = await Promise.all(
+  const lab = loadLabWithLongerRun()
+  const outcomes = await Promise.all(
     plans.map(async ([name, faults]) => {
       const knobs = { usPerWord: 20, patienceMs: 500 }
       const rest = { seed: 1, knobs, faults, withoutScenarioFaults: true, host: 'threads' } as const
@@ -49,20 +49,21 @@ test('mapreduce on threads: the result is the single-threaded one under every fa
       const { result } = await supervisor.run(spec).done
       const broken = result.checks.filter(({ held }) => !held).map((check) => check.name)
       const crashes = Object.entries(result.metrics).filter(([key]) => key.endsWith('.crashes'))
-      const died = crashes.reduce((sum, [, { count }]) => sum + count, 0)
+      const crashCount = crashes.reduce((sum, [, { count }]) => sum + count, 0)
       const reduced = result.tables.master?.tasks?.filter(
         (row) => (row as { kind: string }).kind === 'reduce',
       )
       const error = result.error?.message ?? ''
-      return { name, error, broken, died, partitions: reduced?.length ?? 0 }
+      return { name, error, broken, died: crashCount, partitions: reduced?.length ?? 0 }
     }),
   )
-  expect(told.map(({ died: _, ...rest }) => rest)).toEqual(
+  expect(outcomes.map(({ died: _, ...rest }) => rest)).toEqual(
     plans.map(([name]) => ({ name, error: '', broken: [], partitions: 4 })),
   )
-  // Who gets which task is the machine's affair, so not everybody reaches the call it dies at.
-  const deaths = told.map(({ died }) => died)
-  expect(deaths[0]).toBe(0)
-  expect(deaths[3]).toBe(1)
-  expect(deaths.reduce((sum, died) => sum + died)).toBeGreaterThan(1)
+  // Task assignment depends on timing, so a worker may never reach the call at which it would
+  // crash.
+  const crashCounts = outcomes.map(({ died: crashCount }) => crashCount)
+  expect(crashCounts[0]).toBe(0)
+  expect(crashCounts[3]).toBe(1)
+  expect(crashCounts.reduce((sum, crashCount) => sum + crashCount)).toBeGreaterThan(1)
 })

@@ -19,7 +19,7 @@ afterAll(() => rmSync(folder, { recursive: true }))
 const run = (...ids: string[]) =>
   spawnSync(process.execPath, [join(folder, 'new.mjs'), ...ids], { encoding: 'utf8' })
 
-test('pattern:new: copies the template under an id and its title', () => {
+test("copies the template and sets the new lab's ID and title", () => {
   const { status, stdout } = run('message-queue')
   expect(stdout).toContain('Made patterns/message-queue.')
   expect(status).toBe(0)
@@ -30,11 +30,11 @@ test('pattern:new: copies the template under an id and its title', () => {
   )
 })
 
-test('pattern:new: an id that is bad, taken or missing is refused with a sentence', () => {
+test('rejects an invalid, existing, or missing ID with an error message', () => {
   run('taken')
-  const refused = [['Taken'], ['two--dashes'], ['../out'], ['taken'], []].map((ids) => run(...ids))
-  expect(refused.map(({ status }) => status)).toEqual([2, 2, 2, 2, 2])
-  expect(refused.map(({ stderr }) => stderr.trim())).toEqual([
+  const results = [['Taken'], ['two--dashes'], ['../out'], ['taken'], []].map((ids) => run(...ids))
+  expect(results.map(({ status }) => status)).toEqual([2, 2, 2, 2, 2])
+  expect(results.map(({ stderr }) => stderr.trim())).toEqual([
     '"Taken" cannot be an id: use lower-case words with single dashes, as in message-queue.',
     '"two--dashes" cannot be an id: use lower-case words with single dashes, as in message-queue.',
     '"../out" cannot be an id: use lower-case words with single dashes, as in message-queue.',

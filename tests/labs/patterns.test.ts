@@ -1,4 +1,4 @@
-/** What every lab has to fulfil, found by walking the folder: nobody registers a lab here. */
+/** Verifies the requirements that apply to every lab. Labs are discovered from the folder. */
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { parseCards } from '../../app/lab/cards.ts'
@@ -29,7 +29,7 @@ import { root } from '../support/source-files.ts'
 
 const folder = path.join(root, 'patterns')
 const ids = ['_template', ...labIds(folder)]
-const holds = findingsKept(import.meta.url)
+const cachedTest = findingsKept(import.meta.url)
 
 let supervisor: Supervisor
 beforeAll(() => {
@@ -38,39 +38,42 @@ beforeAll(() => {
 })
 afterAll(() => supervisor.close())
 
-function noteOf(files: Readonly<Record<string, string>>): Note {
+function parseLabNote(files: Readonly<Record<string, string>>): Note {
   const note = parseNote(files['note.md'] ?? '')
   if (!note.ok) throw new Error(note.problems.join('\n'))
   return note.value
 }
 
-/** Some of a run's checks, as `kind name: because`. */
-function told(checks: readonly CheckResult[], which: (check: CheckResult) => boolean): string[] {
+/** Formats the matching checks as `kind name: reason`. */
+function formatChecks(
+  checks: readonly CheckResult[],
+  predicate: (check: CheckResult) => boolean,
+): string[] {
   return checks
-    .filter(which)
+    .filter(predicate)
     .map(({ kind, name, witness }) => `${kind} ${name}: ${witness?.because}`)
 }
 
-function wrongIn(file: string, proofs: readonly NoteAssertion[]): string[] {
-  return proofs.flatMap(({ line, problem }) => (problem ? [`${file}:${line} ${problem}`] : []))
+function formatProblems(file: string, assertions: readonly NoteAssertion[]): string[] {
+  return assertions.flatMap(({ line, problem }) => (problem ? [`${file}:${line} ${problem}`] : []))
 }
 
-test('patterns: notes, cards and order are sound', () => {
+test('has valid lessons, cards, and reading order', () => {
   const patterns = readPatterns(folder)
   expect(patterns.ok ? [] : patterns.problems).toEqual([])
 })
 
-test.each(labIds(folder))('%s: the code and the note are of a readable length', (id) => {
+test.each(labIds(folder))('%s: the code and the lesson have a readable length', (id) => {
   const { files } = readLabFiles(folder, id)
-  const lengthOf = (text: string) => text.trimEnd().split('\n').length
-  // What several services run is read once.
-  const lengths = [...new Set(Object.values(servicesOf(files, 'pattern')!))].map(lengthOf)
+  const countLines = (text: string) => text.trimEnd().split('\n').length
+  // Code that several services share is counted once.
+  const lengths = [...new Set(Object.values(servicesOf(files, 'pattern')!))].map(countLines)
   for (const length of lengths) expect(length).toBeGreaterThanOrEqual(20)
   for (const length of lengths) expect(length).toBeLessThanOrEqual(120)
   const total = lengths.reduce((sum, length) => sum + length, 0)
   expect(total).toBeGreaterThanOrEqual(60)
   expect(total).toBeLessThanOrEqual(250)
-  const note = lengthOf(noteOf(files).markdown)
+  const note = countLines(parseLabNote(files).markdown)
   expect(note).toBeGreaterThanOrEqual(40)
   expect(note).toBeLessThanOrEqual(120)
 })
@@ -82,32 +85,32 @@ describe.each(runnable)('%s', (id) => {
   const programs = programsOf(lab)
   const services = servicesOf(lab.files, 'pattern')!
   let description: LabDescription
-  /** Runs as shipped, each made once for all tests. */
-  let make: MakeRun
+  /** Runs the shipped code and caches each run for all tests. */
+  let runner: MakeRun
 
-  const specOf = (variant: string, scenario: string): RunSpec => {
+  const createSpec = (variant: string, scenario: string): RunSpec => {
     const seed = description.scenarios.find(({ id }) => id === scenario)?.seed ?? 1
     return { lab, variant, scenario, seed, knobs: {} }
   }
   const sweep = async (spec: SweepSpec) =>
-    wrongWith((await spreadSweep(supervisor, spec, cores).done).result)
-  const asShipped = async (variant: string, scenario: string) =>
-    (await make(specOf(variant, scenario))).result
+    formatSweepProblems((await spreadSweep(supervisor, spec, cores).done).result)
+  const runShipped = async (variant: string, scenario: string) =>
+    (await runner(createSpec(variant, scenario))).result
 
   beforeAll(async () => {
     const described = await supervisor.describe(lab)
     if (described.lab === null) throw new Error(described.error?.message)
     description = described.lab
-    make = runsOf(supervisor, lab)
+    runner = runsOf(supervisor, lab)
   })
-  // Their traces are not kept for the labs that follow.
+  // Replacing the cache releases this lab's traces before the next lab runs.
   afterAll(() => {
-    make = runsOf(supervisor, lab)
+    runner = runsOf(supervisor, lab)
   })
 
-  test('the folder is complete, and its parts fit together', () => {
+  test('has a complete and consistent folder', () => {
     expect(folderProblems(lab.files)).toEqual([])
-    // `shop@v2.ts` is another program of `shop`.
+    // `shop@v2.ts` is another version of the `shop` service.
     const files = Object.keys(services).map((name) => name.replace(/(@[^.]+)?\.ts$/, ''))
     expect([...description.services].sort()).toEqual([...new Set(files)].sort())
     expect(description.variants).toEqual(variantsOf(lab.files))
@@ -119,129 +122,148 @@ describe.each(runnable)('%s', (id) => {
     expect(cards).toBeLessThanOrEqual(10)
   })
 
-  test('footnotes in the note and in the code are the same', () => {
+  test('has the same footnotes in the lesson and the code', () => {
     const texts = Object.entries(lab.files).filter(([name]) => /^[\w-]+\/.*\.ts$/.test(name))
     const inCode = new Set(texts.flatMap(([, text]) => codeFootnotes(text)))
-    expect([...inCode].sort((a, b) => a - b)).toEqual(noteOf(lab.files).footnotes)
+    expect([...inCode].sort((a, b) => a - b)).toEqual(parseLabNote(lab.files).footnotes)
   })
 
   test('live blocks name scenarios and variants that exist', () => {
     const scenarios = description.scenarios.map((scenario) => scenario.id)
-    for (const { settings } of noteOf(lab.files).blocks) {
+    for (const { settings } of parseLabNote(lab.files).blocks) {
       if (settings.has('scenario')) expect(scenarios).toContain(settings.get('scenario'))
       if (settings.has('variant')) expect(description.variants).toContain(settings.get('variant'))
     }
   })
 
-  const read = {
+  const inputs = {
     ...lab.files,
-    /** It proves notes with the same code. Not built yet while tests are listed. */
+    /**
+     * The CLI contains the code that verifies lessons. It is not built yet while tests are
+     * collected.
+     */
     get 'cli.js'() {
       return programText('cli.js')
     },
   }
-  holds('every instant in the note happens, and every number is its run’s', read, async () => {
-    return wrongIn('note.md', await provedNote(lab.files['note.md']!, description, make))
-  })
+  cachedTest(
+    'resolves every event link in the lesson and matches every live number',
+    inputs,
+    async () => {
+      return formatProblems('note.md', await provedNote(lab.files['note.md']!, description, runner))
+    },
+  )
 
-  holds('a card stands at an instant that happens', read, async () => {
-    const { figures } = noteOf(lab.files)
+  cachedTest('has a card that links to an event that occurs', inputs, async () => {
+    const { figures } = parseLabNote(lab.files)
     const text = lab.files['cards.md']!
     const cards = parseCards(text)
     const asked = cards.ok ? cards.value.flatMap((card) => parseCard(card).question) : []
-    const stands = asked.some(({ kind }) => kind === 'instant')
-    const wrong = wrongIn('cards.md', await provedCards(text, figures, description, make))
-    return [...(stands ? [] : ['cards.md: no question links to an instant']), ...wrong]
+    const hasEventLink = asked.some(({ kind }) => kind === 'instant')
+    const problems = formatProblems(
+      'cards.md',
+      await provedCards(text, figures, description, runner),
+    )
+    return [...(hasEventLink ? [] : ['cards.md: no question links to an instant']), ...problems]
   })
 
-  /** A variant that no scenario is meant for is no mistake but another right answer. */
-  const isRight = (variant: string) =>
-    variant === 'pattern' || description.scenarios.every((it) => it.variant !== variant)
+  /** A variant that no scenario targets is an alternative correct implementation. */
+  const isCorrectVariant = (variant: string) =>
+    variant === 'pattern' || description.scenarios.every((item) => item.variant !== variant)
 
-  holds('what is right holds every check on every seed', programs, async () => {
-    const right = description.variants.filter(isRight)
+  cachedTest('passes every check on every seed with each correct variant', programs, async () => {
+    const right = description.variants.filter(isCorrectVariant)
     const pairs = right.flatMap((variant) =>
       description.scenarios.map(({ id: scenario }) => ({ variant, scenario })),
     )
     let events = 0
-    for (const { variant, scenario } of pairs) events += (await asShipped(variant, scenario)).events
+    for (const { variant, scenario } of pairs)
+      events += (await runShipped(variant, scenario)).events
     const seeds = seedsFor(events, services, isOnServer(lab))
     return allWrong(pairs, ({ variant, scenario }) =>
-      sweep({ base: specOf(variant, scenario), mode: 'seeds', seeds }),
+      sweep({ base: createSpec(variant, scenario), mode: 'seeds', seeds }),
     )
   })
 
-  holds('what is claimed of several runs is true on every seed', programs, async () => {
+  cachedTest('passes every comparison between runs on every seed', programs, async () => {
     const { comparisons = [], scenarios } = description
     if (comparisons.length === 0) return []
-    const base = specOf('pattern', scenarios[0]!.id)
+    const base = createSpec('pattern', scenarios[0]!.id)
     return sweep({ base, mode: 'comparisons', seeds: isDeep ? 100 : 3 })
   })
 
-  holds(
-    'the pattern survives a crash at any line, where a scenario says so',
+  cachedTest('survives every crash point in scenarios that require it', programs, async () => {
+    const { default: spec } = (await import(path.join(folder, id, 'lab.ts'))) as {
+      default: LabSpec
+    }
+    const targeted = description.scenarios.filter((item) => spec.scenarios[item.id]!.crashPoints)
+    return allWrong(targeted, async ({ id: scenario }) => {
+      const base = createSpec('pattern', scenario)
+      // A scenario's `crashPoints` promises only that the lab survives crashes at SDK calls.
+      if (isDeep) return sweep({ base, mode: 'crash-points', crashes: 'calls', seeds: 1 })
+      const files = { ...lab.files, 'exercises.ts': createCrashExercise(scenario) }
+      const answer = { lab: { id, files }, exercise: 'survive', code: services }
+      const { solved, runs, failed, error } = (await supervisor.judge(answer).done).verdict
+      if (solved) return runs > 10 ? [] : [`${scenario}: only ${runs} runs`]
+      return [`${scenario}: ${error?.message ?? `${failed?.check}: ${failed?.because}`}`]
+    })
+  })
+
+  cachedTest(
+    'fails a named check with each faulty variant in its scenarios',
     programs,
     async () => {
-      const { default: spec } = (await import(path.join(folder, id, 'lab.ts'))) as {
-        default: LabSpec
-      }
-      const meant = description.scenarios.filter((it) => spec.scenarios[it.id]!.crashPoints)
-      return allWrong(meant, async ({ id: scenario }) => {
-        const base = specOf('pattern', scenario)
-        // A scenario's `crashPoints` promises only that the lab survives crashes at SDK calls.
-        if (isDeep) return sweep({ base, mode: 'crash-points', crashes: 'calls', seeds: 1 })
-        const files = { ...lab.files, 'exercises.ts': survival(scenario) }
-        const answer = { lab: { id, files }, exercise: 'survive', code: services }
-        const { solved, runs, failed, error } = (await supervisor.judge(answer).done).verdict
-        if (solved) return runs > 10 ? [] : [`${scenario}: only ${runs} runs`]
-        return [`${scenario}: ${error?.message ?? `${failed?.check}: ${failed?.because}`}`]
+      const targeted = description.scenarios.filter(({ variant }) => !isCorrectVariant(variant))
+      if (targeted.length === 0) return ['no scenario is meant for a mistake']
+      return allWrong(targeted, async ({ id: scenario, variant }) => {
+        const { checks } = await runShipped(variant, scenario)
+        const missingFailure = checks.some(isViolated) ? [] : [`${variant} passes in ${scenario}`]
+        // A check that could not be evaluated does not demonstrate the fault.
+        return [...missingFailure, ...formatChecks(checks, ({ judged }) => !judged)]
       })
     },
   )
 
-  holds('each mistake fails a named check wherever it is meant to be seen', programs, async () => {
-    const meant = description.scenarios.filter(({ variant }) => !isRight(variant))
-    if (meant.length === 0) return ['no scenario is meant for a mistake']
-    return allWrong(meant, async ({ id: scenario, variant }) => {
-      const { checks } = await asShipped(variant, scenario)
-      const quiet = checks.some(isViolated) ? [] : [`${variant} passes in ${scenario}`]
-      // A check that stumbles over the code proves no mistake.
-      return [...quiet, ...told(checks, ({ judged }) => !judged)]
-    })
-  })
-
-  holds('what sometimes happens does, and each check is asked somewhere', programs, async () => {
-    const asked: CheckResult[] = []
-    for (const { id: scenario, variant } of description.scenarios) {
-      for (const one of new Set(['pattern', variant])) {
-        asked.push(...(await asShipped(one, scenario)).checks)
+  cachedTest(
+    'observes every sometimes check and evaluates every check in some scenario',
+    programs,
+    async () => {
+      const asked: CheckResult[] = []
+      for (const { id: scenario, variant } of description.scenarios) {
+        for (const candidate of new Set(['pattern', variant])) {
+          asked.push(...(await runShipped(candidate, scenario)).checks)
+        }
       }
-    }
-    const seen = new Set(asked.filter(({ held }) => held).map(({ name }) => name))
-    const named = new Set(asked.map(({ name }) => name))
-    return description.checks.flatMap(({ kind, name }) => {
-      if (!named.has(name)) return [`never asked: ${name}`]
-      return kind === 'sometimes' && !seen.has(name) ? [`never seen: ${name}`] : []
-    })
-  })
+      const seen = new Set(asked.filter(({ held }) => held).map(({ name }) => name))
+      const named = new Set(asked.map(({ name }) => name))
+      return description.checks.flatMap(({ kind, name }) => {
+        if (!named.has(name)) return [`never asked: ${name}`]
+        return kind === 'sometimes' && !seen.has(name) ? [`never seen: ${name}`] : []
+      })
+    },
+  )
 
-  // Of the others tests/determinism makes sure.
-  holds('the first run twice is the same run', programs, async () => {
-    const { id: scenario, variant } = description.scenarios[0]!
-    const { fingerprint } = await asShipped(variant, scenario)
-    const { result: again } = await supervisor.run(specOf(variant, scenario)).done
-    if (again.error !== null) return [`${scenario} again: ${again.error.message}`]
-    const isPrint = /^[0-9a-f]{64}$/.test(fingerprint)
-    const isSame = isPrint && again.fingerprint === fingerprint
-    return isSame ? [] : [`${scenario}: ${fingerprint}, then ${again.fingerprint}`]
-  })
+  // tests/determinism covers the other scenarios.
+  cachedTest(
+    'produces the same fingerprint when the first scenario runs twice',
+    programs,
+    async () => {
+      const { id: scenario, variant } = description.scenarios[0]!
+      const { fingerprint } = await runShipped(variant, scenario)
+      const { result: again } = await supervisor.run(createSpec(variant, scenario)).done
+      if (again.error !== null) return [`${scenario} again: ${again.error.message}`]
+      const isValidFingerprint = /^[0-9a-f]{64}$/.test(fingerprint)
+      const isSame = isValidFingerprint && again.fingerprint === fingerprint
+      return isSame ? [] : [`${scenario}: ${fingerprint}, then ${again.fingerprint}`]
+    },
+  )
 })
 
 /**
- * An exercise that the shipped code has solved: whichever service dies, before or after whichever
- * of its calls, the lab's checks hold. That is each line once or twice, not each request.
+ * Returns an exercise that the shipped code must solve. The lab's checks must pass when any service
+ * crashes before or after any of its calls. It tries each line once or twice, not each request.
  */
-const survival = (scenario: string) => `
+const createCrashExercise = (scenario: string) => `
   import { always, exercise } from 'orrery'
   export default [exercise({
     id: 'survive', title: '', task: '', scenario: '${scenario}', solution: [],
@@ -249,7 +271,7 @@ const survival = (scenario: string) => `
     trials: [{ crashPoints: true }],
   })]`
 
-function wrongWith(result: SweepResult): string[] {
+function formatSweepProblems(result: SweepResult): string[] {
   const { variant, scenario, schedules, violations, unfinished, first, error } = result
   if (error !== null) return [`${variant} in ${scenario}: ${error.message}`]
   if (unfinished !== null) {

@@ -1,4 +1,4 @@
-/** Which sections of the courses have no lab yet, and that one of those it has names it. */
+/** Tracks the course sections that have no lab and verifies that covered sections are cited. */
 import path from 'node:path'
 import { expect, test } from 'vitest'
 import { parseNote } from '../../app/lab/parse-note.ts'
@@ -8,7 +8,7 @@ import { root } from '../support/source-files.ts'
 
 const folder = path.join(root, 'patterns')
 
-/** Lab → what its note names as sources, as `course: heading`. */
+/** The sources that each lab's lesson cites, as `course: heading`. */
 const sources = new Map(
   labIds(folder).map((id) => {
     const note = parseNote(readLabFiles(folder, id).files['note.md'] ?? '')
@@ -17,21 +17,21 @@ const sources = new Map(
   }),
 )
 
-/** A section, those it lies in, and those that lie in it. */
-function family(outline: readonly Section[], at: number): readonly Section[] {
-  const { level } = outline[at]!
-  const end = outline.findIndex((section, i) => i > at && section.level <= level)
-  const within = outline.slice(at, end < 0 ? undefined : end)
-  const above: Section[] = []
-  for (let i = at, next = level; i >= 0; i--) {
+/** Returns a section with its ancestors and descendants. */
+function findRelatedSections(outline: readonly Section[], index: number): readonly Section[] {
+  const { level } = outline[index]!
+  const end = outline.findIndex((section, i) => i > index && section.level <= level)
+  const descendants = outline.slice(index, end < 0 ? undefined : end)
+  const ancestors: Section[] = []
+  for (let i = index, next = level; i >= 0; i--) {
     if (outline[i]!.level >= next) continue
     next = outline[i]!.level
-    above.push(outline[i]!)
+    ancestors.push(outline[i]!)
   }
-  return [...above, ...within]
+  return [...ancestors, ...descendants]
 }
 
-test('sections: every source that a note names is a heading of its course', () => {
+test('cites only headings that exist in the courses', () => {
   const headings = new Set(
     courses.flatMap(({ id, outline }) => outline.map(({ heading }) => `${id}: ${heading}`)),
   )
@@ -41,19 +41,25 @@ test('sections: every source that a note names is a heading of its course', () =
   expect(unknown).toEqual([])
 })
 
-test('sections: one of the labs that cover a section names it', () => {
-  const silent = courses.flatMap(({ id, outline }) =>
-    outline.flatMap(({ heading, labs }, at) => {
-      const names = family(outline, at).map((section) => `${id}: ${section.heading}`)
-      const there = labs.filter((lab) => sources.has(lab))
-      const isNamed = there.some((lab) => sources.get(lab)!.some((it) => names.includes(it)))
-      return there.length === 0 || isNamed ? [] : [`${id}: ${heading}, by ${there.join(' or ')}`]
+test('cites each covered section in at least one of its labs', () => {
+  const uncited = courses.flatMap(({ id, outline }) =>
+    outline.flatMap(({ heading, labs }, index) => {
+      const names = findRelatedSections(outline, index).map(
+        (section) => `${id}: ${section.heading}`,
+      )
+      const existing = labs.filter((lab) => sources.has(lab))
+      const isNamed = existing.some((lab) =>
+        sources.get(lab)!.some((source) => names.includes(source)),
+      )
+      return existing.length === 0 || isNamed
+        ? []
+        : [`${id}: ${heading}, by ${existing.join(' or ')}`]
     }),
   )
-  expect(silent).toEqual([])
+  expect(uncited).toEqual([])
 })
 
-test('sections: those without a lab are the ones in open-sections.md', async () => {
+test('lists the sections without a lab in open-sections.md', async () => {
   const open = courses.flatMap(({ title, outline }) => {
     const lines = outline
       .filter(({ labs }) => !labs.some((lab) => sources.has(lab)))
