@@ -1,31 +1,31 @@
 import { expect, test } from 'vitest'
 import { createStore } from './create-store.ts'
 
-test('store: tells listeners of a change, and not of the same value again', () => {
+test('notifies listeners only when a value changes', () => {
   const store = createStore({ seed: 42, lab: 'outbox' })
-  let told = 0
-  const stop = store.subscribe(() => {
-    told += 1
+  let notifications = 0
+  const unsubscribe = store.subscribe(() => {
+    notifications += 1
   })
   store.set({ seed: 43 })
   store.set({ seed: 43 })
   store.set((state) => ({ seed: state.seed + 1 }))
   expect(store.get()).toEqual({ seed: 44, lab: 'outbox' })
-  expect(told).toBe(2)
-  stop()
+  expect(notifications).toBe(2)
+  unsubscribe()
   store.set({ seed: 1 })
-  expect(told).toBe(2)
+  expect(notifications).toBe(2)
 })
 
-test('store: a listener that leaves while it is told does not cost another its turn', () => {
+test('does not skip a listener when another unsubscribes during notification', () => {
   const store = createStore({ at: 0 })
-  const heard: string[] = []
-  const stop = store.subscribe(() => {
-    heard.push('first')
-    stop()
+  const calls: string[] = []
+  const unsubscribe = store.subscribe(() => {
+    calls.push('first')
+    unsubscribe()
   })
-  store.subscribe(() => heard.push('second'))
+  store.subscribe(() => calls.push('second'))
   store.set({ at: 1 })
   store.set({ at: 2 })
-  expect(heard).toEqual(['first', 'second', 'second'])
+  expect(calls).toEqual(['first', 'second', 'second'])
 })

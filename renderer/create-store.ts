@@ -1,17 +1,15 @@
-/** State that more than one pane reads: one object, one home, changed as a whole. */
 import { createNanoEvents } from 'nanoevents'
 import { useSyncExternalStore } from 'react'
 
-/** A home of state. */
+/** Observable state that several panes share. Each change replaces the state object. */
 export interface Store<State extends object> {
   get(): State
-  /** Lays keys over the state; listeners hear of it only when a value differs. */
+  /** Merges keys into the state. Listeners are notified only if a value changed. */
   set(change: Partial<State> | ((state: State) => Partial<State>)): void
   /** Calls `listener` after each change until the returned function is called. */
   subscribe(listener: () => void): () => void
 }
 
-/** Makes a store. */
 export function createStore<State extends object>(initial: State): Store<State> {
   let state = initial
   const events = createNanoEvents<{ change: () => void }>()
@@ -29,8 +27,8 @@ export function createStore<State extends object>(initial: State): Store<State> 
 }
 
 /**
- * What `select` takes from a store, drawn again when that differs. It must answer something that
- * is in the state, or a plain value: an object made anew each time would never come to rest.
+ * Subscribes a component to part of a store. `select` must return a primitive or an object that is
+ * already in the state, because a new object on every call would cause an endless render loop.
  */
 export function useStore<State extends object, Part>(
   store: Store<State>,

@@ -3,7 +3,7 @@ import { createClient } from '../app/contract/client.ts'
 import { pack, unpack } from '../app/contract/codec.ts'
 import { socketTransport } from './transport.ts'
 
-/** A socket whose other end is the test. */
+/** A fake WebSocket that the test controls. */
 class FakeSocket {
   readonly OPEN = 1
   readyState = 0
@@ -31,21 +31,21 @@ class FakeSocket {
 
 function start() {
   const sockets: FakeSocket[] = []
-  const due: (() => void)[] = []
+  const timers: (() => void)[] = []
   const transport = socketTransport(
     () => {
       sockets.push(new FakeSocket())
       return sockets.at(-1) as unknown as WebSocket
     },
-    (task) => due.push(task),
+    (task) => timers.push(task),
   )
   const client = createClient(transport)
   const states: string[] = []
   client.on('connection', ({ state }) => states.push(state))
-  return { client, transport, sockets, due, states }
+  return { client, transport, sockets, due: timers, states }
 }
 
-test('transport: calls made before the socket opens are sent when it does, in order', async () => {
+test('sends queued calls in order when the socket opens', async () => {
   const { client, sockets, states } = start()
   const about = client.about()
   const preferences = client.readPreferences()
@@ -63,47 +63,47 @@ test('transport: calls made before the socket opens are sent when it does, in or
   expect(states).toEqual(['open'])
 })
 
-test('transport: a lost socket fails what was under way and is opened again', async () => {
-  const { client, sockets, due, states } = start()
+test('fails in-flight calls and reconnects when the socket closes', async () => {
+  const { client, sockets, due: timers, states } = start()
   sockets[0]!.open()
   const save = client.saveNote({ lab: 'outbox', text: 'x' })
   sockets[0]!.close()
   await expect(save).rejects.toMatchObject({ code: 'lost' })
   const later = client.about()
-  due.shift()?.()
+  timers.shift()?.()
   sockets[1]!.open()
-  // The note is not sent twice: whether it arrived is not known here.
+  // The note is not sent again, because the client cannot know whether it arrived.
   expect(sockets[1]!.sent.map(({ method }) => method)).toEqual(['about'])
   sockets[1]!.hear({ id: sockets[1]!.sent[0]!.id, answer: { result: 1 } })
   expect(await later).toBe(1)
   expect(states).toEqual(['open', 'lost', 'open'])
 })
 
-test('transport: main that is gone for good fails every call, and none waits for ever', async () => {
-  const { client, sockets, due } = start()
+test('fails every call instead of hanging when the main process stays down', async () => {
+  const { client, sockets, due: timers } = start()
   for (let attempt = 0; attempt < 3; attempt++) {
     const call = client.about()
     sockets.at(-1)!.close()
     await expect(call).rejects.toMatchObject({ code: 'lost' })
-    due.shift()?.()
+    timers.shift()?.()
   }
   expect(sockets).toHaveLength(4)
 })
 
-test('transport: events reach those who listen, until they no longer do', () => {
+test('delivers events to listeners until they unsubscribe', () => {
   const { client, sockets } = start()
-  const heard: unknown[] = []
-  const off = client.on('notice', (notice) => heard.push(notice))
+  const received: unknown[] = []
+  const off = client.on('notice', (notice) => received.push(notice))
   sockets[0]!.open()
   sockets[0]!.hear({ event: 'notice', payload: { message: 'a', detail: '' } })
   off()
   sockets[0]!.hear({ event: 'notice', payload: { message: 'b', detail: '' } })
-  expect(heard).toEqual([{ message: 'a', detail: '' }])
+  expect(received).toEqual([{ message: 'a', detail: '' }])
 })
 
-test('transport: closed by us it stays closed', () => {
-  const { transport, sockets, due, states } = start()
+test('does not reconnect after an explicit close', () => {
+  const { transport, sockets, due: timers, states } = start()
   sockets[0]!.open()
   transport.close()
-  expect([due, states]).toEqual([[], ['open']])
+  expect([timers, states]).toEqual([[], ['open']])
 })

@@ -1,4 +1,7 @@
-/** The window's line to main: Electron's bridge where there is one, else a socket on loopback. */
+/**
+ * Connects to the main process through Electron's bridge if it exists, and otherwise through a
+ * loopback WebSocket.
+ */
 import type { Event } from '../app/contract/api.ts'
 import { type Answer, type Client, createClient, type Transport } from '../app/contract/client.ts'
 import { pack, unpack } from '../app/contract/codec.ts'
@@ -6,45 +9,45 @@ import { t } from './i18n/translate.ts'
 
 declare global {
   interface Window {
-    /** Put there by the preload, in Electron only. */
+    /** Set by the preload script, in Electron only. */
     readonly orrery?: Transport
   }
 }
 
-/** What both ends of the socket must speak. */
+/** The WebSocket subprotocol that both ends must support. */
 const protocol = 'orrery.1'
 const retryMs = 1_000
 
-/** The client every pane is given; `base` is the address of the Orrery it is of. */
+/** Creates the RPC client. `base` is the server's URL. */
 export function connect(base = document.baseURI): Client {
   const url = new URL('socket', base)
   url.protocol = 'ws:'
   return createClient(window.orrery ?? socketTransport(() => new WebSocket(url, protocol)))
 }
 
-interface Waiting {
+interface PendingCall {
   resolve(answer: Answer): void
 }
 
 /**
- * A {@link Transport} over a WebSocket, which is opened again when it is lost. A call that was
- * under way is answered `lost`: its effect may have happened. Calls made meanwhile wait for the
- * socket; if it can't be opened they are answered `lost` too.
+ * A {@link Transport} over a WebSocket that reconnects automatically. An in-flight call fails with
+ * `lost`, although it may have taken effect. Calls made while disconnected are queued, and also
+ * fail with `lost` if reconnecting fails.
  */
 export function socketTransport(
   open: () => WebSocket,
-  later: (task: () => void, ms: number) => unknown = setTimeout,
+  schedule: (task: () => void, ms: number) => unknown = setTimeout,
 ): Transport & { close(): void } {
-  const waiting = new Map<number, Waiting>()
+  const pending = new Map<number, PendingCall>()
   const unsent: Uint8Array[] = []
   let receive: (event: Event, payload: unknown) => void = () => {}
   let socket: WebSocket
   let nextId = 1
   let closed = false
 
-  const lost = () => {
+  const failPendingCalls = () => {
     unsent.length = 0
-    for (const { resolve } of waiting.values()) {
+    for (const { resolve } of pending.values()) {
       resolve({
         failure: {
           code: 'lost',
@@ -53,13 +56,13 @@ export function socketTransport(
         },
       })
     }
-    waiting.clear()
+    pending.clear()
   }
-  const heard = (message: unknown) => {
+  const onMessage = (message: unknown) => {
     const frame = message as { id: number; answer: Answer } | { event: Event; payload: unknown }
     if ('event' in frame) return receive(frame.event, frame.payload)
-    waiting.get(frame.id)?.resolve(frame.answer)
-    waiting.delete(frame.id)
+    pending.get(frame.id)?.resolve(frame.answer)
+    pending.delete(frame.id)
   }
   const connectNow = () => {
     socket = open()
@@ -68,12 +71,12 @@ export function socketTransport(
       for (const frame of unsent.splice(0)) socket.send(frame as Uint8Array<ArrayBuffer>)
       receive('connection', { state: 'open' })
     }
-    socket.onmessage = ({ data }) => heard(unpack(new Uint8Array(data as ArrayBuffer)))
+    socket.onmessage = ({ data }) => onMessage(unpack(new Uint8Array(data as ArrayBuffer)))
     socket.onclose = () => {
-      lost()
+      failPendingCalls()
       if (closed) return
       receive('connection', { state: 'lost' })
-      later(connectNow, retryMs)
+      schedule(connectNow, retryMs)
     }
   }
   connectNow()
@@ -82,7 +85,7 @@ export function socketTransport(
       new Promise((resolve) => {
         const id = nextId++
         const frame = pack({ id, method, params })
-        waiting.set(id, { resolve })
+        pending.set(id, { resolve })
         if (socket.readyState === socket.OPEN) socket.send(frame as Uint8Array<ArrayBuffer>)
         else unsent.push(frame)
       }),

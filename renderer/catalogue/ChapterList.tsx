@@ -4,17 +4,17 @@ import { catalogueStore } from '../store/lab.ts'
 import { chaptersOf } from './chapters.ts'
 import { LabGrid, LabLinks } from './LabGrid.tsx'
 
-/** For a first look: the chapters alone, each of which opens to its labs. */
+/** A compact list of chapters for the first launch. Each chapter expands to show its labs. */
 export function ChapterList() {
   const catalogue = useStore(catalogueStore, (state) => state.catalogue)
-  // It says why there are none.
+  // `LabGrid` shows the error if the catalogue failed to load.
   if (catalogue === null) return <LabGrid />
   const chapters = chaptersOf(catalogue)
   const half = Math.ceil(chapters.length / 2)
   return (
     <nav className="lab-grid chapter-list" aria-label={t('catalogue.labs')} data-pane="labs">
-      {[chapters.slice(0, half), chapters.slice(half)].map((column, at) => (
-        <div key={at}>
+      {[chapters.slice(0, half), chapters.slice(half)].map((column, index) => (
+        <div key={index}>
           {column.map(({ title, labs }) => (
             <details key={title}>
               <summary>

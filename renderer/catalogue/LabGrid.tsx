@@ -9,8 +9,8 @@ import { chaptersOf, type ShownChapter } from './chapters.ts'
 import './catalogue.css'
 
 /**
- * All labs at once, by chapter, with how far the reader has come. With `bright` the others are
- * dimmed.
+ * Shows all labs by chapter, with the user's progress. If `bright` is set, labs outside that set
+ * are dimmed.
  */
 export function LabGrid(props: { onChoose?: () => void; bright?: ReadonlySet<string> }) {
   const { onChoose, bright } = props
@@ -23,7 +23,7 @@ export function LabGrid(props: { onChoose?: () => void; bright?: ReadonlySet<str
     )
   }
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: only hears that one of its links was followed
+    // biome-ignore lint/a11y/useKeyWithClickEvents: this only handles clicks that bubble up from links
     <nav className="lab-grid" aria-label={t('catalogue.labs')} data-pane="labs" onClick={onChoose}>
       {catalogue &&
         chaptersOf(catalogue).map((chapter) => (
@@ -50,13 +50,12 @@ function Chapter(props: { chapter: ShownChapter; bright: ReadonlySet<string> | u
   )
 }
 
-/** Some labs, one below the other. */
 export function LabLinks(props: {
   labs: readonly LabSummary[]
   bright?: ReadonlySet<string> | undefined
 }) {
   const { labs, bright } = props
-  const open = useStore(labStore, (state) => state.id)
+  const openLabId = useStore(labStore, (state) => state.id)
   return (
     <ul>
       {labs.map((lab) => (
@@ -65,7 +64,7 @@ export function LabLinks(props: {
             href={printAddress({ lab: lab.id })}
             title={lab.summary}
             className={bright ? (bright.has(lab.id) ? 'bright' : 'dimmed') : lab.progress}
-            {...(lab.id === open ? { 'aria-current': 'page' as const } : {})}
+            {...(lab.id === openLabId ? { 'aria-current': 'page' as const } : {})}
           >
             <ProgressDot progress={lab.progress} />
             <span>{lab.title}</span>
@@ -86,17 +85,17 @@ function EditedMark({ lab }: { lab: LabSummary }) {
   )
 }
 
-const meaning = (): Record<LabProgress, string> => ({
+const getProgressLabels = (): Record<LabProgress, string> => ({
   new: t('catalogue.notStarted'),
   opened: t('catalogue.opened'),
   run: t('catalogue.inProgress'),
   passed: t('catalogue.passed'),
 })
 
-/** How far a reader has come: an empty, a half or a full circle with a tick. */
+/** Shows progress as an empty circle, a half circle, or a full circle with a check mark. */
 export function ProgressDot({ progress }: { progress: LabProgress }) {
   const done = progress === 'passed'
-  const begun = progress === 'run'
+  const isStarted = progress === 'run'
   return (
     <svg
       className="dot"
@@ -104,7 +103,7 @@ export function ProgressDot({ progress }: { progress: LabProgress }) {
       height="12"
       viewBox="0 0 12 12"
       role="img"
-      aria-label={meaning()[progress]}
+      aria-label={getProgressLabels()[progress]}
     >
       <circle
         cx="6"
@@ -114,7 +113,7 @@ export function ProgressDot({ progress }: { progress: LabProgress }) {
         stroke={progress === 'new' ? 'var(--line2)' : 'var(--ink2)'}
         strokeWidth="1.3"
       />
-      {begun && <path d="M6 2a4 4 0 0 1 0 8z" fill="var(--ink2)" />}
+      {isStarted && <path d="M6 2a4 4 0 0 1 0 8z" fill="var(--ink2)" />}
       {done && (
         <path d="M4 6.2 5.4 7.6 8 4.6" stroke="var(--chrome)" strokeWidth="1.3" fill="none" />
       )}

@@ -11,17 +11,20 @@ import { courseName, type Held, type Part, partsOf } from './outline.ts'
 import './outline.css'
 
 const byChapter = 'chapters'
-/** A longer one loses its last word, so that all courses stand in one line. */
-const longestId = 20
+/** A longer course ID loses its last word, so that all courses fit on one line. */
+const maxIdLength = 20
 
-/** Which course the labs are seen by, with how many it has; or all of them by chapter. */
-function CourseChoice({ chosen }: { chosen: Course | undefined }) {
+/**
+ * Selects the course by which labs are grouped, or grouping by chapter. Each course shows its
+ * number of labs.
+ */
+function CourseSelector({ chosen }: { chosen: Course | undefined }) {
   const options = courses.map(({ id, title, outline }) => ({
     value: id,
     tip: title,
     label: (
       <>
-        {courseName(id.length > longestId ? id.replace(/-[^-]+$/, '') : id)}{' '}
+        {courseName(id.length > maxIdLength ? id.replace(/-[^-]+$/, '') : id)}{' '}
         <span className="num">{new Set(outline.flatMap(({ labs }) => labs)).size}</span>
       </>
     ),
@@ -38,14 +41,17 @@ function CourseChoice({ chosen }: { chosen: Course | undefined }) {
   )
 }
 
-/** The courses, the chosen one section by section, and below it all labs, its own bright. */
+/**
+ * Shows the course selector, the selected course's outline, and all labs, with the labs of that
+ * course highlighted.
+ */
 export function LabsByCourse() {
   const chosen = usePreference('course')
   const course = courses.find(({ id }) => id === chosen)
   const bright = useMemo(() => new Set(course?.outline.flatMap(({ labs }) => labs)), [course])
   return (
     <>
-      <CourseChoice chosen={course} />
+      <CourseSelector chosen={course} />
       {course && <Sections course={course} />}
       <LabGrid {...(course && { bright })} />
     </>
@@ -67,30 +73,30 @@ function Sections({ course }: { course: Course }) {
       {parts.map((part) => (
         <section key={part.heading}>
           <h3>{part.heading}</h3>
-          <Labs labs={part.labs} />
-          <Parts parts={part.parts} />
+          <SectionLabs labs={part.labs} />
+          <Subsections parts={part.parts} />
         </section>
       ))}
     </section>
   )
 }
 
-function Parts({ parts }: { parts: readonly Part[] }) {
+function Subsections({ parts }: { parts: readonly Part[] }) {
   if (parts.length === 0) return null
   return (
     <ul>
       {parts.map((part) => (
         <li key={part.heading}>
           <span className="heading">{part.heading}</span>
-          <Labs labs={part.labs} />
-          <Parts parts={part.parts} />
+          <SectionLabs labs={part.labs} />
+          <Subsections parts={part.parts} />
         </li>
       ))}
     </ul>
   )
 }
 
-function Labs({ labs }: { labs: readonly Held[] }) {
+function SectionLabs({ labs }: { labs: readonly Held[] }) {
   if (labs.length === 0) return null
   return (
     <span className="held">

@@ -12,7 +12,7 @@ const catalogue = {
   labs: [lab('a', 'passed'), lab('b', 'run'), lab('c', 'new')],
 } as unknown as Catalogue
 
-test('catalogue: chapters keep their order of labs, count what is done, and are never empty', () => {
+test('preserves lab order, counts passed labs, and omits empty chapters', () => {
   const shown = chaptersOf(catalogue).map(({ title, labs, done }) => [
     title,
     labs.map(({ id }) => id).join(' '),
@@ -24,7 +24,7 @@ test('catalogue: chapters keep their order of labs, count what is done, and are 
   ])
 })
 
-test('catalogue: names a lab and its chapter', () => {
+test('finds the title and chapter of a lab', () => {
   expect(chapterOf(catalogue, 'a')).toBe('Traffic')
   expect(titleOf(catalogue, 'a')).toBe('A')
   expect(titleOf(null, 'a')).toBe('a')

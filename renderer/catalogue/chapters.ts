@@ -1,15 +1,14 @@
-/** What the catalogue lists. */
 import type { Catalogue, LabSummary } from '../../app/contract/api.ts'
 
 /** A chapter with its labs in reading order. */
 export interface ShownChapter {
   readonly title: string
   readonly labs: readonly LabSummary[]
-  /** Labs that are done. */
+  /** The number of passed labs. */
   readonly done: number
 }
 
-/** Chapters with their labs; one without labs is not shown. */
+/** Returns the chapters that have at least one lab. */
 export function chaptersOf(catalogue: Catalogue): ShownChapter[] {
   const byId = new Map(catalogue.labs.map((lab) => [lab.id, lab]))
   return catalogue.chapters.flatMap(({ title, labs: ids }) => {
@@ -19,12 +18,11 @@ export function chaptersOf(catalogue: Catalogue): ShownChapter[] {
   })
 }
 
-/** The chapter of a lab, for the breadcrumb. */
 export function chapterOf(catalogue: Catalogue, id: string): string | undefined {
   return catalogue.chapters.find(({ labs }) => labs.includes(id))?.title
 }
 
-/** A lab's title; its id where the catalogue lacks it. */
+/** Falls back to the ID if the lab is not in the catalogue. */
 export function titleOf(catalogue: Catalogue | null, id: string): string {
   return catalogue?.labs.find((lab) => lab.id === id)?.title ?? id
 }

@@ -1,59 +1,64 @@
-/** A course's outline as the first page shows it: its sections, with the labs that hold them. */
+/**
+ * Builds the course outline on the home page, which maps course sections to the labs that cover
+ * them.
+ */
 import type { Catalogue, LabSummary } from '../../app/contract/api.ts'
 import type { Section } from '../../patterns/courses.ts'
 
-/** A course's id as a reader says it: `cloud-patterns` → Cloud patterns. */
+/** Formats a course ID for display. For example, `cloud-patterns` becomes "Cloud patterns". */
 export function courseName(id: string): string {
   const words = id.replaceAll('-', ' ')
   return words.slice(0, 1).toUpperCase() + words.slice(1)
 }
 
-/** A lab of a section; `summary` is null for one that is not written yet. */
+/** A lab that covers a section. `summary` is null if the lab does not exist yet. */
 export interface Held {
   readonly id: string
   readonly summary: LabSummary | null
 }
 
-/** A section with its parts. */
 export interface Part {
   readonly heading: string
-  /** Empty where they are those of the section it lies in. */
+  /** Empty if the labs are the same as those of the parent section. */
   readonly labs: readonly Held[]
   readonly parts: readonly Part[]
 }
 
-/** Puts the sections into one another, with labs named where they change. */
+/**
+ * Nests a flat outline by heading level. A section lists its labs only if they differ from its
+ * parent's.
+ */
 export function partsOf(outline: readonly Section[], catalogue: Catalogue | null): readonly Part[] {
   const byId = new Map(catalogue?.labs.map((lab) => [lab.id, lab]))
-  const within = (from: number, to: number, above: readonly string[]): Part[] => {
+  const buildLevel = (from: number, to: number, parentLabs: readonly string[]): Part[] => {
     const parts: Part[] = []
     for (let at = from; at < to; ) {
       const { heading, level, labs } = outline[at]!
-      const next = outline.findIndex((one, index) => index > at && one.level <= level)
+      const next = outline.findIndex((section, index) => index > at && section.level <= level)
       const end = next < 0 || next > to ? to : next
-      const isSame = labs.join() === above.join()
+      const isSame = labs.join() === parentLabs.join()
       parts.push({
         heading,
         labs: isSame ? [] : labs.map((id) => ({ id, summary: byId.get(id) ?? null })),
-        parts: within(at + 1, end, labs),
+        parts: buildLevel(at + 1, end, labs),
       })
       at = end
     }
     return parts
   }
-  return within(0, outline.length, [])
+  return buildLevel(0, outline.length, [])
 }
 
 /**
- * What to go on to after a lab: the first that is new and builds on nothing that is new. Those that
- * build on the lab itself come before the others, and of them those of its chapter.
+ * Suggests the first unstarted lab whose prerequisites have all been started. Labs that build on
+ * `after` take priority, especially those in the same chapter.
  */
 export function nextLab(catalogue: Catalogue, after: string): LabSummary | null {
-  const begun = new Set(
+  const started = new Set(
     catalogue.labs.flatMap(({ id, progress }) => (progress === 'new' ? [] : [id])),
   )
   const ready = catalogue.labs.filter(
-    (lab) => !begun.has(lab.id) && !lab.own && lab.after.every((id) => begun.has(id)),
+    (lab) => !started.has(lab.id) && !lab.own && lab.after.every((id) => started.has(id)),
   )
   const chapter = catalogue.labs.find(({ id }) => id === after)?.chapter
   const following = ready.filter((lab) => lab.after.includes(after))

@@ -24,7 +24,7 @@ export function ConsentBar() {
       </p>
       <div className="consent-actions">
         <Button onClick={() => setReviewed(request)}>{t('consent.viewCode')}</Button>
-        <Decision request={request} />
+        <DecisionButtons request={request} />
       </div>
       <Dialog
         open={reviewed === request}
@@ -42,14 +42,14 @@ export function ConsentBar() {
           ))}
         </div>
         <div className="consent-actions">
-          <Decision request={request} />
+          <DecisionButtons request={request} />
         </div>
       </Dialog>
     </section>
   )
 }
 
-function Decision({ request }: { request: ConsentRequest }) {
+function DecisionButtons({ request }: { request: ConsentRequest }) {
   const { kind, onDeclined } = request
   return (
     <>

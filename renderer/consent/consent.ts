@@ -25,7 +25,7 @@ export const consentStore = createStore<{
   ofLab: ConsentRequest | null
 }>({ ofRun: null, ofLab: null })
 
-/** Counts requests, so that a late answer cannot bring back one that was withdrawn. */
+/** Counts requests, so that a late response cannot restore a request that was withdrawn. */
 let generation = 0
 
 export function showRequest(request: ConsentRequest): void {
@@ -41,16 +41,16 @@ export function withdrawRequest(kind: 'replay' | 'card'): void {
 /** Calls `start` as soon as the code of a card's run is approved, which it usually already is. */
 export function whenCardApproved(run: Params<'reviewCode'>, start: () => void): void {
   const { lab, variant, code = {}, definition = {} } = run
-  const asked = ++generation
+  const requestGeneration = ++generation
   const onApproved = () => {
-    // A card shows its run only while the text controls the panes.
+    // A card shows its run only while the lesson controls the panes.
     followingStore.set({ isLeading: true })
     start()
   }
   client()
     .reviewCode({ lab, code, definition, ...(variant === undefined ? {} : { variant }) })
     .then(({ files }) => {
-      if (asked !== generation) return
+      if (requestGeneration !== generation) return
       if (files.length === 0) start()
       else showRequest({ kind: 'card', lab, files, onApproved })
     }, showError)
@@ -58,7 +58,7 @@ export function whenCardApproved(run: Params<'reviewCode'>, start: () => void): 
 
 export async function approve({ lab, files, onApproved }: ConsentRequest): Promise<void> {
   const hashes = files.map(({ hash }) => hash)
-  // If the disk refuses the approval, it still holds until the app closes.
+  // If the approval cannot be saved, it still applies until the app closes.
   await client().approveCode({ lab, hashes }).catch(showError)
   if (labStore.get().id !== lab) return
   consentStore.set({ ofRun: null })
@@ -66,7 +66,10 @@ export async function approve({ lab, files, onApproved }: ConsentRequest): Promi
   onApproved?.()
 }
 
-/** Follows the open lab and asks about its imported files. Returns a function that stops it. */
+/**
+ * Watches the open lab and requests approval for its imported files. Returns an unsubscribe
+ * function.
+ */
 export function watchImportedCode(): () => void {
   let reviewed: string | null = null
   const update = () => {
@@ -81,14 +84,18 @@ export function watchImportedCode(): () => void {
       .reviewCode({ lab })
       .then(({ files }) => {
         if (reviewed !== lab || files.length === 0) return
-        consentStore.set({ ofLab: requestForLab(lab, contents.summary.title, files) })
+        consentStore.set({ ofLab: createLabRequest(lab, contents.summary.title, files) })
       }, showError)
   }
   update()
   return labStore.subscribe(update)
 }
 
-function requestForLab(lab: string, title: string, files: readonly PendingFile[]): ConsentRequest {
+function createLabRequest(
+  lab: string,
+  title: string,
+  files: readonly PendingFile[],
+): ConsentRequest {
   if (files.some(({ origin }) => origin === 'lab')) {
     return { kind: 'lab', lab, files, onDeclined: () => void removeOwn(lab, title) }
   }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { toBlocks } from './diff-blocks.ts'
 
-test('consent diff: characters that hide code are visible, and ordinary text is unchanged', () => {
+test('escapes characters that can hide code and leaves ordinary text unchanged', () => {
   const blocks = toBlocks([
     { sign: ' ', text: '\tconst größe = 1\r' },
     { sign: '+', text: '// comment\rfirst()' },

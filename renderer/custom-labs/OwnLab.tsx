@@ -9,17 +9,17 @@ import { filesOf } from '../store/variant-files.ts'
 import { addService, removeOwn, removeService, renameOwn } from './own-lab.ts'
 import './own-lab.css'
 
-/** Title, services and end of a lab that the reader made. */
+/** A dialog for renaming a custom lab, managing its services, and removing it. */
 export function OwnLab({ open, onClose }: { open: boolean; onClose: () => void }) {
   const contents = useStore(labStore, (state) => state.contents)
   return (
     <Dialog open={open} onClose={onClose} title={t('own.yourLab')} className="own-lab">
-      {contents?.summary.own && <Parts contents={contents} onClose={onClose} />}
+      {contents?.summary.own && <DialogContent contents={contents} onClose={onClose} />}
     </Dialog>
   )
 }
 
-function Parts({ contents, onClose }: { contents: LabContents; onClose: () => void }) {
+function DialogContent({ contents, onClose }: { contents: LabContents; onClose: () => void }) {
   const { id, title } = contents.summary
   return (
     <>
@@ -32,12 +32,12 @@ function Parts({ contents, onClose }: { contents: LabContents; onClose: () => vo
         onDone={(name) => void renameOwn(id, name)}
       />
       <Services contents={contents} onClose={onClose} />
-      <Removal title={title} onRemove={() => void removeOwn(id, title).then(onClose)} />
+      <RemoveLabFooter title={title} onRemove={() => void removeOwn(id, title).then(onClose)} />
     </>
   )
 }
 
-/** A line of text with the button that takes it. */
+/** A text input with a submit button. */
 function Field(props: {
   label: string
   begun: string
@@ -103,13 +103,13 @@ function Services({ contents, onClose }: { contents: LabContents; onClose: () =>
   )
 }
 
-/** Asks once. */
-function Removal({ title, onRemove }: { title: string; onRemove: () => void }) {
-  const [asked, setAsked] = useState(false)
-  if (!asked) {
+/** Asks for confirmation before it removes the lab. */
+function RemoveLabFooter({ title, onRemove }: { title: string; onRemove: () => void }) {
+  const [isConfirming, setConfirming] = useState(false)
+  if (!isConfirming) {
     return (
       <footer>
-        <Button weight="quiet" onClick={() => setAsked(true)}>
+        <Button weight="quiet" onClick={() => setConfirming(true)}>
           {t('own.removeThisLab')}
         </Button>
       </footer>
@@ -121,7 +121,7 @@ function Removal({ title, onRemove }: { title: string; onRemove: () => void }) {
       <Button weight="bad" autoFocus onClick={onRemove}>
         {t('own.removeIt')}
       </Button>
-      <Button weight="quiet" onClick={() => setAsked(false)}>
+      <Button weight="quiet" onClick={() => setConfirming(false)}>
         {t('own.keepIt')}
       </Button>
     </footer>

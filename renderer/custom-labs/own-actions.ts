@@ -1,16 +1,18 @@
-/** What keys, the palette and a lab's text do about labs of the reader's own. */
 import { useActions } from '../commands/command-registry.ts'
 import { useStore } from '../create-store.ts'
 import { labStore } from '../store/lab.ts'
 import { viewStore } from '../store/view.ts'
 import { copyOpenLab } from './own-lab.ts'
 
-/** Registers them. The text offers them before the stage has come, and where there is none. */
+/**
+ * Registers the commands for custom labs. They are separate from the simulation view's commands
+ * because the lesson offers them even when that view is absent or still loading.
+ */
 export function useOwnLabActions(): void {
   const isOpen = useStore(labStore, ({ contents }) => contents !== null)
-  const isOwn = useStore(labStore, ({ contents }) => contents?.summary.own === true)
+  const isCustom = useStore(labStore, ({ contents }) => contents?.summary.own === true)
   useActions({
     ...(isOpen ? { 'copy-lab': () => void copyOpenLab() } : {}),
-    ...(isOwn ? { 'own-lab': () => viewStore.set({ dialog: 'own-lab' }) } : {}),
+    ...(isCustom ? { 'own-lab': () => viewStore.set({ dialog: 'own-lab' }) } : {}),
   })
 }

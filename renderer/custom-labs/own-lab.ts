@@ -1,4 +1,4 @@
-/** What a reader does with a lab of their own, besides writing its files. */
+/** Operations that create, rename, and remove custom labs and their services. */
 
 import { t } from '../i18n/translate.ts'
 import { client, showError, showNotice } from '../store/client.ts'
@@ -6,14 +6,14 @@ import { hashOf } from '../store/drafts.ts'
 import { reloadFiles } from '../store/file-sync.ts'
 import { catalogueStore, flushEdits, labStore, openLab, showFile } from '../store/lab.ts'
 
-/** Copies the open lab, with the reader's edits, and opens the copy. */
+/** Copies the open lab, including the user's edits, and opens the copy. */
 export async function copyOpenLab(): Promise<void> {
   const { id } = labStore.get()
   if (id === null) return
   await flushEdits()
   try {
     const { lab, folder } = await client().copyLab({ lab: id })
-    await listAgain()
+    await reloadCatalogue()
     await openLab({ lab })
     showNotice(t('own.thisCopyIsYours', { folder }))
   } catch (error) {
@@ -21,11 +21,10 @@ export async function copyOpenLab(): Promise<void> {
   }
 }
 
-async function listAgain(): Promise<void> {
+async function reloadCatalogue(): Promise<void> {
   catalogueStore.set({ catalogue: await client().catalogue() })
 }
 
-/** Gives the open lab another title. */
 export async function renameOwn(lab: string, title: string): Promise<void> {
   try {
     await client().renameLab({ lab, title })
@@ -34,55 +33,64 @@ export async function renameOwn(lab: string, title: string): Promise<void> {
   }
 }
 
-/** Puts a lab into the bin and goes home; it can be had back at once, and later from its folder. */
+/**
+ * Moves a lab to the trash and goes to the home page. The user can undo this from the notice, or
+ * later recover the lab from its folder.
+ */
 export async function removeOwn(lab: string, title: string): Promise<void> {
   await flushEdits()
   try {
     const { folder } = await client().removeLab({ lab })
     location.hash = '#/'
-    await listAgain()
+    await reloadCatalogue()
     showNotice(t('own.isRemovedItIs', { title, folder }), {
-      action: { label: t('own.undo'), run: () => void restoreOwn(lab) },
+      action: { label: t('own.undo'), run: () => void restoreCustomLab(lab) },
     })
   } catch (error) {
     showError(error)
   }
 }
 
-async function restoreOwn(lab: string): Promise<void> {
+async function restoreCustomLab(lab: string): Promise<void> {
   try {
     await client().restoreLab({ lab })
-    await listAgain()
+    await reloadCatalogue()
     await openLab({ lab })
   } catch (error) {
     showError(error)
   }
 }
 
-const begun = (service: string) => `import { handle } from 'orrery'
+const createServiceTemplate = (service: string) => `import { handle } from 'orrery'
 
 handle('greet', (name: string) => \`${service} greets \${name}\`)
 `
 
-/** Adds a service to the open lab and shows its file. Its name in `lab.ts` lets it run. */
+/**
+ * Adds a service file to the open lab and shows it. The service runs only after it is listed in
+ * `lab.ts`.
+ */
 export async function addService(service: string): Promise<void> {
   const file = `${service}.ts`
-  if (!(await keepService(file, begun(service)))) return
+  if (!(await saveServiceFile(file, createServiceTemplate(service)))) return
   showFile(file)
   showNotice(t('own.isThere', { file, entry: `services: { ${service}: {}, … }` }))
 }
 
-/** Takes a service's file out of the open lab. */
+/** Removes a service file from the open lab. */
 export async function removeService(file: string): Promise<void> {
   const text = labStore.get().contents?.variants.pattern?.[file]
-  if (text === undefined || !(await keepService(file, null))) return
+  if (text === undefined || !(await saveServiceFile(file, null))) return
   showNotice(t('own.isTakenOutOf', { file }), {
-    action: { label: t('own.undo'), run: () => void keepService(file, text) },
+    action: { label: t('own.undo'), run: () => void saveServiceFile(file, text) },
   })
 }
 
-/** Answers whether it is done. */
-async function keepService(file: string, text: string | null): Promise<boolean> {
+/**
+ * Writes a service file, or deletes it if `text` is null. Returns true if that succeeded and the
+ * lab is still open.
+ */
+async function saveServiceFile(file: string, text: string | null): Promise<boolean> {
   const { id, contents } = labStore.get()
   if (id === null) return false
   const baseHash = hashOf(contents?.variants.pattern?.[file])

@@ -31,7 +31,7 @@ import './editor.css'
 const Editor = later(async () => (await import('./Editor.tsx')).Editor)
 const Merged = later(async () => (await import('./InlineDiff.tsx')).Merged)
 
-/** The shown file of the lab: the editor, a comparison, and what is wrong with it. */
+/** Shows the selected file in the editor or as a diff, with its problems below. */
 export function CodePane() {
   const state = useStore(labStore, (all) => all)
   return (
@@ -50,7 +50,7 @@ export function CodePane() {
 }
 
 function OpenCode({ state, contents }: { state: LabState; contents: LabContents }) {
-  useCodeActions(state)
+  useCodeCommands(state)
   useFollowing()
   useRunsOf(state)
   return (
@@ -63,7 +63,7 @@ function OpenCode({ state, contents }: { state: LabState; contents: LabContents 
   )
 }
 
-function edited(_: string, file: string, text: string): number {
+function handleEdit(_: string, file: string, text: string): number {
   editFile(file, text)
   return labStore.get().revision
 }
@@ -73,25 +73,28 @@ function Code({ state, contents }: { state: LabState; contents: LabContents }) {
   const definition = file in contents.definition
   const text = textOf(contents, edits, variant, file) ?? ''
   const executing = useExecuting(contents)
-  const ofRun = useRunProblems()
-  const problems = useMemo(() => ofRun.filter((one) => one.file === file), [ofRun, file])
+  const runProblems = useRunProblems()
+  const problems = useMemo(
+    () => runProblems.filter((problem) => problem.file === file),
+    [runProblems, file],
+  )
   const editable = mayEdit(state)
-  const footnotes = useMemo(() => footnoteNumbers(contents.note.markdown), [contents])
+  const footnotes = useMemo(() => findFootnoteNumbers(contents.note.markdown), [contents])
   const shown = useMemo(
     () => ({
-      // The definition is the same in all variants: one model of it is enough.
+      // Definition files are the same in all variants, so they share one model.
       variant: definition ? 'lab' : variant,
       file,
       text,
       revision,
-      readOnly: editable ? null : whyReadOnly(definition, variant),
+      readOnly: editable ? null : getReadOnlyReason(definition, variant),
       isShipped: !definition && variant !== userVariant,
       marks: marksOf(file, text, footnotes, executing),
       problems,
     }),
     [definition, variant, file, text, revision, editable, footnotes, executing, problems],
   )
-  // The types of all files are checked, also of those whose tab is not open.
+  // All files are type-checked, including those that are not open.
   const siblings = useMemo(
     () =>
       filesOf(contents).map((name) => ({
@@ -120,7 +123,7 @@ function Code({ state, contents }: { state: LabState; contents: LabContents }) {
         before={before}
         after={shown}
         editable={variant === userVariant}
-        onEdit={edited}
+        onEdit={handleEdit}
         meanwhile={meanwhile}
       />
     )
@@ -130,30 +133,30 @@ function Code({ state, contents }: { state: LabState; contents: LabContents }) {
       lab={id}
       shown={shown}
       siblings={siblings}
-      onEdit={edited}
-      onFootnote={(line) => leadToNote(text, line)}
+      onEdit={handleEdit}
+      onFootnote={(line) => showFootnoteForLine(text, line)}
       meanwhile={meanwhile}
     />
   )
 }
 
-function leadToNote(source: string, line: number): void {
+function showFootnoteForLine(source: string, line: number): void {
   const number = footnoteAt(source, line)
   if (number === undefined) showNotice(t('editor.noFootnoteStandsAbove'))
   else showFootnote(number)
 }
 
-function whyReadOnly(definition: boolean, variant: string): string {
+function getReadOnlyReason(definition: boolean, variant: string): string {
   if (isLocked(labStore.get())) return t('consent.readOnly')
   if (definition) return t('editor.whatTheLabIs')
   return t('editor.thisIsAsShipped', { variant })
 }
 
-function footnoteNumbers(markdown: string): ReadonlySet<number> {
+function findFootnoteNumbers(markdown: string): ReadonlySet<number> {
   return new Set([...markdown.matchAll(/\[(\d{1,3})\]/g)].map(([, number]) => Number(number)))
 }
 
-function useCodeActions(state: LabState): void {
+function useCodeCommands(state: LabState): void {
   const { file, edits } = state
   useActions({
     'next-variant': showNextVariant,

@@ -21,27 +21,32 @@ import { colourOf } from '../theme/colours.ts'
 import { isCompared, toggleComparison } from './compared-code.ts'
 import { VariantChoice } from './VariantChoice.tsx'
 
-/** At the head of the code: which file, whose, compared with what, and whether it is kept. */
+/**
+ * The toolbar above the code, with the save status and the file, variant, and comparison selectors.
+ */
 export function CodeTools() {
   const state = useStore(labStore, (all) => all)
   const { contents } = state
   if (!contents) return null
   return (
     <div className="tools">
-      <Place saving={state.saving} />
-      <FileChoice state={state} contents={contents} />
+      <EditorStatus saving={state.saving} />
+      <FileSelector state={state} contents={contents} />
       <VariantChoice contents={contents} variant={state.variant} />
-      {isCompared(state) && <Against state={state} contents={contents} />}
-      <Changes state={state} />
+      {isCompared(state) && <ComparisonSelector state={state} contents={contents} />}
+      <EditActions state={state} />
     </div>
   )
 }
 
-const savingText = () =>
+const getSaveLabels = () =>
   ({ saved: t('editor.saved'), saving: t('editor.saving'), failed: t('editor.notSaved') }) as const
 
-/** While one types: whether it is kept, and how to leave. */
-function Place({ saving }: { saving: LabState['saving'] }) {
+/**
+ * Shows the save status and, while the editor has focus, the cursor position and how to leave by
+ * keyboard.
+ */
+function EditorStatus({ saving }: { saving: LabState['saving'] }) {
   const { line, column, focused } = useStore(placeStore, (state) => state)
   return (
     <span className="code-place num">
@@ -51,20 +56,20 @@ function Place({ saving }: { saving: LabState['saving'] }) {
           {line}:{column}
         </span>
       )}
-      <span className={saving === 'failed' ? 'failed' : undefined}>{savingText()[saving]}</span>
+      <span className={saving === 'failed' ? 'failed' : undefined}>{getSaveLabels()[saving]}</span>
     </span>
   )
 }
 
-function FileChoice({ state, contents }: { state: LabState; contents: LabContents }) {
+function FileSelector({ state, contents }: { state: LabState; contents: LabContents }) {
   const { file, edits, variant, against } = state
   const { own, description } = contents.summary
   const services = description?.services ?? []
-  const colour = (name: string) => colourOf(services, serviceOf(name))
+  const getColor = (name: string) => colourOf(services, serviceOf(name))
   const differing = against === null ? [] : differingFiles(contents, edits, against, variant)
-  const named = (name: string) => (
+  const renderLabel = (name: string) => (
     <>
-      <i className="swatch" style={{ background: colour(name) }} />
+      <i className="swatch" style={{ background: getColor(name) }} />
       {name}
       {name in edits && <small className="dim"> {t('editor.edited')}</small>}
       {differing.includes(name) && <small className="dim"> {t('editor.differs')}</small>}
@@ -76,7 +81,7 @@ function FileChoice({ state, contents }: { state: LabState; contents: LabContent
       align="end"
       trigger={
         <Button weight="quiet" className="file" aria-label={t('editor.file', { file })}>
-          <i className="swatch" style={{ background: colour(file) }} />
+          <i className="swatch" style={{ background: getColor(file) }} />
           <b>{file}</b>
           <Icon name="down" size={12} />
         </Button>
@@ -85,7 +90,7 @@ function FileChoice({ state, contents }: { state: LabState; contents: LabContent
       <MenuChoice
         value={file}
         onChange={showFile}
-        options={files.map((name) => ({ value: name, label: named(name) }))}
+        options={files.map((name) => ({ value: name, label: renderLabel(name) }))}
       />
       <MenuLine />
       {definitionOf(contents).map((name) => (
@@ -100,13 +105,13 @@ function FileChoice({ state, contents }: { state: LabState; contents: LabContent
   )
 }
 
-/** What the shown variant is compared with. */
-function Against({ state, contents }: { state: LabState; contents: LabContents }) {
+/** Selects the variant to compare with. */
+function ComparisonSelector({ state, contents }: { state: LabState; contents: LabContents }) {
   const { variant, against } = state
   const others = variantsOf(contents).filter((name) => name !== variant)
   return (
     <>
-      {/* The signs before lines of the one, and of the other. */}
+      {/* A legend for the diff signs of the two variants. */}
       <span className="dim against">{t('editor.against')}</span>
       <Select
         label={t('editor.comparedWith')}
@@ -119,7 +124,7 @@ function Against({ state, contents }: { state: LabState; contents: LabContents }
   )
 }
 
-function Changes({ state }: { state: LabState }) {
+function EditActions({ state }: { state: LabState }) {
   const { file, edits, against, removed } = state
   const changed = file in edits
   const follow = usePreference('follow')

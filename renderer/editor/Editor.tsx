@@ -7,11 +7,11 @@ import { fileOfModel, modelOf, modelsFor, type Text } from './models.ts'
 import { monaco } from './monaco.ts'
 import { typeProblemStore } from './problems.ts'
 
-/** The code of one file. Give `lab` so that models of the lab before are closed. */
+/** Edits one file. When `lab` changes, the models of the previous lab are disposed. */
 export function Editor(props: {
   lab: string
   shown: Shown
-  /** All service files of the shown variant. */
+  /** All service files of the displayed variant. */
   siblings: readonly Text[]
   onEdit: Told['edited']
   onFootnote: Told['footnote']
@@ -22,23 +22,24 @@ export function Editor(props: {
   latest.current = props
   const [view, setView] = useState<CodeView | null>(null)
   useEffect(() => {
-    const made = new CodeView(element.current!, {
+    const created = new CodeView(element.current!, {
       edited: (...edit) => latest.current.onEdit(...edit),
       moved: (line, column) => placeStore.set({ line, column }),
       focused: (focused) => placeStore.set({ focused }),
       footnote: (line) => latest.current.onFootnote(line),
     })
-    setView(made)
-    return () => made.dispose()
+    setView(created)
+    return () => created.dispose()
   }, [])
   useEffect(() => {
     modelsFor(lab)
-    // The view comes first, or it would take a reloaded text in its model for typing.
+    // The view must be updated first. Otherwise, it would treat reloaded text in its model as user
+    // input.
     view?.show(shown)
     for (const sibling of siblings) modelOf(sibling)
   }, [view, lab, shown, siblings])
   useTypeProblems(shown.variant)
-  useWanted(view, shown.file)
+  useRevealRequest(view, shown.file)
   useActions({
     format: () => view?.format(),
     'to-note': () => view && props.onFootnote(view.line),
@@ -46,29 +47,30 @@ export function Editor(props: {
   return <div ref={element} className="code-view" />
 }
 
-/** Goes where another pane wants the reader to be, once that file is shown. */
-function useWanted(view: CodeView | null, file: string): void {
+/** Reveals the line that another pane requested, once its file is displayed. */
+function useRevealRequest(view: CodeView | null, file: string): void {
   const wanted = useStore(placeStore, (state) => state.wanted)
   useEffect(() => {
     if (view && wanted?.file === file) view.reveal(wanted.line, wanted.focus)
   }, [view, wanted, file])
 }
 
-/** Passes on what the types say of a variant's files. */
+/** Publishes the type errors in a variant's files to `typeProblemStore`. */
 function useTypeProblems(variant: string): void {
   useEffect(() => {
-    const read = () => {
+    const publish = () => {
       const markers = monaco.editor.getModelMarkers({ owner: 'typescript' })
       const problems = markers.flatMap((marker) => {
-        const place = fileOfModel(marker.resource)
-        if (place?.variant !== variant || marker.severity !== monaco.MarkerSeverity.Error) return []
+        const source = fileOfModel(marker.resource)
+        if (source?.variant !== variant || marker.severity !== monaco.MarkerSeverity.Error)
+          return []
         const { startLineNumber: line, startColumn: column, message } = marker
-        return [{ file: place.file, line, column, message }]
+        return [{ file: source.file, line, column, message }]
       })
       typeProblemStore.set({ problems })
     }
-    read()
-    const listener = monaco.editor.onDidChangeMarkers(read)
+    publish()
+    const listener = monaco.editor.onDidChangeMarkers(publish)
     return () => {
       listener.dispose()
       typeProblemStore.set({ problems: [] })

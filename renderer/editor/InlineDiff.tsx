@@ -5,12 +5,12 @@ import { LineNote } from './line-note.ts'
 import { modelOf, modelsFor, setRevision, type Text } from './models.ts'
 import { editorOptions, monaco } from './monaco.ts'
 
-/** Two variants of a file as one text: lines of one of them alone are marked. */
+/** Shows two variants of a file as an inline diff. */
 export function Merged(props: {
   lab: string
   before: Text
   after: Shown
-  /** Keys change what is shown; the lines of the other variant stay as they are. */
+  /** Whether `after` can be edited. `before` is always read-only. */
   editable: boolean
   onEdit: (variant: string, file: string, text: string) => number
 }) {
@@ -18,15 +18,15 @@ export function Merged(props: {
   const element = useRef<HTMLDivElement>(null)
   const latest = useRef(props)
   latest.current = props
-  const [view, setView] = useState<MergedView | null>(null)
+  const [view, setView] = useState<InlineDiffView | null>(null)
   useEffect(() => {
-    const made = new MergedView(element.current!, (text) => {
+    const created = new InlineDiffView(element.current!, (text) => {
       const { variant, file } = latest.current.after
       if (!latest.current.editable) return
       setRevision(variant, file, latest.current.onEdit(variant, file, text))
     })
-    setView(made)
-    return () => made.dispose()
+    setView(created)
+    return () => created.dispose()
   }, [])
   useEffect(() => {
     modelsFor(lab)
@@ -35,33 +35,33 @@ export function Merged(props: {
   return <div ref={element} className="code-view" />
 }
 
-/** The editor behind it. */
-class MergedView {
+/** Wraps the Monaco diff editor. */
+class InlineDiffView {
   readonly #editor: monaco.editor.IStandaloneDiffEditor
   readonly #marks: monaco.editor.IEditorDecorationsCollection
-  readonly #words: monaco.editor.IEditorDecorationsCollection
+  readonly #inlineChanges: monaco.editor.IEditorDecorationsCollection
   readonly #note: LineNote
-  /** The line that executes; 0 for none. */
+  /** The executing line, or 0 if there is none. */
   #line = 0
-  /** Its differences are not yet known. */
-  #isNew = true
+  /** True until the diff of the current models has been computed. */
+  #isDiffPending = true
 
   constructor(element: HTMLElement, onEdit: (text: string) => void) {
     this.#editor = monaco.editor.createDiffEditor(element, {
       ...editorOptions,
       glyphMargin: false,
-      // Signs stand between the numbers and the text.
+      // Leaves room for the diff signs between the line numbers and the text.
       lineDecorationsWidth: 20,
       renderOverviewRuler: false,
       renderSideBySide: false,
     })
     const after = this.#editor.getModifiedEditor()
     this.#marks = after.createDecorationsCollection()
-    this.#words = after.createDecorationsCollection()
+    this.#inlineChanges = after.createDecorationsCollection()
     this.#note = new LineNote(after)
-    this.#editor.onDidUpdateDiff(() => this.#compared())
-    // The lines of the other variant take their room later than those of this one.
-    after.onDidContentSizeChange((size) => size.contentHeightChanged && this.#follow())
+    this.#editor.onDidUpdateDiff(() => this.#onDiffUpdated())
+    // Deleted lines are laid out later than the other lines, which moves the executing line.
+    after.onDidContentSizeChange((size) => size.contentHeightChanged && this.#revealExecutingLine())
     after.onDidChangeModelContent(() => onEdit(after.getValue()))
   }
 
@@ -69,15 +69,15 @@ class MergedView {
     const original = modelOf(before)
     const modified = modelOf(after)
     this.#editor.updateOptions({ readOnly: !editable })
-    const nameOf = ({ file, variant }: Text) => `${file}, ${variant}`
-    this.#editor.getOriginalEditor().updateOptions({ ariaLabel: nameOf(before) })
-    this.#editor.getModifiedEditor().updateOptions({ ariaLabel: nameOf(after) })
+    const formatLabel = ({ file, variant }: Text) => `${file}, ${variant}`
+    this.#editor.getOriginalEditor().updateOptions({ ariaLabel: formatLabel(before) })
+    this.#editor.getModifiedEditor().updateOptions({ ariaLabel: formatLabel(after) })
     const shown = this.#editor.getModel()
     if (shown?.original !== original || shown.modified !== modified) {
-      // Lines of the other variant are drawn once: their words have to be known by then.
+      // Deleted lines are rendered only once, so they must be tokenized first.
       monaco.editor.colorizeModelLine(original, original.getLineCount())
       this.#editor.setModel({ original, modified })
-      this.#isNew = true
+      this.#isDiffPending = true
     }
     const marks = after.marks.filter(({ kind }) => kind !== 'footnote')
     this.#marks.set(marks.flatMap(decorationsOf))
@@ -85,30 +85,30 @@ class MergedView {
     const line = marks.find(({ kind }) => kind === 'executing')?.line ?? 0
     const isMoved = line !== this.#line
     this.#line = line
-    if (isMoved && !this.#isNew) this.#follow()
+    if (isMoved && !this.#isDiffPending) this.#revealExecutingLine()
   }
 
-  /** Where the run is, as long as nobody types. */
-  #follow(): void {
+  /** Scrolls to the executing line unless the editor has focus. */
+  #revealExecutingLine(): void {
     const after = this.#editor.getModifiedEditor()
     if (this.#line > 0 && !after.hasTextFocus()) {
       after.revealLineInCenterIfOutsideViewport(this.#line)
     }
   }
 
-  #compared(): void {
+  #onDiffUpdated(): void {
     const changes = this.#editor.getLineChanges() ?? []
     const model = this.#editor.getModifiedEditor().getModel()
-    // The lab may have been left meanwhile.
+    // The user may have closed the lab in the meantime.
     if (model === null) return
-    this.#words.set(
+    this.#inlineChanges.set(
       changes.flatMap(({ charChanges = [] }) =>
-        charChanges.flatMap((change) => wordsOf(change, model)),
+        charChanges.flatMap((change) => createInlineDecorations(change, model)),
       ),
     )
-    if (!this.#isNew) return
-    this.#isNew = false
-    if (this.#line > 0) this.#follow()
+    if (!this.#isDiffPending) return
+    this.#isDiffPending = false
+    if (this.#line > 0) this.#revealExecutingLine()
     else this.#editor.revealFirstDiff()
   }
 
@@ -117,8 +117,10 @@ class MergedView {
   }
 }
 
-/** Words that differ in a line that is else the same; a line that is new needs no mark. */
-function wordsOf(
+/**
+ * Highlights the changed characters within a line. A line that changed entirely gets no highlight.
+ */
+function createInlineDecorations(
   change: monaco.editor.ICharChange,
   model: monaco.editor.ITextModel,
 ): monaco.editor.IModelDeltaDecoration[] {

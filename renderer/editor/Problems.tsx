@@ -6,26 +6,26 @@ import { showPlace } from '../store/editor-position.ts'
 import type { PlacedProblem } from './decorations.ts'
 import { typeProblemStore, useRunProblems } from './problems.ts'
 
-const shownAtOnce = 50
+const maxVisible = 50
 
-/** A run names the place in its sentence; here it stands before it. */
-const sentenceOf = ({ file, line, message }: PlacedProblem) =>
+/** Removes the source location from a message, because the list shows it in a separate column. */
+const stripLocation = ({ file, line, message }: PlacedProblem) =>
   message.replace(`${file}, line ${line}: `, '').replace(/^[a-z0-9-]+\/\w+\.ts: /, '')
 
-/** Below the code: what is wrong, one line until it is opened. Nothing while nothing is. */
+/** Lists problems below the code. Only the first is shown until the list is expanded. */
 export function Problems() {
-  const ofTypes = useStore(typeProblemStore, (state) => state.problems)
-  const ofRun = useRunProblems()
+  const typeProblems = useStore(typeProblemStore, (state) => state.problems)
+  const runProblems = useRunProblems()
   const [open, setOpen] = useState(false)
   const all = [
-    ...ofRun.map((problem) => ({ ...problem, source: 'run' })),
-    ...ofTypes.map((problem) => ({ ...problem, source: 'types' })),
+    ...runProblems.map((problem) => ({ ...problem, source: 'run' })),
+    ...typeProblems.map((problem) => ({ ...problem, source: 'types' })),
   ]
   if (all.length === 0) return null
   return (
     <section className="problems" aria-label={t('editor.problems')}>
       <ul>
-        {all.slice(0, open ? shownAtOnce : 1).map((problem, index) => (
+        {all.slice(0, open ? maxVisible : 1).map((problem, index) => (
           <li
             key={`${problem.source} ${problem.file} ${problem.line} ${problem.message}`}
             className="row"
@@ -38,7 +38,7 @@ export function Problems() {
               <span className="where num">
                 {problem.file} {problem.line}
               </span>
-              <span className={open ? '' : 'cut'}>{sentenceOf(problem)}</span>
+              <span className={open ? '' : 'cut'}>{stripLocation(problem)}</span>
             </button>
             {index === 0 && all.length > 1 && (
               <button
@@ -52,8 +52,8 @@ export function Problems() {
             )}
           </li>
         ))}
-        {open && all.length > shownAtOnce && (
-          <li className="empty">{t('editor.andMore', { count: all.length - shownAtOnce })}</li>
+        {open && all.length > maxVisible && (
+          <li className="empty">{t('editor.andMore', { count: all.length - maxVisible })}</li>
         )}
       </ul>
     </section>

@@ -6,7 +6,7 @@ import { t } from '../i18n/translate.ts'
 import { showVariant } from '../store/lab.ts'
 import { userVariant, variantsOf } from '../store/variant-files.ts'
 
-/** Which code is shown: the shipped variants, and the reader's own. */
+/** Selects a built-in variant or the user's variant. */
 export function VariantChoice({ contents, variant }: { contents: LabContents; variant: string }) {
   const options = variantsOf(contents).map((name) => ({
     value: name,

@@ -1,4 +1,3 @@
-/** The editor behind its React component: models in, edits and positions out. */
 import { meantCode } from '../../app/formats/pasted-code.ts'
 import { t } from '../i18n/translate.ts'
 import { executingNote, type Mark, type PlacedProblem } from './decorations.ts'
@@ -6,58 +5,56 @@ import { LineNote } from './line-note.ts'
 import { keepView, modelOf, replace, setRevision, type Text, viewOf } from './models.ts'
 import { editorOptions, monaco } from './monaco.ts'
 
-/** What is shown. */
 export interface Shown extends Text {
-  /** Why keys do nothing; null where they do. */
+  /** The reason that the file is read-only, or null if it is editable. */
   readonly readOnly: string | null
-  /** A key begins the reader's own copy, and leaves this text as it is. */
+  /** True for built-in code. Typing in it edits the user's copy and leaves this text unchanged. */
   readonly isShipped: boolean
   readonly marks: readonly Mark[]
   readonly problems: readonly PlacedProblem[]
 }
 
-/** What the editor tells. */
 export interface Told {
-  /** Answers the revision of the texts after it. */
+  /** Returns the store revision after the edit. */
   edited(variant: string, file: string, text: string): number
   moved(line: number, column: number): void
   focused(focused: boolean): void
-  /** A footnote's mark was pressed, in this line. */
+  /** Called when the user clicks the footnote marker on a line. */
   footnote(line: number): void
 }
 
 const owner = 'orrery'
 
-/** One editor. */
+/** Wraps a Monaco editor. It displays file models and reports edits and cursor movement. */
 export class CodeView {
   readonly #editor: monaco.editor.IStandaloneCodeEditor
   readonly #marks: monaco.editor.IEditorDecorationsCollection
   readonly #note: LineNote
-  readonly #told: Told
+  readonly #listener: Told
   #shown: Shown | null = null
-  /** The shipped text in which the reader's own code was begun last. */
-  #left: Shown | null = null
+  /** The built-in file from which the user's copy was last started. */
+  #forkedFrom: Shown | null = null
 
-  constructor(element: HTMLElement, told: Told) {
-    this.#told = told
+  constructor(element: HTMLElement, listener: Told) {
+    this.#listener = listener
     this.#editor = monaco.editor.create(element, { ...editorOptions, model: null })
     this.#marks = this.#editor.createDecorationsCollection()
     this.#note = new LineNote(this.#editor)
     this.#editor.onDidChangeCursorPosition(({ position }) => {
-      told.moved(position.lineNumber, position.column)
+      listener.moved(position.lineNumber, position.column)
     })
-    this.#editor.onDidFocusEditorText(() => told.focused(true))
+    this.#editor.onDidFocusEditorText(() => listener.focused(true))
     this.#editor.onDidBlurEditorText(() => {
-      told.focused(false)
+      listener.focused(false)
       this.#editor.updateOptions({ tabFocusMode: false })
     })
-    this.#editor.onMouseDown(({ target }) => this.#pressed(target))
-    this.#editor.onDidChangeModelContent((event) => this.#changed(event))
-    this.#letTabLeave()
+    this.#editor.onMouseDown(({ target }) => this.#onMouseDown(target))
+    this.#editor.onDidChangeModelContent((event) => this.#onContentChanged(event))
+    this.#enableTabEscape()
     element.addEventListener('paste', (event) => this.#paste(event), { capture: true })
   }
 
-  /** Shows a file; what is the same as before is left alone. */
+  /** Displays a file. The model and options are updated only if they changed. */
   show(shown: Shown): void {
     const before = this.#shown
     this.#shown = shown
@@ -77,11 +74,11 @@ export class CodeView {
     }
     this.#marks.set(shown.marks.flatMap(decorationsOf))
     this.#note.show(executingNote(shown.marks))
-    monaco.editor.setModelMarkers(model, owner, shown.problems.map(markerOf))
+    monaco.editor.setModelMarkers(model, owner, shown.problems.map(toMarker))
   }
 
   /**
-   * Brings a line into sight, and the caret with it: who comes to the editor by key goes on there.
+   * Scrolls to a line and moves the caret there, so that keyboard users continue from that line.
    */
   reveal(line: number, focus: boolean): void {
     const model = this.#editor.getModel()
@@ -92,12 +89,12 @@ export class CodeView {
     this.#editor.revealLineInCenterIfOutsideViewport(lineNumber)
   }
 
-  /** Formats the file, if it may be changed. */
+  /** Formats the file if it is editable. */
   format(): void {
     void this.#editor.getAction('editor.action.formatDocument')?.run()
   }
 
-  /** The line the cursor is in. */
+  /** The line that contains the cursor. */
   get line(): number {
     return this.#editor.getPosition()?.lineNumber ?? 1
   }
@@ -112,46 +109,50 @@ export class CodeView {
     this.#editor.dispose()
   }
 
-  #changed(event: monaco.editor.IModelContentChangedEvent): void {
+  #onContentChanged(event: monaco.editor.IModelContentChangedEvent): void {
     const shown = this.#shown
     const model = this.#editor.getModel()
     if (!shown || !model || event.isFlush) return
     const text = model.getValue()
     if (shown.isShipped) {
       if (text === shown.text) return
-      this.#goOnInMine(shown, model, event)
+      this.#forkToUserVariant(shown, model, event)
     }
     const edited = shown.isShipped ? 'mine' : shown.variant
-    setRevision(edited, shown.file, this.#told.edited(shown.variant, shown.file, text))
+    setRevision(edited, shown.file, this.#listener.edited(shown.variant, shown.file, text))
   }
 
-  /** The key fell into shipped code: the own copy takes it, and the shipped text stays. */
-  #goOnInMine(
+  /** Moves an edit of built-in code to the user's copy and restores the built-in text. */
+  #forkToUserVariant(
     shown: Shown,
     model: monaco.editor.ITextModel,
     { changes }: monaco.editor.IModelContentChangedEvent,
   ): void {
-    const isFirst = this.#left !== shown
-    this.#left = shown
-    // A paste tells of its indentation after its text: that is no change of the shipped text.
+    const isFirst = this.#forkedFrom !== shown
+    this.#forkedFrom = shown
+    // A paste reports its indentation in a second event, which must not be applied to the built-in
+    // text.
     const text = isFirst ? shown.text : model.getValue()
-    const own = modelOf({ ...shown, variant: 'mine', text })
-    replace(own, text)
-    if (isFirst) own.pushEditOperations([], [...changes], () => null)
-    keepView(own, this.#editor.saveViewState())
-    // After this event: Monaco is still telling others of the change.
+    const userModel = modelOf({ ...shown, variant: 'mine', text })
+    replace(userModel, text)
+    if (isFirst) userModel.pushEditOperations([], [...changes], () => null)
+    keepView(userModel, this.#editor.saveViewState())
+    // Deferred because Monaco is still notifying other listeners of this change.
     queueMicrotask(() => model.setValue(shown.text))
   }
 
-  #pressed(target: monaco.editor.IMouseTarget): void {
+  #onMouseDown(target: monaco.editor.IMouseTarget): void {
     const gutter = target.type === monaco.editor.MouseTargetType.GUTTER_GLYPH_MARGIN
     const line = target.position?.lineNumber
     if (!gutter || line === undefined) return
     const marked = this.#shown?.marks.some((mark) => mark.kind === 'footnote' && mark.line === line)
-    if (marked) this.#told.footnote(line)
+    if (marked) this.#listener.footnote(line)
   }
 
-  /** Before Monaco does: what comes with copied code unseen would be the reader's to find. */
+  /**
+   * Cleans pasted code before Monaco handles it, because invisible characters cause errors that are
+   * hard to find.
+   */
   #paste(event: ClipboardEvent): void {
     const copied = event.clipboardData?.getData('text/plain') ?? ''
     const text = meantCode(copied)
@@ -161,8 +162,11 @@ export class CodeView {
     this.#editor.trigger('keyboard', 'paste', { text, pasteOnNewLine: false })
   }
 
-  /** Tab indents, so Escape first gives it back: then Tab moves on as it does everywhere else. */
-  #letTabLeave(): void {
+  /**
+   * Tab normally indents. After Escape, it moves the focus instead, so that the editor is not a
+   * keyboard trap.
+   */
+  #enableTabEscape(): void {
     this.#editor.onKeyDown(({ keyCode }) => {
       const { KeyCode } = monaco
       if (keyCode === KeyCode.Tab || keyCode === KeyCode.Shift) return
@@ -171,7 +175,9 @@ export class CodeView {
   }
 }
 
-/** How Monaco draws a mark. What is of the whole line is on every row of one that wraps. */
+/**
+ * Converts a mark to Monaco decorations. Whole-line decorations cover every row of a wrapped line.
+ */
 export function decorationsOf({
   line,
   kind,
@@ -179,21 +185,21 @@ export function decorationsOf({
   colour,
 }: Mark): monaco.editor.IModelDeltaDecoration[] {
   const range = new monaco.Range(line, 1, line, 1)
-  const drawn = (...all: monaco.editor.IModelDecorationOptions[]) =>
+  const toDecorations = (...all: monaco.editor.IModelDecorationOptions[]) =>
     all.map((options) => ({ range, options }))
   if (kind === 'footnote') {
     const glyphMarginHoverMessage = { value: hover! }
-    return drawn({ glyphMarginClassName: 'mark-footnote', glyphMarginHoverMessage })
+    return toDecorations({ glyphMarginClassName: 'mark-footnote', glyphMarginHoverMessage })
   }
   const ran = { isWholeLine: true, linesDecorationsClassName: `mark-ran ${colour}` }
-  if (kind === 'ran') return drawn(ran)
-  return drawn(
+  if (kind === 'ran') return toDecorations(ran)
+  return toDecorations(
     { ...ran, className: `mark-line ${colour}`, zIndex: 10 },
     { glyphMarginClassName: `mark-arrow ${colour}`, zIndex: 10 },
   )
 }
 
-function markerOf({ line, column, message, isRemark }: PlacedProblem): monaco.editor.IMarkerData {
+function toMarker({ line, column, message, isRemark }: PlacedProblem): monaco.editor.IMarkerData {
   return {
     severity: isRemark ? monaco.MarkerSeverity.Info : monaco.MarkerSeverity.Error,
     startLineNumber: line,

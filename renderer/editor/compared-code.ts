@@ -1,11 +1,14 @@
-/** Comparing code: one text of two variants, and the runs of both. */
+/** Compares the code and the runs of two variants. */
 import { useEffect } from 'react'
 import { comparison } from '../compare/comparison-store.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { compareWith, type LabState, labStore, showFile } from '../store/lab.ts'
 import { differingFiles, oppositeOf } from '../store/variant-files.ts'
 
-/** Compares the shown code with its opposite, in a file that differs; or ends the comparison. */
+/**
+ * Starts or ends a comparison with the opposite variant. If the current file is identical in both,
+ * switches to one that differs.
+ */
 export function toggleComparison(): void {
   const { contents, variant, against, edits, file } = labStore.get()
   if (!contents) return
@@ -19,11 +22,11 @@ export function toggleComparison(): void {
   compareWith(other)
 }
 
-/** Whether the shown file is compared: what a lab is made of is the same in all variants. */
+/** Definition files are never compared, because they are the same in all variants. */
 export const isCompared = ({ against, file, contents }: LabState): boolean =>
   against !== null && contents !== null && !(file in contents.definition)
 
-/** As long as code is compared, the shown run is with that of the other variant. */
+/** While code is being compared, also compares the current run with the other variant's run. */
 export function useRunsOf({ variant, against }: LabState): void {
   const shown = useRun(({ spec }) => spec?.variant)
   useEffect(() => {

@@ -11,13 +11,13 @@ const executing: Executing = {
   failed: false,
 }
 
-test('marks: a footnote is one only where the note speaks of it', () => {
+test('marks a footnote only if the lesson refers to it', () => {
   expect(marksOf('order.ts', source, new Set([1]), null)).toEqual([
     { line: 2, kind: 'footnote', hover: '[1] in the note' },
   ])
 })
 
-test('marks: the executing line in the colour of its service, in that of failure when it failed', () => {
+test('marks the executing line in its service color, or in the failure color if it failed', () => {
   const marks = marksOf('order.ts', source, new Set(), executing)
   expect(marks).toEqual([
     { line: 3, kind: 'ran', colour: 's2' },
@@ -27,16 +27,16 @@ test('marks: the executing line in the colour of its service, in that of failure
   expect(failed.map(({ colour }) => colour)).toEqual(['s2', 'fail'])
 })
 
-test('marks: nothing in another file, nor below the end of code edited since', () => {
+test('marks nothing in another file or past the end of edited code', () => {
   expect(marksOf('stock.ts', source, new Set(), executing)).toEqual([])
   expect(marksOf('order.ts', 'one line', new Set(), executing)).toEqual([])
 })
 
-test('colours: the ninth service begins again, nobody is grey', () => {
+test('reuses colors from the ninth service on, and uses gray for no service', () => {
   expect([-1, 0, 7, 8].map(colourWord)).toEqual(['s0', 's1', 's8', 's1'])
 })
 
-test('problems: have a place when they name a file of the lab and a line', () => {
+test('locates only problems that name a lab file and a line', () => {
   const problem = { code: 'uncaught' as const, message: 'It threw.' }
   expect(
     placedProblems(
@@ -49,8 +49,8 @@ test('problems: have a place when they name a file of the lab and a line', () =>
       ['order.ts'],
     ),
   ).toEqual([{ file: 'order.ts', line: 3, column: 1, message: 'It threw.' }])
-  const remark = { message: 'It waits.', file: 'order.ts', line: 5, service: 'order' }
-  expect(placedProblems([remark], ['order.ts'])).toEqual([
+  const warning = { message: 'It waits.', file: 'order.ts', line: 5, service: 'order' }
+  expect(placedProblems([warning], ['order.ts'])).toEqual([
     { file: 'order.ts', line: 5, column: 1, message: 'It waits.', isRemark: true },
   ])
 })

@@ -1,55 +1,54 @@
-/** What is drawn into the code besides the code: footnotes, the line that executes, problems. */
+/** Computes editor decorations for footnotes, the executing line, and problems. */
 import type { Problem, RunWarning } from '../../app/protocol/run.ts'
 import { t } from '../i18n/translate.ts'
 import { footnotesIn } from '../note/footnotes.ts'
 
-/** Where a file stands at the shown instant. */
+/** The execution position in a file at the selected event. */
 export interface Executing {
   readonly file: string
-  /** The line of the shown event, from 1. */
+  /** The 1-based line of the selected event. */
   readonly line: number
-  /** Other lines the same handler has been at. */
+  /** The lines that the same handler has already executed. */
   readonly ran: readonly number[]
-  /** What happened there, in a few words. */
+  /** A short description of the event. */
   readonly text: string
-  /** Place of the service in the lab, for its colour. */
+  /** The index of the service in the lab, which determines its color. */
   readonly service: number
   readonly failed: boolean
 }
 
-/** A mark on a line; `kind` is its CSS class. */
 export interface Mark {
   readonly line: number
   readonly kind: 'footnote' | 'executing' | 'ran'
-  /** Drawn after the line's text. */
+  /** Displayed after the code on the line. */
   readonly text?: string
   readonly hover?: string
   readonly colour?: string
 }
 
-/** Colour word of a service's place, `s1` to `s8`. */
+/** Returns the CSS class for a service index: `s1` to `s8`, or `s0` for no service. */
 export function colourWord(service: number): string {
   return service < 0 ? 's0' : `s${(service % 8) + 1}`
 }
 
-/** Marks of a file. `footnotes` are the numbers the note refers to. */
+/** `footnotes` contains the footnote numbers that the lesson refers to. */
 export function marksOf(
   file: string,
   source: string,
   footnotes: ReadonlySet<number>,
   executing: Executing | null,
 ): Mark[] {
-  const lines = source.split('\n').length
+  const lineCount = source.split('\n').length
   const marks: Mark[] = []
   for (const { number, line } of footnotesIn(source)) {
     if (!footnotes.has(number)) continue
     marks.push({ line, kind: 'footnote', hover: t('editor.inTheNote', { number }) })
   }
-  // A run may be of code that has been edited since: a line that is gone is not marked.
-  if (!executing || executing.file !== file || executing.line > lines) return marks
+  // The code may have been edited since the run, so the line may no longer exist.
+  if (!executing || executing.file !== file || executing.line > lineCount) return marks
   const colour = executing.failed ? 'fail' : colourWord(executing.service)
   for (const line of executing.ran) {
-    if (line !== executing.line && line <= lines) {
+    if (line !== executing.line && line <= lineCount) {
       marks.push({ line, kind: 'ran', colour: colourWord(executing.service) })
     }
   }
@@ -57,39 +56,39 @@ export function marksOf(
   return marks
 }
 
-/** The words beside the line that executes; null where none does. */
+/** Returns the annotation for the executing line, or null if there is none. */
 export function executingNote(
   marks: readonly Mark[],
 ): { line: number; text: string; colour: string } | null {
-  const told = marks.find(({ kind, text }) => kind === 'executing' && text)
-  return told ? { line: told.line, text: told.text!, colour: told.colour! } : null
+  const mark = marks.find(({ kind, text }) => kind === 'executing' && text)
+  return mark ? { line: mark.line, text: mark.text!, colour: mark.colour! } : null
 }
 
-/** A problem of a run, where the reader can go. */
+/** A problem with a source location that the user can navigate to. */
 export interface PlacedProblem {
   readonly file: string
   readonly line: number
   readonly column: number
   readonly message: string
-  /** Nothing is wrong: it is good to know. */
+  /** True for a warning, as opposed to an error. */
   readonly isRemark?: boolean
 }
 
-/** Problems that have a place in one of the files, equal ones once. */
+/** Returns the problems that have a location in one of `files`, without duplicates. */
 export function placedProblems(
   problems: readonly (Problem | RunWarning)[],
   files: readonly string[],
 ): PlacedProblem[] {
-  const placed = new Map<string, PlacedProblem>()
+  const located = new Map<string, PlacedProblem>()
   for (const problem of problems) {
     const { file, line, message } = problem
     const name = file?.split('/').at(-1)
     if (name === undefined || line === undefined || !files.includes(name)) continue
     const key = `${name} ${line} ${message}`
-    if (placed.has(key)) continue
-    const place = { file: name, line, message }
-    if (!('code' in problem)) placed.set(key, { ...place, column: 1, isRemark: true })
-    else placed.set(key, { ...place, column: problem.column ?? 1 })
+    if (located.has(key)) continue
+    const location = { file: name, line, message }
+    if (!('code' in problem)) located.set(key, { ...location, column: 1, isRemark: true })
+    else located.set(key, { ...location, column: problem.column ?? 1 })
   }
-  return [...placed.values()]
+  return [...located.values()]
 }

@@ -1,4 +1,4 @@
-/** Which line of the shown file the run is at: the editor's part of the one clock. */
+/** Finds the source line that is executing at the run's cursor. */
 import { useMemo } from 'react'
 import type { LabContents } from '../../app/contract/api.ts'
 import { causesOf } from '../../app/trace/causes.ts'
@@ -12,16 +12,19 @@ import { labStore } from '../store/lab.ts'
 import { type Files, filesOf, pattern, textOf, userVariant } from '../store/variant-files.ts'
 import type { Executing } from './decorations.ts'
 
-const failures: ReadonlySet<number> = new Set([
+const failureKinds: ReadonlySet<number> = new Set([
   EventKind.crash,
   EventKind.fail,
   EventKind.reject,
   EventKind.refuse,
   EventKind.uncaught,
 ])
-const textRoom = 80
+const maxTextLength = 80
 
-/** Where a service is at a row. Null before it did anything, or where it has no line. */
+/**
+ * Returns the execution position in a file at a trace row, or null if its service has not run yet
+ * or has no line.
+ */
 export function executingAt(
   readings: IndexedTrace,
   services: readonly string[],
@@ -30,29 +33,29 @@ export function executingAt(
 ): Executing | null {
   if (row === 0) return null
   const trace = readings.trace
-  const at = readings.lines.ofFile(file, row)
-  if (!at || at.line === 0) return null
-  const causes = causesOf(trace, at.row)
+  const position = readings.lines.ofFile(file, row)
+  if (!position || position.line === 0) return null
+  const causes = causesOf(trace, position.row)
   const ran = causes
-    .filter((cause) => trace.instance(cause) === at.lane)
-    .map((one) => trace.line(one))
-  const died = trace.kind(at.row) === EventKind.crash
+    .filter((cause) => trace.instance(cause) === position.lane)
+    .map((cause) => trace.line(cause))
+  const hasCrashed = trace.kind(position.row) === EventKind.crash
   return {
     file,
-    line: at.line,
+    line: position.line,
     ran: [...new Set(ran)].filter((line) => line > 0),
-    // Only the service whose event it is has something to tell; the others merely wait there.
-    text: at.now
-      ? `${trace.kindName(row)}  ${describeEventDetail(trace, row, textRoom)}`.trim()
+    // Only the service that owns the event gets a description. The other services are waiting.
+    text: position.now
+      ? `${trace.kindName(row)}  ${describeEventDetail(trace, row, maxTextLength)}`.trim()
       : '',
-    service: services.indexOf(at.service),
-    failed: died || (at.now && failures.has(trace.kind(row))),
+    service: services.indexOf(position.service),
+    failed: hasCrashed || (position.now && failureKinds.has(trace.kind(row))),
   }
 }
 
 /**
- * The run was of this very file: lines and columns of another text would lie beside the code.
- * Shipped code is always what ran.
+ * Returns true if the run used exactly this file content. Otherwise, its line numbers would not
+ * match the editor. Built-in code cannot change, so it always matches.
  */
 export function ranAs(
   spec: RunState['spec'],
@@ -67,22 +70,24 @@ export function ranAs(
   return ran === textOf(contents, edits, userVariant, file)
 }
 
-/** Where the shown file is at the shown instant. */
 export function useExecuting(contents: LabContents): Executing | null {
   const file = useStore(labStore, (state) => state.file)
   const variant = useStore(labStore, (state) => state.variant)
   const { description } = contents.summary
   const edits = useStore(labStore, (state) => state.edits)
-  const shown = useRun((run) => ranAs(run.ran, contents, edits, variant, file))
+  const matchesRun = useRun((run) => ranAs(run.ran, contents, edits, variant, file))
   const row = useRun((run) => run.cursorRow)
   const readings = useRun((run) => run.readings)
   return useMemo(
-    () => (shown ? executingAt(readings, description?.services ?? [], file, row) : null),
-    [shown, readings, description, file, row],
+    () => (matchesRun ? executingAt(readings, description?.services ?? [], file, row) : null),
+    [matchesRun, readings, description, file, row],
   )
 }
 
-/** Where the instance is whose event a row is; undefined where it has no line in these files. */
+/**
+ * Returns the source location of the instance that owns the selected event, or undefined if it has
+ * none in the displayed code.
+ */
 export function fileAt(
   contents: LabContents,
   run: RunState,
@@ -90,8 +95,9 @@ export function fileAt(
   const { reader, readings, cursorRow } = run
   const { variant, edits } = labStore.get()
   if (cursorRow === 0) return undefined
-  const at = readings.lines.at(reader.instance(cursorRow), cursorRow)
-  if (!at || at.line === 0 || !filesOf(contents).includes(at.file)) return undefined
-  if (!ranAs(run.ran, contents, edits, variant, at.file)) return undefined
-  return { file: at.file, line: at.line }
+  const position = readings.lines.at(reader.instance(cursorRow), cursorRow)
+  if (!position || position.line === 0 || !filesOf(contents).includes(position.file))
+    return undefined
+  if (!ranAs(run.ran, contents, edits, variant, position.file)) return undefined
+  return { file: position.file, line: position.line }
 }

@@ -1,4 +1,3 @@
-/** The editor goes where the run is, while nobody types in it. */
 import { useEffect } from 'react'
 import { runStore } from '../current-run/run-store.ts'
 import { placeStore } from '../store/editor-position.ts'
@@ -6,21 +5,24 @@ import { labStore, showFile } from '../store/lab.ts'
 import { preferencesStore } from '../store/preferences.ts'
 import { fileAt } from './executing.ts'
 
-/** While the cursor is dragged files would flicker past: the editor goes where it comes to rest. */
-const restMs = 90
+/** Debounces cursor movement, so that files do not flicker past while the cursor is dragged. */
+const debounceMs = 90
 
-/** Follows the cursor of the run, as long as it is drawn. */
+/**
+ * Makes the editor follow the run's cursor while the component is mounted and the user is not
+ * typing.
+ */
 export function useFollowing(): void {
   useEffect(() => {
-    let before = ''
+    let previousKey = ''
     let timer: ReturnType<typeof setTimeout> | undefined
     const stop = runStore.subscribe(() => {
       const { run, cursorRow, playing, phase } = runStore.state
-      const now = `${run} ${cursorRow} ${playing} ${phase}`
-      if (now === before) return
-      before = now
+      const key = `${run} ${cursorRow} ${playing} ${phase}`
+      if (key === previousKey) return
+      previousKey = key
       clearTimeout(timer)
-      timer = setTimeout(follow, restMs)
+      timer = setTimeout(follow, debounceMs)
     })
     return () => {
       clearTimeout(timer)
@@ -32,11 +34,11 @@ export function useFollowing(): void {
 function follow(): void {
   const { playing, phase } = runStore.state
   const { contents, against } = labStore.get()
-  const runs = playing || phase === 'starting' || phase === 'running'
-  const busy = runs || placeStore.get().focused || against !== null
+  const isRunning = playing || phase === 'starting' || phase === 'running'
+  const busy = isRunning || placeStore.get().focused || against !== null
   if (!contents || busy || !preferencesStore.get().follow) return
-  const place = fileAt(contents, runStore.state)
-  if (!place) return
-  showFile(place.file)
-  placeStore.set({ wanted: { ...place, focus: false } })
+  const location = fileAt(contents, runStore.state)
+  if (!location) return
+  showFile(location.file)
+  placeStore.set({ wanted: { ...location, focus: false } })
 }

@@ -1,35 +1,36 @@
 /**
- * A few words beside a line of code: behind its end, or over it where the line is too long. Those
- * of a failure then get a row below it; for every event that would make the code jump as it plays.
+ * Shows a short annotation after a line of code, or over its end if the line is too long. A failure
+ * gets its own row below a long line. Doing that for every event would make the code jump during
+ * playback.
  */
 import type { monaco } from './monaco.ts'
 
 const gapPx = 24
 const rowPx = 20
-/** With less room behind the code, the words lie over its end or below it. */
-const leastPx = 200
+/** With less space than this after the code, the annotation overlaps the line or moves below it. */
+const minWidthPx = 200
 
-/** The words beside the executing line. */
 export class LineNote {
   readonly #editor: monaco.editor.ICodeEditor
   readonly #node = document.createElement('div')
   #line = 0
   #isFailure = false
   #mounted = false
-  /** The row that was made for the words. */
+  /** The view zone that is reserved for the annotation. */
   #row: { id: string; line: number; model: monaco.editor.ITextModel } | null = null
 
   constructor(editor: monaco.editor.ICodeEditor) {
     this.#editor = editor
     this.#node.className = 'line-note'
-    // What happened is told in the panes of the run; here it would interrupt the reading of code.
+    // The run panes already describe the event. Here it would interrupt a screen reader in the
+    // code.
     this.#node.setAttribute('aria-hidden', 'true')
-    editor.onDidScrollChange(() => this.#place())
-    // Lines are wrapped anew only after the layout has been told of.
-    editor.onDidLayoutChange(() => queueMicrotask(() => this.#place()))
+    editor.onDidScrollChange(() => this.#layout())
+    // Monaco rewraps lines only after it emits the layout event.
+    editor.onDidLayoutChange(() => queueMicrotask(() => this.#layout()))
   }
 
-  /** Shows words beside a line, in the colour of `colour`; null takes them away. */
+  /** Shows an annotation, or hides it if `note` is null. */
   show(note: { line: number; text: string; colour: string } | null): void {
     this.#line = note?.line ?? 0
     this.#isFailure = note?.colour === 'fail'
@@ -43,38 +44,39 @@ export class LineNote {
     if (note && !this.#mounted) this.#editor.addOverlayWidget(widget)
     if (!note && this.#mounted) this.#editor.removeOverlayWidget(widget)
     this.#mounted = note !== null
-    this.#place()
+    this.#layout()
   }
 
-  #place(): void {
+  #layout(): void {
     const editor = this.#editor
     const model = editor.getModel()
     const line = this.#line
     if (line === 0 || !model || line > model.getLineCount()) {
-      this.#makeRow(null)
+      this.#reserveRow(null)
       return
     }
     const { contentLeft, contentWidth, verticalScrollbarWidth } = editor.getLayoutInfo()
     const right = contentLeft + contentWidth - verticalScrollbarWidth
     const last = model.getLineMaxColumn(line)
-    const behind = contentLeft + this.#offsetOf(last) + gapPx
-    const isBelow = this.#isFailure && right - behind < leastPx
-    this.#makeRow(isBelow ? model : null)
-    const indent = contentLeft + this.#offsetOf(model.getLineFirstNonWhitespaceColumn(line)) + gapPx
-    const from = isBelow ? indent : behind
-    this.#node.style.maxWidth = `${Math.max(leastPx, right - from)}px`
+    const afterCode = contentLeft + this.#getColumnOffset(last) + gapPx
+    const isBelow = this.#isFailure && right - afterCode < minWidthPx
+    this.#reserveRow(isBelow ? model : null)
+    const indent =
+      contentLeft + this.#getColumnOffset(model.getLineFirstNonWhitespaceColumn(line)) + gapPx
+    const from = isBelow ? indent : afterCode
+    this.#node.style.maxWidth = `${Math.max(minWidthPx, right - from)}px`
     const left = Math.max(contentLeft, Math.min(from, right - this.#node.offsetWidth))
     const top = editor.getTopForPosition(line, last) - editor.getScrollTop()
     this.#node.style.transform = `translate(${left}px, ${top + (isBelow ? rowPx : 0)}px)`
   }
 
-  /** Below 0 while the line is out of sight. */
-  #offsetOf(column: number): number {
+  /** Returns a negative value while the line is not visible. */
+  #getColumnOffset(column: number): number {
     return this.#editor.getOffsetForColumn(this.#line, column)
   }
 
-  /** Keeps a row free below the line in this model; null gives it back. */
-  #makeRow(model: monaco.editor.ITextModel | null): void {
+  /** Reserves a row below the line, or releases it if `model` is null. */
+  #reserveRow(model: monaco.editor.ITextModel | null): void {
     const before = this.#row
     const line = this.#line
     if (model === null ? before === null : before?.model === model && before.line === line) return

@@ -1,24 +1,27 @@
-/** One Monaco model for each file of each variant of the open lab; closed with the lab. */
+/** Holds one Monaco model for each file of each variant of the open lab. */
 import { monaco } from './monaco.ts'
 
 type Model = monaco.editor.ITextModel
 
 const models = new Map<string, { model: Model; revision: number }>()
-const views = new Map<string, monaco.editor.ICodeEditorViewState | null>()
+const viewStates = new Map<string, monaco.editor.ICodeEditorViewState | null>()
 let lab: string | null = null
 
-const keyOf = (variant: string, file: string) => `${variant}/${file}`
+const getKey = (variant: string, file: string) => `${variant}/${file}`
 
-/** Closes the models of the lab before. Call it before {@link modelOf} is asked for another's. */
+/** Disposes the previous lab's models. Call this before requesting a model for another lab. */
 export function modelsFor(id: string): void {
   if (lab === id) return
   for (const { model } of models.values()) model.dispose()
   models.clear()
-  views.clear()
+  viewStates.clear()
   lab = id
 }
 
-/** A file as the stores have it. `revision` tells texts typed here from those set elsewhere. */
+/**
+ * A file as the stores hold it. `revision` distinguishes text typed in the editor from text set
+ * elsewhere.
+ */
 export interface Text {
   readonly variant: string
   readonly file: string
@@ -27,16 +30,16 @@ export interface Text {
 }
 
 /**
- * The model of a file. It takes `text` only when the revision is another one: while the reader
- * types, the model is ahead of the stores, and must not be set back to what they had a key ago.
+ * Returns the model of a file, creating it if necessary. `text` is applied only if the revision
+ * differs, because the model is ahead of the stores while the user types and must not be reverted.
  */
 export function modelOf({ variant, file, text, revision }: Text): Model {
-  const key = keyOf(variant, file)
-  const known = models.get(key)
-  if (known) {
-    if (known.revision !== revision) replace(known.model, text)
-    known.revision = revision
-    return known.model
+  const key = getKey(variant, file)
+  const entry = models.get(key)
+  if (entry) {
+    if (entry.revision !== revision) replace(entry.model, text)
+    entry.revision = revision
+    return entry.model
   }
   const uri = monaco.Uri.parse(`file:///${lab}/${key}`)
   const model = monaco.editor.createModel(text, 'typescript', uri)
@@ -44,19 +47,18 @@ export function modelOf({ variant, file, text, revision }: Text): Model {
   return model
 }
 
-/** Says that a model has the text of a revision already. */
+/** Records that a model already contains the text of a revision. */
 export function setRevision(variant: string, file: string, revision: number): void {
-  const known = models.get(keyOf(variant, file))
-  if (known) known.revision = revision
+  const entry = models.get(getKey(variant, file))
+  if (entry) entry.revision = revision
 }
 
-/** Which variant and file a model is of. */
 export function fileOfModel(uri: monaco.Uri): { variant: string; file: string } | null {
   const [, , variant, file] = uri.path.split('/')
   return variant && file ? { variant, file } : null
 }
 
-/** Gives a model another text, unless it has it. */
+/** Replaces the text as one undoable edit. Does nothing if the text is unchanged. */
 export function replace(model: Model, text: string): void {
   if (model.getValue() === text) return
   model.pushStackElement()
@@ -64,12 +66,10 @@ export function replace(model: Model, text: string): void {
   model.pushStackElement()
 }
 
-/** Remembers where the reader was in a file. */
 export function keepView(model: Model, view: monaco.editor.ICodeEditorViewState | null): void {
-  views.set(model.uri.path, view)
+  viewStates.set(model.uri.path, view)
 }
 
-/** Where the reader was in a file. */
 export function viewOf(model: Model): monaco.editor.ICodeEditorViewState | null {
-  return views.get(model.uri.path) ?? null
+  return viewStates.get(model.uri.path) ?? null
 }

@@ -1,4 +1,4 @@
-/** Monaco without a CDN: its workers, the languages a lab needs, and the colours of the window. */
+/** Configures the bundled Monaco editor: its workers, languages, and theme. */
 import * as monaco from 'monaco-editor/editor'
 import EditorWorker from 'monaco-editor/editor/editor.worker?worker'
 import 'monaco-editor/features/register.all'
@@ -9,40 +9,45 @@ import globals from '../../app/sdk/globals.d.ts?raw'
 import sdk from '../../app/sdk/orrery.d.ts?raw'
 import { isDark, onScheme, tokenHex } from '../theme/scheme.ts'
 
-/** By then a lab's first run is on the stage. */
-const typesAfterMs = 2_000
+/** A lab's first run is normally visible after this delay. */
+const typeWorkerDelayMs = 2_000
 
 /**
- * TypeScript takes half a second of a processor to start, just when that run is made: it waits,
- * unless the reader turns to the code.
+ * The TypeScript worker needs half a second of CPU time to start, which would compete with the
+ * first run. It is therefore delayed unless the user interacts with the editor.
  */
-const typesWanted = new Promise((resolve) => {
+const typeWorkerNeeded = new Promise((resolve) => {
   monaco.editor.onDidCreateEditor((editor) => {
     editor.onDidFocusEditorText(resolve)
     editor.onMouseMove(resolve)
   })
-  setTimeout(resolve, typesAfterMs)
+  setTimeout(resolve, typeWorkerDelayMs)
 })
 
-// Without this Monaco would make its worker from a blob: URL, which the content policy refuses.
+// Without this, Monaco would create its worker from a blob: URL, which the content security policy
+// blocks.
 self.MonacoEnvironment = {
   getWorker: (_, label) =>
-    label === 'typescript' ? typesWanted.then(() => new TypeScriptWorker()) : new EditorWorker(),
+    label === 'typescript'
+      ? typeWorkerNeeded.then(() => new TypeScriptWorker())
+      : new EditorWorker(),
 }
 
 const options = {
   target: ts.ScriptTarget.ESNext,
   module: ts.ModuleKind.ESNext,
   moduleResolution: ts.ModuleResolutionKind.NodeJs,
-  // Every file is a module of its own, also one without an import.
+  // Treats every file as a module, even if it has no imports.
   moduleDetection: 3,
-  // What every supported Node has, or is given; the same as in patterns/tsconfig.json.
+  // The features that every supported Node.js version has or gets from a polyfill. Keep this in
+  // sync with patterns/tsconfig.json.
   lib: ['es2024', 'esnext.array', 'esnext.collection', 'esnext.iterator', 'esnext.promise'],
   types: [],
   strict: true,
   noEmit: true,
   allowNonTsExtensions: true,
-  // Types are stripped in place: what leaves code behind is said here, before the run says it.
+  // Types are stripped in place, so the editor reports syntax that emits code before a run fails on
+  // it.
   erasableSyntaxOnly: true,
 }
 ts.typescriptDefaults.setCompilerOptions(options)
@@ -61,7 +66,7 @@ const tokens: readonly [scope: string, token: string][] = [
   ['comment', 'code-comment'],
   ['type', 'code-type'],
 ]
-const colours: readonly [part: string, token: string][] = [
+const colors: readonly [part: string, token: string][] = [
   ['editor.background', 'paper'],
   ['editor.foreground', 'ink'],
   ['editorGutter.background', 'paper'],
@@ -88,13 +93,13 @@ const colours: readonly [part: string, token: string][] = [
   ['input.background', 'paper'],
   ['input.border', 'line2'],
   ['diffEditor.border', 'line'],
-  // The option alone does not switch bracket colours off; the theme must.
+  // The editor option alone does not disable bracket colors, so the theme overrides them.
   ...[1, 2, 3, 4, 5, 6].map((level): [string, string] => [
     `editorBracketHighlight.foreground${level}`,
     'ink2',
   ]),
 ]
-const clear = '#00000000'
+const transparent = '#00000000'
 
 function defineTheme(): void {
   const dark = isDark()
@@ -103,15 +108,15 @@ function defineTheme(): void {
     inherit: true,
     rules: tokens.map(([token, name]) => ({ token, foreground: tokenHex(name).slice(1) })),
     colors: {
-      ...Object.fromEntries(colours.map(([part, name]) => [part, tokenHex(name)])),
-      'editor.lineHighlightBackground': clear,
-      'editor.lineHighlightBorder': clear,
-      'editorBracketMatch.background': clear,
-      'editorOverviewRuler.border': clear,
-      'scrollbar.shadow': clear,
-      'diffEditor.insertedTextBackground': clear,
+      ...Object.fromEntries(colors.map(([part, name]) => [part, tokenHex(name)])),
+      'editor.lineHighlightBackground': transparent,
+      'editor.lineHighlightBorder': transparent,
+      'editorBracketMatch.background': transparent,
+      'editorOverviewRuler.border': transparent,
+      'scrollbar.shadow': transparent,
+      'diffEditor.insertedTextBackground': transparent,
       'diffEditor.insertedLineBackground': `${tokenHex('s7')}0c`,
-      'diffEditor.removedTextBackground': clear,
+      'diffEditor.removedTextBackground': transparent,
       'diffEditor.removedLineBackground': `${tokenHex('s2')}0c`,
     },
   })
@@ -119,22 +124,22 @@ function defineTheme(): void {
 }
 defineTheme()
 onScheme(defineTheme)
-// Monaco measures letters once, and wraps by that; the font may arrive later.
+// Monaco measures characters once and wraps lines accordingly, but the font may load later.
 for (const face of document.fonts) {
   if (face.family.includes('Mono')) face.load().then(monaco.editor.remeasureFonts, () => {})
 }
 
-/** How every editor of the window looks. */
+/** The options that all editors share. */
 export const editorOptions: monaco.editor.IStandaloneEditorConstructionOptions = {
   theme: 'orrery',
   automaticLayout: true,
-  // Its own contrast colours would be a dark editor in a light window.
+  // Monaco's high-contrast theme would put a dark editor in a light window.
   autoDetectHighContrast: false,
   fontFamily: "'JetBrains Mono'",
   fontSize: 13,
   lineHeight: 20,
   fontLigatures: false,
-  // A lab's code has 100 columns: in a narrower pane nothing of it is cut off.
+  // Lab code is 100 columns wide and must not be clipped in a narrower pane.
   wordWrap: 'on',
   wrappingIndent: 'indent',
   minimap: { enabled: false },
@@ -150,7 +155,7 @@ export const editorOptions: monaco.editor.IStandaloneEditorConstructionOptions =
     verticalScrollbarSize: 10,
     horizontalScrollbarSize: 10,
     useShadows: false,
-    // Else a text that grows wider is scrolled while it is drawn, and its numbers are not.
+    // Otherwise, text that grows wider scrolls during rendering while its line numbers do not.
     ignoreHorizontalScrollbarInContentHeight: true,
   },
   stickyScroll: { enabled: false },

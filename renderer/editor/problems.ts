@@ -1,4 +1,4 @@
-/** What is wrong with the code: said by the types while it is written, and by the last run. */
+/** Collects problems from the type checker and from the last run. */
 import { useMemo } from 'react'
 import type { Problem } from '../../app/protocol/run.ts'
 import { createStore, useStore } from '../create-store.ts'
@@ -8,21 +8,27 @@ import { type Files, filesOf } from '../store/variant-files.ts'
 import { type PlacedProblem, placedProblems } from './decorations.ts'
 import { ranAs } from './executing.ts'
 
-/** What the types say of the shown variant, as the editor's worker told it last. */
+/** The latest type errors in the displayed variant. */
 export const typeProblemStore = createStore<{ problems: readonly PlacedProblem[] }>({
   problems: [],
 })
 
 const none: readonly PlacedProblem[] = []
 
-/** The line of a mistake in the lab itself that names none: where the word is that it quotes. */
-function lineMeant({ file = '', message }: Problem, definition: Files): number {
-  const [, word] = /'([^']+)'/.exec(message) ?? []
+/**
+ * Guesses the line of a definition error that has no location, by searching for the text that its
+ * message quotes.
+ */
+function guessLine({ file = '', message }: Problem, definition: Files): number {
+  const [, quoted] = /'([^']+)'/.exec(message) ?? []
   const lines = definition[file.split('/').at(-1)!]?.split('\n') ?? []
-  return word === undefined ? 1 : lines.findIndex((line) => line.includes(word)) + 1 || 1
+  return quoted === undefined ? 1 : lines.findIndex((line) => line.includes(quoted)) + 1 || 1
 }
 
-/** What is wrong with the lab itself, then with its last run, if that was of the shown code. */
+/**
+ * Returns the problem in the lab definition, followed by the last run's problems if that run used
+ * the displayed code.
+ */
 export function useRunProblems(): readonly PlacedProblem[] {
   const contents = useStore(labStore, (state) => state.contents)
   const variant = useStore(labStore, (state) => state.variant)
@@ -30,15 +36,18 @@ export function useRunProblems(): readonly PlacedProblem[] {
   const spec = useRun((run) => run.refused?.spec ?? run.spec)
   const problem = useRun((run) => run.refused?.problem ?? run.problem)
   const uncaught = useRun((run) => (run.refused ? undefined : run.result?.uncaught))
-  const remarks = useRun((run) => (run.refused ? undefined : run.result?.remarks))
+  const warnings = useRun((run) => (run.refused ? undefined : run.result?.remarks))
   return useMemo(() => {
     if (!contents) return none
-    const wrong = contents.summary.problem
-    const known = wrong === null ? [] : [{ line: lineMeant(wrong, contents.definition), ...wrong }]
-    const ofLab = placedProblems(known, Object.keys(contents.definition))
-    if (!spec) return ofLab
+    const labProblem = contents.summary.problem
+    const known =
+      labProblem === null
+        ? []
+        : [{ line: guessLine(labProblem, contents.definition), ...labProblem }]
+    const labProblems = placedProblems(known, Object.keys(contents.definition))
+    if (!spec) return labProblems
     const files = filesOf(contents).filter((file) => ranAs(spec, contents, edits, variant, file))
-    const all = [...(problem ? [problem] : []), ...(uncaught ?? []), ...(remarks ?? [])]
-    return [...ofLab, ...placedProblems(all, files)]
-  }, [contents, edits, variant, spec, problem, uncaught, remarks])
+    const all = [...(problem ? [problem] : []), ...(uncaught ?? []), ...(warnings ?? [])]
+    return [...labProblems, ...placedProblems(all, files)]
+  }, [contents, edits, variant, spec, problem, uncaught, warnings])
 }

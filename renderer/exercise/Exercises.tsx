@@ -16,7 +16,7 @@ import './exercise.css'
 
 type Exercise = LabDescription['exercises'][number]
 
-/** The lab's exercises: a task, the reader's own code, and what many runs say of it. */
+/** Lists the lab's exercises, each with its task and grading results. */
 export function Exercises({ contents, world }: { contents: LabContents; world: LessonContext }) {
   const { id, description, solved } = contents.summary
   const exercises = description?.exercises ?? []
@@ -39,19 +39,19 @@ export function Exercises({ contents, world }: { contents: LabContents; world: L
 function ExerciseCard(props: {
   lab: string
   exercise: Exercise
-  /** Once, with whatever code. */
+  /** True if the exercise was ever solved, with any code. */
   isSolved: boolean
   world: LessonContext
 }) {
   const { lab, exercise, isSolved, world } = props
-  const [hinted, setHinted] = useState(false)
-  const [shown, setShown] = useState(false)
+  const [isHintVisible, setHintVisible] = useState(false)
+  const [isSolutionVisible, setSolutionVisible] = useState(false)
   const task = useMemo(() => parseBlocks(exercise.task), [exercise.task])
   const hint = useMemo(() => parseBlocks(exercise.hint), [exercise.hint])
   const answer = useStore(answersStore, (state) => answerTo(state, lab, exercise.id))
   const busy = answer !== null && isTried(answer)
   const results = useResults(lab, exercise.id, answer?.verdict ?? null)
-  const hasTried = isSolved || shown || answer?.verdict
+  const hasTried = isSolved || isSolutionVisible || answer?.verdict
   return (
     <div className="exercise" data-exercise={exercise.id}>
       <h3>
@@ -65,7 +65,7 @@ function ExerciseCard(props: {
         <Stars results={results} />
       </h3>
       <Prose blocks={task} world={world} />
-      {hinted && (
+      {isHintVisible && (
         <div className="hint">
           <Prose blocks={hint} world={world} />
         </div>
@@ -73,7 +73,10 @@ function ExerciseCard(props: {
       <Verdict answer={answer} />
       <Results results={results} />
       <footer>
-        {/* One button for both, or the focus would be lost with the one that goes. */}
+        {/*
+         * One button both starts and stops grading, because replacing the button would lose the
+         * focus.
+         */}
         <Button
           icon={busy ? 'stop' : 'check'}
           onClick={() => (busy ? stopTrying(answer) : void tryAnswer(exercise.id))}
@@ -89,17 +92,25 @@ function ExerciseCard(props: {
           {t('exercise.goToTheCode')}
         </Button>
         {exercise.hint !== '' && (
-          <Button weight="quiet" aria-expanded={hinted} onClick={() => setHinted(!hinted)}>
-            {hinted ? t('exercise.hideTheHint') : t('exercise.hint')}
+          <Button
+            weight="quiet"
+            aria-expanded={isHintVisible}
+            onClick={() => setHintVisible(!isHintVisible)}
+          >
+            {isHintVisible ? t('exercise.hideTheHint') : t('exercise.hint')}
           </Button>
         )}
         {hasTried && (
-          <Button weight="quiet" aria-expanded={shown} onClick={() => setShown(!shown)}>
-            {shown ? t('exercise.hideTheSolution') : t('exercise.showASolution')}
+          <Button
+            weight="quiet"
+            aria-expanded={isSolutionVisible}
+            onClick={() => setSolutionVisible(!isSolutionVisible)}
+          >
+            {isSolutionVisible ? t('exercise.hideTheSolution') : t('exercise.showASolution')}
           </Button>
         )}
       </footer>
-      {shown && <Solution lab={lab} exercise={exercise} world={world} />}
+      {isSolutionVisible && <Solution lab={lab} exercise={exercise} world={world} />}
     </div>
   )
 }

@@ -7,55 +7,55 @@ import { t } from '../i18n/translate.ts'
 import { client, showError } from '../store/client.ts'
 import type { Verdict } from './grading-store.ts'
 
-/** Seeds on which an answer has to hold for each star. */
+/** The number of seeds that a solution must pass for each star. */
 const stars = [1, 50, 500] as const
-/** Earlier results that are shown. */
-const mostShown = 6
+/** The maximum number of earlier results to show. */
+const maxEarlierResults = 6
 
 type Results = readonly ExerciseResult[]
 
-/** What the reader's answers to an exercise came to, read again after each verdict. */
+/** Loads the user's results for an exercise, and reloads them after each verdict. */
 export function useResults(lab: string, exercise: string, verdict: Verdict | null): Results {
   const [results, setResults] = useState<Results>([])
   useEffect(() => {
-    let isWanted = true
+    let isCurrent = true
     client()
       .exerciseResults({ lab })
-      .then((read) => {
-        if (isWanted) setResults(read.results.filter((one) => one.exercise === exercise))
+      .then((response) => {
+        if (isCurrent) setResults(response.results.filter((result) => result.exercise === exercise))
       }, showError)
     return () => {
-      isWanted = false
+      isCurrent = false
     }
   }, [lab, exercise, verdict])
   return results
 }
 
-const starsOf = (results: Results) => {
-  const most = Math.max(0, ...results.map(({ solved, seeds }) => (solved ? seeds : 0)))
-  return stars.filter((seeds) => most >= seeds).length
+const countStars = (results: Results) => {
+  const maxSeeds = Math.max(0, ...results.map(({ solved, seeds }) => (solved ? seeds : 0)))
+  return stars.filter((seeds) => maxSeeds >= seeds).length
 }
 
-/** One for a solution, more for one that holds whatever the chances are. */
+/** Shows one star for a solution and more if it passes with more seeds. */
 export function Stars({ results }: { results: Results }) {
-  const count = starsOf(results)
+  const count = countStars(results)
   if (count === 0) return null
-  const held = Math.max(...results.map(({ solved, seeds }) => (solved ? seeds : 0)))
-  const label = t('exercise.ofStarsItHeld', { count, all: stars.length, held })
+  const passedSeeds = Math.max(...results.map(({ solved, seeds }) => (solved ? seeds : 0)))
+  const label = t('exercise.ofStarsItHeld', { count, all: stars.length, held: passedSeeds })
   return (
     <span className="stars" role="img" aria-label={label} title={label}>
-      {stars.map((_, at) => (at < count ? '★' : '☆')).join('')}
+      {stars.map((_, index) => (index < count ? '★' : '☆')).join('')}
     </span>
   )
 }
 
-/** The way to the next star, once an answer is solved. */
+/** A button that grades a passing solution on enough seeds for the next star. */
 export function MoreSeeds(props: {
   isSolved: boolean
   results: Results
   onTry: (seeds: number) => void
 }) {
-  const next = stars[starsOf(props.results)]
+  const next = stars[countStars(props.results)]
   if (!props.isSolved || next === undefined) return null
   return (
     <Button tip={t('exercise.aSolutionHoldsWhatever')} onClick={() => props.onTry(next)}>
@@ -64,9 +64,9 @@ export function MoreSeeds(props: {
   )
 }
 
-/** What the answers came to by the exercise's targets: the last one, the best, and those before. */
+/** Shows the latest, best, and earlier measurements for each target of the exercise. */
 export function Results({ results }: { results: Results }) {
-  const measured = results.filter((one) => one.measured.length > 0)
+  const measured = results.filter((result) => result.measured.length > 0)
   const last = measured.at(-1)
   if (last === undefined) return null
   return (
@@ -80,20 +80,22 @@ export function Results({ results }: { results: Results }) {
         </tr>
       </thead>
       <tbody>
-        {last.measured.map((now) => {
-          const all = measured.flatMap((one) =>
-            one.measured.filter(({ title }) => title === now.title),
+        {last.measured.map((latest) => {
+          const all = measured.flatMap((result) =>
+            result.measured.filter(({ title }) => title === latest.title),
           )
-          const best = bestOf(measured, now.title)
-          const before = all.slice(0, -1).slice(-mostShown).reverse()
+          const best = bestOf(measured, latest.title)
+          const before = all.slice(0, -1).slice(-maxEarlierResults).reverse()
           return (
-            <tr key={now.title}>
+            <tr key={latest.title}>
               <th>
-                {now.title} <small>{limitOf(now)}</small>
+                {latest.title} <small>{formatLimits(latest)}</small>
               </th>
-              <td className={`num ${isReached(now) ? 'reached' : 'missed'}`}>{written(now)}</td>
-              <td className="num">{best === null ? '–' : written(best)}</td>
-              <td className="num dim">{before.map(written).join(', ')}</td>
+              <td className={`num ${isReached(latest) ? 'reached' : 'missed'}`}>
+                {formatMeasurement(latest)}
+              </td>
+              <td className="num">{best === null ? '–' : formatMeasurement(best)}</td>
+              <td className="num dim">{before.map(formatMeasurement).join(', ')}</td>
             </tr>
           )
         })}
@@ -103,9 +105,9 @@ export function Results({ results }: { results: Results }) {
 }
 
 const withUnit = (value: number, unit: string) => (unit === '' ? `${value}` : `${value} ${unit}`)
-const written = ({ value, unit }: TargetMeasurement) => withUnit(value, unit)
+const formatMeasurement = ({ value, unit }: TargetMeasurement) => withUnit(value, unit)
 
-function limitOf({ atMost, atLeast, unit }: TargetMeasurement): string {
+function formatLimits({ atMost, atLeast, unit }: TargetMeasurement): string {
   const limits = [
     ...(atMost === undefined ? [] : [t('exercise.atMost', { value: withUnit(atMost, unit) })]),
     ...(atLeast === undefined ? [] : [t('exercise.atLeast', { value: withUnit(atLeast, unit) })]),

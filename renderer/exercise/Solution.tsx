@@ -7,17 +7,17 @@ import { type LessonContext, Prose } from '../note/Prose.tsx'
 import { client, showError } from '../store/client.ts'
 import { showPlace } from '../store/editor-position.ts'
 
-type Shown = Result<'exerciseSolution'>
-type Change = Shown['changes'][number]
+type SolutionData = Result<'exerciseSolution'>
+type Change = SolutionData['changes'][number]
 
-/** The answer to an exercise's question, and one way to solve it, as a diff. */
+/** Shows the answer to an exercise's question and a reference solution as a diff. */
 export function Solution(props: {
   lab: string
   exercise: LabDescription['exercises'][number]
   world: LessonContext
 }) {
   const { lab, exercise, world } = props
-  const [solution, setSolution] = useState<Shown | null>(null)
+  const [solution, setSolution] = useState<SolutionData | null>(null)
   const answer = useMemo(() => parseBlocks(solution?.answer ?? ''), [solution])
   useEffect(() => {
     client().exerciseSolution({ lab, exercise: exercise.id }).then(setSolution, showError)
@@ -33,27 +33,27 @@ export function Solution(props: {
   )
 }
 
-const meanings = { '+': 'added', '-': 'removed', ' ': 'same' } as const
+const classNames = { '+': 'added', '-': 'removed', ' ': 'same' } as const
 
 function Diff({ change, variant }: { change: Change; variant: string }) {
   const { file, line, lines } = change
-  const place = `${file}:${line}`
+  const location = `${file}:${line}`
   return (
     <figure className="diff">
       <figcaption>
         <button
           type="button"
           className="link"
-          aria-label={t('exercise.showItInThe', { place })}
+          aria-label={t('exercise.showItInThe', { place: location })}
           onClick={() => showPlace({ variant, file, line })}
         >
-          {place}
+          {location}
         </button>
       </figcaption>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: long lines scroll, also by keyboard */}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: long lines must be scrollable by keyboard */}
       <pre tabIndex={0}>
         {lines.map(({ sign, text }, index) => (
-          <code key={index} className={meanings[sign]}>
+          <code key={index} className={classNames[sign]}>
             {`${sign} ${text}\n`}
           </code>
         ))}

@@ -5,20 +5,26 @@ import { faultText } from '../run-settings/fault-text.ts'
 import { showPlace } from '../store/editor-position.ts'
 import { labStore } from '../store/lab.ts'
 import { userVariant } from '../store/variant-files.ts'
-import { type Answer, isTried, type Verdict as Said, showFailure } from './grading-store.ts'
+import {
+  type Answer,
+  isTried,
+  type Verdict as GradingVerdict,
+  showFailure,
+} from './grading-store.ts'
 
-type Failed = NonNullable<Said['failed']>
+type Failed = NonNullable<GradingVerdict['failed']>
 
-/** What is said of the reader's answer, and the way to where it fails. */
+/** Shows the grading progress or result, with a link to the failure. */
 export function Verdict({ answer }: { answer: Answer | null }) {
   return (
     <div className="verdict" role="status">
-      {answer && (isTried(answer) ? <Trying answer={answer} /> : <Judged answer={answer} />)}
+      {answer &&
+        (isTried(answer) ? <GradingProgress answer={answer} /> : <GradingResult answer={answer} />)}
     </div>
   )
 }
 
-function Trying({ answer: { progress } }: { answer: Answer }) {
+function GradingProgress({ answer: { progress } }: { answer: Answer }) {
   return (
     <p>
       {progress === null
@@ -29,28 +35,28 @@ function Trying({ answer: { progress } }: { answer: Answer }) {
   )
 }
 
-function Judged({ answer }: { answer: Answer }) {
+function GradingResult({ answer }: { answer: Answer }) {
   const { verdict, problem, code } = answer
   const edits = useStore(labStore, (state) => state.edits)
-  const isOld = JSON.stringify(edits) !== JSON.stringify(code)
-  const old = isOld && <p className="dim">{t('exercise.yourCodeHasChanged')}</p>
-  if (verdict === null) return <Line isGood={false}>{problem}</Line>
+  const isStale = JSON.stringify(edits) !== JSON.stringify(code)
+  const staleNotice = isStale && <p className="dim">{t('exercise.yourCodeHasChanged')}</p>
+  if (verdict === null) return <StatusLine isGood={false}>{problem}</StatusLine>
   const { solved, runs, failed, error } = verdict
   if (solved) {
     return (
       <>
-        <Line isGood>{t('exercise.solvedWentWell', { runs })}</Line>
-        {old}
+        <StatusLine isGood>{t('exercise.solvedWentWell', { runs })}</StatusLine>
+        {staleNotice}
       </>
     )
   }
   const { file, line } = error ?? {}
   return (
     <>
-      <Line isGood={false}>
+      <StatusLine isGood={false}>
         <b>{t('exercise.notYet')}</b> {error?.message ?? failed?.because}
-      </Line>
-      {failed && <Where failed={failed} runs={runs} />}
+      </StatusLine>
+      {failed && <FailureDetails failed={failed} runs={runs} />}
       <p>
         {failed && (
           <button type="button" className="link" onClick={() => showFailure(answer)}>
@@ -69,12 +75,12 @@ function Judged({ answer }: { answer: Answer }) {
           </button>
         )}
       </p>
-      {old}
+      {staleNotice}
     </>
   )
 }
 
-function Line({ isGood, children }: { isGood: boolean; children: React.ReactNode }) {
+function StatusLine({ isGood, children }: { isGood: boolean; children: React.ReactNode }) {
   return (
     <p className={isGood ? 'said' : 'said failed'}>
       <Icon name={isGood ? 'check' : 'cross'} size={14} />
@@ -83,8 +89,8 @@ function Line({ isGood, children }: { isGood: boolean; children: React.ReactNode
   )
 }
 
-/** Which of the runs it was, and what it promises that did not hold. */
-function Where({ failed, runs }: { failed: Failed; runs: number }) {
+/** Identifies the run that failed and the check that it violated. */
+function FailureDetails({ failed, runs }: { failed: Failed; runs: number }) {
   const scenarios = useStore(labStore, ({ contents }) => contents?.summary.description?.scenarios)
   const { scenario, seed, faults, knobs, check } = failed
   const title = scenarios?.find(({ id }) => id === scenario)?.title ?? scenario

@@ -1,4 +1,4 @@
-/** Answers to exercises: being tried, or judged, with the code as it was then. */
+/** Tracks exercise submissions and their grading. */
 import type { Params, Payload } from '../../app/contract/api.ts'
 import type { Client } from '../../app/contract/client.ts'
 import { failureOf } from '../../app/contract/errors.ts'
@@ -8,74 +8,71 @@ import { client } from '../store/client.ts'
 import { flushEdits, labStore } from '../store/lab.ts'
 import { type Files, userVariant } from '../store/variant-files.ts'
 
-/** What is said of an answer. */
 export type Verdict = Payload<'judged'>['verdict']
 
-/** One answer. */
 export interface Answer {
   readonly lab: string
   readonly exercise: string
-  /** The reader's files as they were tried. */
+  /** The user's files at the time of submission. */
   readonly code: Files
-  /** Null until main has named the work. */
+  /** The job ID. Null until the main process assigns it. */
   readonly run: number | null
   readonly progress: Payload<'judging'> | null
-  /** Null while it is tried, and where it could not be. */
+  /** Null during grading, and if grading could not run. */
   readonly verdict: Verdict | null
-  /** Why there is no verdict. */
+  /** The reason that grading could not run. */
   readonly problem: string | null
 }
 
-/** The last answer to each exercise, by lab and exercise. */
+/** The latest submission for each exercise, keyed by lab and exercise. */
 export const answersStore = createStore<{ answers: ReadonlyMap<string, Answer> }>({
   answers: new Map(),
 })
 
-const keyOf = (lab: string, exercise: string) => `${lab}/${exercise}`
+const getKey = (lab: string, exercise: string) => `${lab}/${exercise}`
 
-/** Whether runs of it are still being made. */
 export const isTried = ({ verdict, problem }: Answer): boolean =>
   verdict === null && problem === null
 
-/** The last answer to an exercise of the open lab; null before there is one. */
 export function answerTo(
   { answers }: { answers: ReadonlyMap<string, Answer> },
   lab: string,
   exercise: string,
 ): Answer | null {
-  return answers.get(keyOf(lab, exercise)) ?? null
+  return answers.get(getKey(lab, exercise)) ?? null
 }
 
-function keep(answer: Answer): void {
+function storeAttempt(answer: Answer): void {
   const { lab, exercise } = answer
   answersStore.set(({ answers }) => {
-    return { answers: new Map(answers).set(keyOf(lab, exercise), answer) }
+    return { answers: new Map(answers).set(getKey(lab, exercise), answer) }
   })
 }
 
-let listening: Client | null = null
+let subscribedClient: Client | null = null
 
-function listen(): void {
-  if (listening === client()) return
-  listening = client()
-  listening.on('judging', (progress) => {
+function subscribeToGrading(): void {
+  if (subscribedClient === client()) return
+  subscribedClient = client()
+  subscribedClient.on('judging', (progress) => {
     const answer = [...answersStore.get().answers.values()].find(({ run }) => run === progress.run)
-    if (answer && isTried(answer)) keep({ ...answer, progress })
+    if (answer && isTried(answer)) storeAttempt({ ...answer, progress })
   })
-  listening.on('judged', ({ run, verdict }) => {
+  subscribedClient.on('judged', ({ run, verdict }) => {
     const answer = answerTo(answersStore.get(), verdict.lab, verdict.exercise)
-    // Main's word may come before its answer that names the work.
-    if (answer && isTried(answer) && (answer.run ?? run) === run) keep({ ...answer, verdict })
+    // The event can arrive before the response that contains the job ID.
+    if (answer && isTried(answer) && (answer.run ?? run) === run)
+      storeAttempt({ ...answer, verdict })
   })
 }
 
-/** Tries the reader's files as they are on the screen, on a few seeds or on so many. */
+/** Grades the user's current files on `seeds` seeds, or on a small default number. */
 export async function tryAnswer(exercise: string, seeds?: number): Promise<void> {
   const { id: lab, edits: code } = labStore.get()
   if (lab === null) return
-  listen()
+  subscribeToGrading()
   void flushEdits()
-  const asked: Answer = {
+  const submitted: Answer = {
     lab,
     exercise,
     code,
@@ -84,7 +81,7 @@ export async function tryAnswer(exercise: string, seeds?: number): Promise<void>
     verdict: null,
     problem: null,
   }
-  keep(asked)
+  storeAttempt(submitted)
   const current = () => answerTo(answersStore.get(), lab, exercise)
   try {
     const { run } = await client().judgeExercise({
@@ -92,18 +89,18 @@ export async function tryAnswer(exercise: string, seeds?: number): Promise<void>
       ...(seeds === undefined ? {} : { seeds }),
     })
     const answer = current()
-    if (answer?.code === code && answer.run === null) keep({ ...answer, run })
+    if (answer?.code === code && answer.run === null) storeAttempt({ ...answer, run })
     else void client().stopRun({ run })
   } catch (error) {
-    if (current() === asked) keep({ ...asked, problem: failureOf(error).message })
+    if (current() === submitted) storeAttempt({ ...submitted, problem: failureOf(error).message })
   }
 }
 
-/** Ends the trial; there is no verdict then. */
+/** Cancels grading and discards the submission. */
 export function stopTrying({ lab, exercise, run }: Answer): void {
   answersStore.set(({ answers }) => {
     const others = new Map(answers)
-    others.delete(keyOf(lab, exercise))
+    others.delete(getKey(lab, exercise))
     return { answers: others }
   })
   if (run !== null)
@@ -112,7 +109,7 @@ export function stopTrying({ lab, exercise, run }: Answer): void {
       .catch(() => {})
 }
 
-/** The run that speaks against an answer, as it was made. */
+/** Returns the request that reproduces the failed run, or null if no run failed. */
 export function failedRun({ lab, exercise, code, verdict }: Answer): Params<'startRun'> | null {
   if (!verdict?.failed) return null
   const { scenario, seed, knobs, faults, withoutScenarioFaults } = verdict.failed
@@ -123,7 +120,7 @@ export function failedRun({ lab, exercise, code, verdict }: Answer): Params<'sta
   }
 }
 
-/** Makes that run again and goes to where it fails. */
+/** Repeats the failed run and seeks to the failure. */
 export function showFailure(answer: Answer): void {
   const run = failedRun(answer)
   if (run) showRun(run, answer.verdict?.failed?.event ?? 0)

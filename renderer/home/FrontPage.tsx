@@ -16,18 +16,21 @@ import { Due } from '../study/Due.tsx'
 import { PlaceSketch } from './PlaceSketch.tsx'
 import './front.css'
 
-// What draws a run is half of the window's code: the words are there before it.
+// The code that renders a run is half of the bundle, so it loads lazily and the text appears first.
 const LabsByCourse = later(async () => (await import('../catalogue/Outline.tsx')).LabsByCourse)
 const Shop = later(async () => (await import('./Shop.tsx')).Shop)
 
-/** Where one begins, or goes on, with all labs beside it. */
+/**
+ * The home page. It shows an introduction on first launch, and afterward the last lab and the
+ * catalogue.
+ */
 export function FrontPage() {
   const lastLab = usePreference('lastLab')
-  if (lastLab === null) return <FirstStart />
+  if (lastLab === null) return <FirstLaunch />
   return (
     <div className="front">
       <section className="front-text scroll">
-        <GoOn lab={lastLab} />
+        <ContinueReading lab={lastLab} />
         <Due />
         <LastRuns />
       </section>
@@ -38,16 +41,16 @@ export function FrontPage() {
   )
 }
 
-/** A shop at work, and an invitation to find what it loses. */
-function FirstStart() {
+/** Shows a running demo shop and invites the user to find the order that it loses. */
+function FirstLaunch() {
   return (
     <div className="front">
       <section className="front-text scroll">
         <h1>{t('front.oneOfTheseOrders')}</h1>
         <p>{t('front.theShopBesideThis')}</p>
-        <Begin href={printAddress({ lab: 'transactional-outbox' })}>
+        <PrimaryLink href={printAddress({ lab: 'transactional-outbox' })}>
           {t('front.findTheLostOrder')}
-        </Begin>
+        </PrimaryLink>
         <p className="front-about">{t('front.orreryIsAStudy')}</p>
         <Chapters />
       </section>
@@ -58,30 +61,30 @@ function FirstStart() {
   )
 }
 
-function GoOn({ lab }: { lab: string }) {
+function ContinueReading({ lab }: { lab: string }) {
   const catalogue = useStore(catalogueStore, (state) => state.catalogue)
   const last = usePreference('lastPlace')
   const summary = catalogue?.labs.find(({ id }) => id === lab)
-  const place = last?.lab === lab ? last : null
+  const position = last?.lab === lab ? last : null
   const isDone = summary?.progress === 'passed'
   const next = catalogue && nextLab(catalogue, lab)
   return (
     <>
       <p className="eyebrow">{isDone ? t('front.youHaveDone') : t('front.youWereReading')}</p>
       <h1>{titleOf(catalogue, lab)}</h1>
-      {place?.sketch && <PlaceSketch sketch={place.sketch} />}
-      {place?.words ? (
-        <blockquote className="last-place">{place.words}</blockquote>
+      {position?.sketch && <PlaceSketch sketch={position.sketch} />}
+      {position?.words ? (
+        <blockquote className="last-place">{position.words}</blockquote>
       ) : (
         summary && <p>{summary.summary}</p>
       )}
-      <Begin
-        href={place?.address ?? printAddress({ lab })}
-        onClick={() => place && resumeAt(lab, place.moment)}
+      <PrimaryLink
+        href={position?.address ?? printAddress({ lab })}
+        onClick={() => position && resumeAt(lab, position.moment)}
       >
         {t('front.readOn')}
-      </Begin>
-      {place && <span className="last-moment num">{whereIn(place)}</span>}
+      </PrimaryLink>
+      {position && <span className="last-moment num">{formatPosition(position)}</span>}
       {next && (
         <p className="next-lab">
           {isDone ? t('front.next') : t('front.orBegin')}:{' '}
@@ -94,14 +97,14 @@ function GoOn({ lab }: { lab: string }) {
   )
 }
 
-/** `Moment 3 of 14 · 0.937 s`, as far as it is known. */
-function whereIn({ moment, moments, instant }: LastPlace): string {
+/** Formats a position such as `Moment 3 of 14 · 0.937 s`, omitting unknown parts. */
+function formatPosition({ moment, moments, instant }: LastPlace): string {
   const at = moments && t('note.momentOf', { at: moment + 1, count: moments })
   return [at, instant].filter(Boolean).join(' · ')
 }
 
-/** The one thing to do next: it has the focus, so that Enter goes on. */
-function Begin(props: { href: string; onClick?: () => void; children: string }) {
+/** The primary link. It takes the focus, so that Enter follows it. */
+function PrimaryLink(props: { href: string; onClick?: () => void; children: string }) {
   const { href, onClick, children } = props
   const link = useRef<HTMLAnchorElement>(null)
   useEffect(() => link.current?.focus(), [])
@@ -120,7 +123,7 @@ function Begin(props: { href: string; onClick?: () => void; children: string }) 
   )
 }
 
-/** At a first start: what there is to learn, at one look; all of it for who takes a course. */
+/** The overview on first launch. It shows the chapters, or optionally the outline of a course. */
 function Chapters() {
   const catalogue = useStore(catalogueStore, (state) => state.catalogue)
   const course = usePreference('course')
@@ -153,7 +156,7 @@ function Labs() {
   const labs = catalogue ? chaptersOf(catalogue).flatMap((chapter) => chapter.labs) : []
   const done = labs.filter(({ progress }) => progress === 'passed').length
   const begun = labs.filter(({ progress }) => progress === 'run' || progress === 'opened').length
-  const said = [
+  const progressLabels = [
     done > 0 && t('front.done', { done }),
     begun > 0 && t('front.begun', { begun }),
   ].filter(Boolean)
@@ -163,7 +166,7 @@ function Labs() {
         <h2>
           {labs.length > 0 ? t('front.systemsToBreak', { count: labs.length }) : t('front.labs')}
         </h2>
-        <span className="dim">{said.join(', ')}</span>
+        <span className="dim">{progressLabels.join(', ')}</span>
       </header>
       <LabsByCourse meanwhile={<LabGrid />} />
     </>

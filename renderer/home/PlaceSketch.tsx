@@ -5,33 +5,33 @@ import { serviceColour } from '../theme/colours.ts'
 const pitchPx = 18
 const { columns } = sketchSize
 
-/** The timeline as it was left: who worked, who was down, and where the stage stood. */
+/** A thumbnail of the timeline as the user left it, with activity, outages, and the cursor. */
 export function PlaceSketch({ sketch: { lanes, now } }: { sketch: Sketch }) {
   const height = lanes.length * pitchPx
-  const share = (column: number) => `${(100 * column) / columns}%`
+  const toPercent = (column: number) => `${(100 * column) / columns}%`
   const names = lanes.map(({ name }) => name).join(', ')
   return (
     <div className="sketch" role="img" aria-label={t('front.theTimelineOf', { names })}>
       <div>
-        {lanes.map(({ name, service }, at) => (
-          <span key={at} className="row">
+        {lanes.map(({ name, service }, laneIndex) => (
+          <span key={laneIndex} className="row">
             <i className="swatch" style={{ background: serviceColour(service) }} />
             <span className="cut">{name}</span>
           </span>
         ))}
       </div>
       <svg height={height} aria-hidden="true">
-        {lanes.map(({ service, marks }, at) => (
-          <g key={at} transform={`translate(0 ${(at + 0.5) * pitchPx})`}>
+        {lanes.map(({ service, marks }, laneIndex) => (
+          <g key={laneIndex} transform={`translate(0 ${(laneIndex + 0.5) * pitchPx})`}>
             <line x2="100%" />
             {[...marks.matchAll(/\|+|x+/g)].map(({ 0: run, index }) => (
               <rect
                 key={index}
                 className={run.startsWith('x') ? 'sketch-down' : undefined}
                 fill={serviceColour(service)}
-                x={share(index)}
+                x={toPercent(index)}
                 y={-5}
-                width={share(run.length)}
+                width={toPercent(run.length)}
                 height={10}
                 rx={1}
               />
@@ -40,8 +40,8 @@ export function PlaceSketch({ sketch: { lanes, now } }: { sketch: Sketch }) {
         ))}
         <line
           className="sketch-now"
-          x1={share(now * columns)}
-          x2={share(now * columns)}
+          x1={toPercent(now * columns)}
+          x2={toPercent(now * columns)}
           y2={height}
         />
       </svg>

@@ -13,10 +13,12 @@ import { Timeline } from '../viewer/timeline/Timeline.tsx'
 import { ShopCode } from './ShopCode.tsx'
 import { shop, shopCode } from './shop-code.ts'
 
-/** Between two rounds the end can be looked at, ms. */
-const restMs = 3_000
+/** The pause at the end of the run before playback restarts. */
+const loopPauseMs = 3_000
 
-/** The shop, run once and played in a circle; whoever wants no motion sees it at the crash. */
+/**
+ * Runs the demo shop once and plays it in a loop. With reduced motion, it shows the crash instead.
+ */
 export function Shop() {
   const [store] = useState(() => new RunStore({ client, frames: windowFrames }))
   useEffect(() => {
@@ -28,7 +30,7 @@ export function Shop() {
       { ...settings, withoutScenarioFaults: false },
     )
     void store.start(params)
-    const stop = playInACircle(store)
+    const stop = playInLoop(store)
     return () => {
       stop()
       store.clear()
@@ -42,31 +44,32 @@ export function Shop() {
         </div>
         <ShopCode />
         <Timeline />
-        <Pace />
+        <PlaybackControls />
       </CodeContext.Provider>
     </RunContext.Provider>
   )
 }
 
-/** Plays a run again and again, until somebody winds or stops it. */
-function playInACircle(store: RunStore): () => void {
-  const isStill = matchMedia('(prefers-reduced-motion: reduce)').matches
+/** Plays a run repeatedly until the user seeks or pauses. */
+function playInLoop(store: RunStore): () => void {
+  const prefersReducedMotion = matchMedia('(prefers-reduced-motion: reduce)').matches
   let timer: ReturnType<typeof setTimeout> | undefined
-  let hasBegun = false
+  let hasStarted = false
   const stop = store.subscribe(() => {
     const { phase, playing, rows, reader, cursorRow } = store.state
     if (phase !== 'done' || rows < reader.count || playing) return
-    const begin = () => {
+    const restart = () => {
       timer = undefined
-      store.seek(firstRequest(store))
+      store.seek(findFirstRequestRow(store))
       store.play()
     }
-    if (!hasBegun) {
-      hasBegun = true
+    if (!hasStarted) {
+      hasStarted = true
       const crash = store.state.readings.outages.all[0]
-      if (!isStill) begin()
+      if (!prefersReducedMotion) restart()
       else if (crash) store.seek(crash.from)
-    } else if (!isStill && cursorRow >= rows) timer ??= setTimeout(begin, restMs)
+    } else if (!prefersReducedMotion && cursorRow >= rows)
+      timer ??= setTimeout(restart, loopPauseMs)
     else {
       clearTimeout(timer)
       timer = undefined
@@ -78,14 +81,14 @@ function playInACircle(store: RunStore): () => void {
   }
 }
 
-function firstRequest({ state: { reader } }: RunStore): number {
+function findFirstRequestRow({ state: { reader } }: RunStore): number {
   for (let row = 1; row <= reader.count; row++)
     if (reader.kind(row) === EventKind.arrive) return row
   return 1
 }
 
-/** What moves can be stopped. */
-function Pace() {
+/** Lets the user pause the animation. */
+function PlaybackControls() {
   const store = useRunStore()
   const playing = useRun((run) => run.playing)
   const isEmpty = useRun((run) => run.rows === 0)

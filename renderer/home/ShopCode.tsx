@@ -6,20 +6,20 @@ import { shopCode } from './shop-code.ts'
 
 const file = 'order.ts'
 const lines = shopCode[file]!.trimEnd().split('\n')
-/** What is done with an order; above it are types and tables. */
+/** The line on which the handler starts. The types and tables above it are not shown. */
 const first = lines.findIndex((line) => line.startsWith('handle('))
 const shown = lines.slice(first)
 const linePx = 20
 const padPx = 10
 
-/** What the shop's order service does with an order, and where it is in it. */
+/** Shows the order handler of the demo shop and its executing line. */
 export function ShopCode() {
   const readings = useRun((run) => run.readings)
   const row = useRun((run) => run.cursorRow)
-  const at = useMemo(() => executingAt(readings, ['order'], file, row), [readings, row])
-  const isHere = at !== null && at.line > first
-  const colour = at?.failed ? 'fail' : ''
-  const top = at === null ? 0 : (at.line - first - 1) * linePx + padPx
+  const position = useMemo(() => executingAt(readings, ['order'], file, row), [readings, row])
+  const isInHandler = position !== null && position.line > first
+  const colour = position?.failed ? 'fail' : ''
+  const top = position === null ? 0 : (position.line - first - 1) * linePx + padPx
   return (
     <section className="shop-code" aria-label={t('front.codeOfTheOrder')}>
       <header>
@@ -28,35 +28,35 @@ export function ShopCode() {
         <span className="dim cut">{t('front.whatTheOrderService')}</span>
       </header>
       <div className="shop-lines">
-        {isHere && (
+        {isInHandler && (
           <p className={`shop-line ${colour}`} style={{ top }} aria-hidden="true">
-            <span className="cut">{at.failed && at.text}</span>
+            <span className="cut">{position.failed && position.text}</span>
           </p>
         )}
         <pre className="num" aria-hidden="true">
           {shown.map((_, i) => first + i + 1).join('\n')}
         </pre>
-        <Coloured text={shown.join('\n')} />
+        <HighlightedCode text={shown.join('\n')} />
       </div>
     </section>
   )
 }
 
 /**
- * Code in its colours as soon as the editor is there: half of the window's program, and needed for
- * the next thing a reader does.
+ * Shows plain code and highlights it once Monaco has loaded. Monaco is large, but the user needs it
+ * next anyway.
  */
-function Coloured({ text }: { text: string }) {
+function HighlightedCode({ text }: { text: string }) {
   const element = useRef<HTMLPreElement>(null)
   useEffect(() => {
     const pre = element.current!
     pre.textContent = text
-    let isWanted = true
+    let isMounted = true
     void import('../editor/monaco.ts').then(({ monaco }) => {
-      if (isWanted) void monaco.editor.colorizeElement(pre, { theme: 'orrery' })
+      if (isMounted) void monaco.editor.colorizeElement(pre, { theme: 'orrery' })
     })
     return () => {
-      isWanted = false
+      isMounted = false
     }
   }, [text])
   return <pre ref={element} data-lang="typescript" />

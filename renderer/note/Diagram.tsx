@@ -2,19 +2,19 @@ import { useId, useMemo } from 'react'
 import { type PlacedNode, placeGraph } from './diagram/layout.ts'
 import { parseGraph } from './diagram/parse.ts'
 
-/** Smaller its words of 11.5 px would be hard to read. */
-const leastScale = 0.96
-/** Width of the text in a small window. */
+/** At a smaller scale, the 11.5 px labels would be hard to read. */
+const minScale = 0.96
+/** The width of the lesson text in a small window. */
 const textPx = 396
 
-/** A drawing with no run behind it: a flowchart or a state diagram, written as Mermaid. */
+/** Renders a static Mermaid flowchart or state diagram. Unsupported source is shown as code. */
 export function Drawing({ source }: { source: string }) {
   const graph = useMemo(() => {
     const parsed = parseGraph(source)
     return parsed && parsed.nodes.length > 0 ? placeGraph(parsed) : null
   }, [source])
   const id = useId()
-  // A wide one scrolls, also by keyboard.
+  // A wide diagram scrolls, so it must be focusable.
   const isWide = graph !== null && graph.width > textPx
   if (!graph) {
     return (
@@ -23,17 +23,18 @@ export function Drawing({ source }: { source: string }) {
       </pre>
     )
   }
-  const spoken = graph.edges.map(({ from, to, label }) => {
-    const name = (node: string) => graph.nodes.find((one) => one.id === node)?.label || 'the start'
+  const descriptions = graph.edges.map(({ from, to, label }) => {
+    const name = (node: string) =>
+      graph.nodes.find((candidate) => candidate.id === node)?.label || 'the start'
     return `${name(from)} to ${name(to)}${label ? `: ${label}` : ''}`
   })
   return (
     <figure className={`figure drawing${isWide ? ' wide' : ''}`} tabIndex={isWide ? 0 : undefined}>
       <svg
         viewBox={`0 0 ${graph.width} ${graph.height}`}
-        style={{ maxWidth: graph.width, minWidth: graph.width * leastScale }}
+        style={{ maxWidth: graph.width, minWidth: graph.width * minScale }}
         role="img"
-        aria-label={spoken.join('. ')}
+        aria-label={descriptions.join('. ')}
       >
         <defs>
           <marker
@@ -84,7 +85,7 @@ function Node({ node }: { node: PlacedNode }) {
   const first = y + 4.5 - ((lines.length - 1) * 16) / 2
   return (
     <g>
-      <Outline node={node} />
+      <NodeShape node={node} />
       {lines.map((line, index) => (
         <text key={line} className="node-label" x={x} y={first + index * 16} textAnchor="middle">
           {line}
@@ -100,7 +101,7 @@ function Node({ node }: { node: PlacedNode }) {
   )
 }
 
-function Outline({ node: { x, y, width, height, shape } }: { node: PlacedNode }) {
+function NodeShape({ node: { x, y, width, height, shape } }: { node: PlacedNode }) {
   const [left, top, right, bottom] = [x - width / 2, y - height / 2, x + width / 2, y + height / 2]
   if (shape === 'point') return <circle cx={x} cy={y} r="5" fill="var(--ink2)" />
   if (shape === 'choice') {

@@ -8,22 +8,25 @@ import { printAddress } from '../store/url-state.ts'
 import { differenceOf, placeIn, useMeantRun, useStageRun } from './current-run.ts'
 import { leadTo } from './reading-position.ts'
 
-/** `[killed](@crash:order)`: leads to that instant of the run on the stage, or makes its run. */
+/**
+ * Renders a link such as `[killed](@crash:order)`, which seeks to that event and starts its run if
+ * necessary.
+ */
 export function InstantLink(props: { at: EventLink; contents: LabContents; children: ReactNode }) {
   const { at, contents, children } = props
   const { description, id } = contents.summary
-  const meant = useMeantRun(at.run, description)
-  const run = useStageRun(meant, id)
-  const place = run && description && placeIn(run, at, description)
-  const isHere = useRun(({ cursorRow }) => place !== null && cursorRow === place)
-  if (meant === null || description === null) return children
-  if (typeof place === 'string') {
+  const target = useMeantRun(at.run, description)
+  const run = useStageRun(target, id)
+  const row = run && description && placeIn(run, at, description)
+  const isHere = useRun(({ cursorRow }) => row !== null && cursorRow === row)
+  if (target === null || description === null) return children
+  if (typeof row === 'string') {
     const label = t('note.notInThisRun', {
-      whose: run ? differenceOf(run, meant) : t('note.otherCode'),
+      whose: run ? differenceOf(run, target) : t('note.otherCode'),
     })
     return (
       <Tip label={label}>
-        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: why it leads nowhere opens on focus */}
+        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the tooltip that explains the missing event opens on focus */}
         <span className="instant missing" tabIndex={0}>
           {children}
           <span className="hidden-text"> ({label})</span>
@@ -31,17 +34,17 @@ export function InstantLink(props: { at: EventLink; contents: LabContents; child
       </Tip>
     )
   }
-  const { scenario, variant, seed } = meant
-  const event = typeof place === 'number' ? { event: place } : {}
+  const { scenario, variant, seed } = target
+  const event = typeof row === 'number' ? { event: row } : {}
   return (
     <a
       className="instant"
-      // Text that goes over lines, and that can be opened beside: a link, not a button.
+      // A link is used instead of a button because it can wrap across lines and open in a new tab.
       href={printAddress({ lab: id, scenario, variant, seed, ...event })}
       aria-current={isHere ? 'location' : undefined}
-      onClick={(press) => {
-        if (press.ctrlKey || press.metaKey || press.shiftKey) return
-        press.preventDefault()
+      onClick={(click) => {
+        if (click.ctrlKey || click.metaKey || click.shiftKey) return
+        click.preventDefault()
         leadTo(at)
       }}
     >

@@ -7,36 +7,42 @@ import { runAsMeant } from '../run-settings/actions.ts'
 import { Knob } from '../run-settings/Knob.tsx'
 import type { KnobOf } from '../store/settings.ts'
 
-/** `[1 s](=openMs)`: a knob's value in the text, and the knob itself behind it. */
+/**
+ * Renders a link such as `[1 s](=openMs)`, which shows a knob's value and opens a control to change
+ * it.
+ */
 export function KnobNumber(props: {
   knob: KnobOf
   meant: ResolvedRun
-  /** As it is in the run on the stage, or in the one that is meant. */
+  /** The value in the current run, or else in the run that the lesson refers to. */
   value: number | string
-  /** Where the scenario has it. */
+  /** The value that the lesson's run uses. */
   usual: number | string
   children: string
 }) {
-  const { knob, meant, value, usual, children } = props
+  const { knob, meant: target, value, usual: defaultValue, children } = props
   const [open, setOpen] = useState(false)
   const [chosen, setChosen] = useState(value)
   const run = () => {
     setOpen(false)
-    const { [knob.id]: _, ...others } = meant.knobs
-    runAsMeant({ ...meant, knobs: chosen === usual ? others : { ...others, [knob.id]: chosen } })
+    const { [knob.id]: _, ...others } = target.knobs
+    runAsMeant({
+      ...target,
+      knobs: chosen === defaultValue ? others : { ...others, [knob.id]: chosen },
+    })
   }
   return (
     <Popover
       title={t('note.whatIfItWere')}
       open={open}
-      onOpenChange={(opens) => {
-        if (opens) setChosen(value)
-        setOpen(opens)
+      onOpenChange={(isOpening) => {
+        if (isOpening) setChosen(value)
+        setOpen(isOpening)
       }}
       trigger={
         <button
           type="button"
-          className={value === usual ? 'run-number knob' : 'run-number knob own'}
+          className={value === defaultValue ? 'run-number knob' : 'run-number knob own'}
           aria-label={t('note.changeIt', { value: children, about: knob.about })}
         >
           {children}
@@ -46,8 +52,8 @@ export function KnobNumber(props: {
       <Knob
         knob={knob}
         value={chosen}
-        turned={chosen !== usual}
-        onChange={(next) => setChosen(next ?? usual)}
+        turned={chosen !== defaultValue}
+        onChange={(next) => setChosen(next ?? defaultValue)}
       />
       <Button icon="play" onClick={run}>
         {t('note.runWithIt')}

@@ -7,7 +7,10 @@ import { useIsDeciding } from './QuestionBox.tsx'
 import { questionKey, saidStore } from './quiz-answers.ts'
 import { type TextPart, textParts } from './spoilers.ts'
 
-/** A lesson. What would answer a question is not there before something was said to that. */
+/**
+ * Renders a lesson. Text that would reveal the answer to a question is hidden until the user
+ * answers or skips it.
+ */
 export function LessonText(props: {
   blocks: readonly Block[]
   lab: LabDescription | null
@@ -19,21 +22,30 @@ export function LessonText(props: {
     part.after.length === 0 ? (
       <Prose key={index} blocks={part.blocks} world={world} />
     ) : (
-      <Withheld key={index} part={part} lab={lab!.id} world={world} />
+      <SpoilerSection key={index} part={part} lab={lab!.id} world={world} />
     ),
   )
 }
 
-function Withheld({ part, lab, world }: { part: TextPart; lab: string; world: LessonContext }) {
+function SpoilerSection({
+  part,
+  lab,
+  world,
+}: {
+  part: TextPart
+  lab: string
+  world: LessonContext
+}) {
   const keys = part.after.map((question) => questionKey(lab, question))
-  const isOpen = useStore(saidStore, ({ said }) => keys.some((key) => !said.has(key)))
+  const isUnanswered = useStore(saidStore, ({ said }) => keys.some((key) => !said.has(key)))
   const isDeciding = useIsDeciding(keys)
   return (
-    // Who reads on without an answer is led here, and whoever looks for a place in it.
+    // The element is focusable because skipping a question and navigating to a search result move
+    // the focus here.
     <div
       className="withheld"
       tabIndex={-1}
-      hidden={isOpen || isDeciding}
+      hidden={isUnanswered || isDeciding}
       data-after={part.after.map((question) => world.moments.get(question)).join(' ')}
     >
       <Prose blocks={part.blocks} world={world} />

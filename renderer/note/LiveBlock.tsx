@@ -8,11 +8,14 @@ import { InstantLink } from './InstantLink.tsx'
 interface Props {
   readonly block: Live
   readonly contents: LabContents
-  /** Its number among the lesson's moments. */
+  /** The block's index among the lesson's moments. */
   readonly moment: number | undefined
 }
 
-/** `{run …}`, `{table …}` and their like: a line that brings a run and its pane to the stage. */
+/**
+ * Renders a directive such as `{run …}` or `{table …}` as a link that shows a run in the matching
+ * pane.
+ */
 export function LiveBlock({ block, contents, moment }: Props) {
   const { description } = contents.summary
   if (description === null || block.at.run === null) return null
@@ -26,14 +29,14 @@ export function LiveBlock({ block, contents, moment }: Props) {
         <InstantLink at={block.at} contents={contents}>
           {scenario?.title}
         </InstantLink>{' '}
-        <small>{[run.variant, ...shownIn(block)].join(' · ')}</small>
+        <small>{[run.variant, ...describeContent(block)].join(' · ')}</small>
       </span>
     </p>
   )
 }
 
-/** What is to be seen there, where that is not the map alone. */
-function shownIn({ name, settings }: Live): readonly string[] {
+/** Describes what the directive shows in addition to the system map. */
+function describeContent({ name, settings }: Live): readonly string[] {
   if (name === 'run') return [settings.show ?? 'latency']
   if (name === 'sequence') return [t('note.messageByMessage')]
   return name === 'table' ? [[settings.service, settings.name].filter(Boolean).join('.')] : []

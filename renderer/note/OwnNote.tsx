@@ -7,20 +7,20 @@ import { keepOwnNote } from '../store/lab.ts'
 import { editNote, flushNotes, noteDrafts } from '../store/own-note.ts'
 import { Prose, plainWorld } from './Prose.tsx'
 
-/** The reader's own note on a lab, in Markdown; kept while it is typed. */
-export function OwnNote({ lab, text: kept }: { lab: string; text: string }) {
-  const [text, setText] = useState(kept)
-  const [shown, setShown] = useState(false)
+/** Edits the user's Markdown note on a lab and saves it automatically. */
+export function OwnNote({ lab, text: savedText }: { lab: string; text: string }) {
+  const [text, setText] = useState(savedText)
+  const [isPreview, setPreview] = useState(false)
   useSavedOnLeaving(flushNotes)
-  // `kept` also changes when the note is reloaded from disk.
+  // `savedText` also changes when the note is reloaded from disk.
   useEffect(() => {
-    if (!noteDrafts.hasUnsent(lab)) setText(kept)
-  }, [lab, kept])
+    if (!noteDrafts.hasUnsent(lab)) setText(savedText)
+  }, [lab, savedText])
   return (
     <section aria-labelledby="note-own">
       <h2 id="note-own">{t('note.yourNote')}</h2>
       <div className="own-note">
-        {shown ? (
+        {isPreview ? (
           <div className="own-note-text">
             <Prose blocks={parseBlocks(text)} world={plainWorld} />
           </div>
@@ -36,8 +36,8 @@ export function OwnNote({ lab, text: kept }: { lab: string; text: string }) {
             }}
           />
         )}
-        <Button weight="quiet" disabled={text.trim() === ''} onClick={() => setShown(!shown)}>
-          {shown ? t('note.write') : t('note.read')}
+        <Button weight="quiet" disabled={text.trim() === ''} onClick={() => setPreview(!isPreview)}>
+          {isPreview ? t('note.write') : t('note.read')}
         </Button>
       </div>
     </section>

@@ -7,27 +7,26 @@ import { Tip } from '../controls/Tooltip.tsx'
 import { t } from '../i18n/translate.ts'
 import { Drawing } from './Diagram.tsx'
 
-/** What a note's text needs to know of its lab. */
+/** The lab-specific data and renderers that lesson text needs. */
 export interface LessonContext {
-  /** Glossary: term → meaning, as plain text. */
+  /** Maps each glossary term to its plain-text definition. */
   readonly meanings: ReadonlyMap<string, string>
-  /** A footnote was pressed. */
   onFootnote(number: number): void
-  /** Draws `[21](=stillOut)`. */
+  /** Renders a number link, such as `[21](=stillOut)`. */
   number(part: Inline & { kind: 'number' }): ReactNode
-  /** Draws `[killed](@crash:order)` around its text. */
+  /** Renders an event link, such as `[killed](@crash:order)`, around its text. */
   instant(at: EventLink, children: ReactNode): ReactNode
-  /** Draws a quotation that asks. */
+  /** Renders a prediction question. */
   question(question: Question, world: LessonContext): ReactNode
-  /** Draws `{run …}` and its like. */
+  /** Renders a directive, such as `{run …}`. */
   live(block: Live, moment: number | undefined): ReactNode
-  /** Footnotes that exist in the code; others are only text. */
+  /** The footnotes that exist in the code. Any other footnote is rendered as plain text. */
   readonly footnotes: ReadonlySet<number>
-  /** Blocks at which the stage shows something, and their numbers. */
+  /** Maps each block that controls the simulation view to its moment index. */
   readonly moments: ReadonlyMap<Block, number>
 }
 
-/** Text of no lab: there is no code to point at, and nothing to run. */
+/** The context for text that belongs to no lab and therefore has no code or runs. */
 export const plainWorld: LessonContext = {
   meanings: new Map(),
   footnotes: new Set(),
@@ -39,7 +38,7 @@ export const plainWorld: LessonContext = {
   live: () => null,
 }
 
-/** A question that no run decides: a quotation like any other. */
+/** Renders a question that no run can decide as an ordinary block quote. */
 export function Quotation({ question, world }: { question: Question; world: LessonContext }) {
   return (
     <blockquote>
@@ -55,7 +54,7 @@ export function Quotation({ question, world }: { question: Question; world: Less
   )
 }
 
-/** A note's blocks as elements. Nothing in them is HTML of the note's own. */
+/** Renders Markdown blocks. Raw HTML in the source is never passed through. */
 export function Prose({ blocks, world }: { blocks: readonly Block[]; world: LessonContext }) {
   return blocks.map((block, index) => <Fragment key={index}>{renderBlock(block, world)}</Fragment>)
 }
@@ -63,7 +62,7 @@ export function Prose({ blocks, world }: { blocks: readonly Block[]; world: Less
 function renderBlock(block: Block, world: LessonContext): ReactNode {
   switch (block.kind) {
     case 'heading': {
-      // The title is the pane's own h1.
+      // The pane's title is the only h1.
       const Heading = block.level <= 2 ? 'h2' : 'h3'
       return (
         <Heading id={`note-${block.id}`}>
@@ -81,7 +80,7 @@ function renderBlock(block: Block, world: LessonContext): ReactNode {
       return block.language === 'mermaid' ? (
         <Drawing source={block.text} />
       ) : (
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: long lines scroll, also by keyboard
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: long lines must be scrollable by keyboard
         <pre tabIndex={0}>
           <code>{block.text}</code>
         </pre>
@@ -112,22 +111,22 @@ function renderBlock(block: Block, world: LessonContext): ReactNode {
 }
 
 function Table({ block, world }: { block: Block & { kind: 'table' }; world: LessonContext }) {
-  const cells = (row: readonly (readonly Inline[])[], Cell: 'th' | 'td') =>
+  const renderCells = (row: readonly (readonly Inline[])[], Cell: 'th' | 'td') =>
     row.map((inside, index) => (
       <Cell key={index}>
         <Text inside={inside} world={world} />
       </Cell>
     ))
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: wide tables scroll, also by keyboard
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: wide tables must be scrollable by keyboard
     <section className="prose-table" tabIndex={0} aria-label={t('note.table')}>
       <table>
         <thead>
-          <tr>{cells(block.head, 'th')}</tr>
+          <tr>{renderCells(block.head, 'th')}</tr>
         </thead>
         <tbody>
           {block.rows.map((row, index) => (
-            <tr key={index}>{cells(row, 'td')}</tr>
+            <tr key={index}>{renderCells(row, 'td')}</tr>
           ))}
         </tbody>
       </table>
@@ -135,7 +134,7 @@ function Table({ block, world }: { block: Block & { kind: 'table' }; world: Less
   )
 }
 
-/** Running text as elements. */
+/** Renders inline Markdown. */
 export function Text({ inside, world }: { inside: readonly Inline[]; world: LessonContext }) {
   return inside.map((part, index) => <Fragment key={index}>{renderInline(part, world)}</Fragment>)
 }
@@ -182,7 +181,7 @@ function renderInline(part: Inline, world: LessonContext): ReactNode {
     case 'term':
       return (
         <Tip label={world.meanings.get(part.term) ?? part.term}>
-          {/* biome-ignore lint/a11y/noNoninteractiveTabindex: its meaning opens on focus too */}
+          {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the definition also opens on focus */}
           <dfn tabIndex={0}>{part.text}</dfn>
         </Tip>
       )

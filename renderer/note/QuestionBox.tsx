@@ -27,36 +27,42 @@ interface Props {
   readonly world: LessonContext
 }
 
-/** A prediction: the reader chooses an answer, and the run decides which one is right. */
+/**
+ * A prediction question. The user chooses an answer, and a run determines which answer is correct.
+ */
 export function QuestionBox({ question, contents, world }: Props) {
   const { description } = contents.summary
-  const meant = useMemo(() => decidingRun(question, description), [question, description])
-  if (meant === null || description === null) return <Quotation question={question} world={world} />
-  return <Asked {...{ question, world, meant }} lab={description} />
+  const target = useMemo(() => decidingRun(question, description), [question, description])
+  if (target === null || description === null)
+    return <Quotation question={question} world={world} />
+  return <InteractiveQuestion {...{ question, world, meant: target }} lab={description} />
 }
 
-type AskedProps = Omit<Props, 'contents'> & { meant: ResolvedRun; lab: LabDescription }
+type InteractiveQuestionProps = Omit<Props, 'contents'> & {
+  meant: ResolvedRun
+  lab: LabDescription
+}
 
-function Asked({ question, world, meant, lab }: AskedProps) {
+function InteractiveQuestion({ question, world, meant: target, lab }: InteractiveQuestionProps) {
   const key = questionKey(lab.id, question)
   const answer = useStore(saidStore, (state) => state.said.get(key))
-  const said = answer === 'passed' ? undefined : answer
+  const response = answer === 'passed' ? undefined : answer
   const isDeciding = useIsDeciding([key])
   const box = useRef<HTMLElement>(null)
   const choose = (chosen: string) => {
     if (isDeciding) return
     say(lab.id, question, { chosen, verdict: null })
     followingStore.set({ isLeading: true })
-    void answerBy(question, chosen, meant, lab)
-    // The buttons go, and with them the focus.
+    void evaluateAnswer(question, chosen, target, lab)
+    // The buttons are about to be removed, which would lose the focus.
     box.current?.focus({ preventScroll: true })
   }
-  const isJudged = said?.verdict && !isDeciding
+  const hasVerdict = response?.verdict && !isDeciding
   return (
     <section
       ref={box}
       tabIndex={-1}
-      className={isJudged ? 'question judged' : 'question'}
+      className={hasVerdict ? 'question judged' : 'question'}
       aria-label={t('note.whatDoYouExpect')}
       data-moment={world.moments.get(question as Question & { kind: 'question' })}
     >
@@ -65,16 +71,16 @@ function Asked({ question, world, meant, lab }: AskedProps) {
       ) : null}
       <Prose blocks={question.asked} world={{ ...world, moments: new Map() }} />
       <div className="answers">
-        {isJudged ? (
-          <Judged question={question} said={said} world={world} />
+        {hasVerdict ? (
+          <AnswerResult question={question} said={response} world={world} />
         ) : (
           <ol>
             {question.answers.map(({ inside }, index) => (
               <li key={index}>
-                {/* What is a link would give itself away. */}
+                {/* Answers are plain text, because a link would reveal the correct one. */}
                 <button
                   type="button"
-                  aria-pressed={said?.chosen === plainText(inside)}
+                  aria-pressed={response?.chosen === plainText(inside)}
                   aria-disabled={isDeciding}
                   onClick={() => choose(plainText(inside))}
                 >
@@ -85,17 +91,17 @@ function Asked({ question, world, meant, lab }: AskedProps) {
           </ol>
         )}
         <footer>
-          <p role="status">{isDeciding ? t('note.theRunDecides') : becomesOf(answer, meant)}</p>
-          {!isDeciding && <OtherWay question={question} isOpen={answer === undefined} />}
+          <p role="status">{isDeciding ? t('note.theRunDecides') : formatStatus(answer, target)}</p>
+          {!isDeciding && <SkipOrRetryButton question={question} isOpen={answer === undefined} />}
         </footer>
       </div>
     </section>
   )
 }
 
-/** The way on without an answer, and back to the question. Both take the focus with them. */
-function OtherWay({ question, isOpen }: { question: Question; isOpen: boolean }) {
-  const go = ({ currentTarget }: MouseEvent) => {
+/** Skips the question or asks it again, and moves the focus accordingly. */
+function SkipOrRetryButton({ question, isOpen }: { question: Question; isOpen: boolean }) {
+  const handleClick = ({ currentTarget }: MouseEvent) => {
     const box = currentTarget.closest<HTMLElement>('.question')
     if (isOpen) goOn(question)
     else askAgain(question)
@@ -103,62 +109,72 @@ function OtherWay({ question, isOpen }: { question: Question; isOpen: boolean })
     if (next instanceof HTMLElement) next.focus({ preventScroll: true })
   }
   return (
-    <Button weight="quiet" onClick={go}>
+    <Button weight="quiet" onClick={handleClick}>
       {isOpen ? t('note.readOnWithoutAn') : t('note.askMeAgain')}
       {isOpen && <kbd>{formatShortcut('uncover')}</kbd>}
     </Button>
   )
 }
 
-/** The run that decides one of these questions is being made, or plays on. */
+/**
+ * Returns true while the run that decides one of these questions is executing or playing toward the
+ * result.
+ */
 export function useIsDeciding(keys: readonly string[]): boolean {
   const isLast = useStore(saidStore, ({ last }) => last !== null && keys.includes(last))
-  // Reading on has other runs made, long after the answer.
-  const isJudged = useStore(saidStore, ({ last, said }) => {
-    const answer = last === null ? undefined : said.get(last)
+  // Further reading starts other runs, which must not count once the answer has a verdict.
+  const hasVerdict = useStore(saidStore, ({ last, said: response }) => {
+    const answer = last === null ? undefined : response.get(last)
     return answer === 'passed' || (answer !== undefined && answer.verdict !== null)
   })
-  const isMade = useStore(
+  const isRunning = useStore(
     besideRuns.store,
     ({ phase }) => phase === 'starting' || phase === 'running',
   )
   const isPlaying = useRun(({ cover }) => cover?.isLifting === true)
-  return isLast && ((isMade && !isJudged) || isPlaying)
+  return isLast && ((isRunning && !hasVerdict) || isPlaying)
 }
 
-/** Makes the run if need be, and lets it decide. */
-async function answerBy(
+/** Executes the run if necessary and uses it to evaluate the answer. */
+async function evaluateAnswer(
   question: Question,
   chosen: string,
-  meant: ResolvedRun,
+  target: ResolvedRun,
   lab: LabDescription,
 ): Promise<void> {
-  await withRunOfAnswer(meant, lab, (run) => {
-    const difference = isAsMeant(run, meant) ? '' : differenceOf(run, meant)
+  await withRunOfAnswer(target, lab, (run) => {
+    const difference = isAsMeant(run, target) ? '' : differenceOf(run, target)
     const right = trueAnswers(question, lab, run).map((index) => question.answers[index]!)
     const answer = right.length === 1 ? right[0]!.at : null
     const because = (answer && checkMeant(answer, run, lab)?.witness?.because) ?? ''
-    const words = right.map(({ inside }) => plainText(inside))
-    say(lab.id, question, { chosen, verdict: { right: words, difference, because } })
-    const moment = readingPositionStore.get().moments.find((one) => one.question === question)
+    const rightAnswers = right.map(({ inside }) => plainText(inside))
+    say(lab.id, question, { chosen, verdict: { right: rightAnswers, difference, because } })
+    const moment = readingPositionStore
+      .get()
+      .moments.find((candidate) => candidate.question === question)
     if (answer === null || moment === undefined) runStore.uncover()
     else decide(moment, answer, run, lab)
   })
 }
 
-/** What was said, and what came true instead; that one leads to where it does. */
-function Judged({ question, said, world }: Omit<Props, 'contents'> & { said: Said }) {
-  const { chosen, verdict } = said
+/** Shows the user's answer and the actual outcome, which links to its event. */
+function AnswerResult({
+  question,
+  said: response,
+  world,
+}: Omit<Props, 'contents'> & { said: Said }) {
+  const { chosen, verdict } = response
   const right = question.answers.filter(({ inside }) => verdict?.right.includes(plainText(inside)))
-  const own = right.find(({ inside }) => plainText(inside) === chosen)
+  const correctChoice = right.find(({ inside }) => plainText(inside) === chosen)
   return (
     <>
-      <p className={own ? 'right' : 'wrong'}>
-        <b>{t('note.youSaid')}</b> {own ? <Text inside={own.inside} world={world} /> : chosen}
-        <Icon name={own ? 'check' : 'cross'} size={14} />
+      <p className={correctChoice ? 'right' : 'wrong'}>
+        <b>{t('note.youSaid')}</b>{' '}
+        {correctChoice ? <Text inside={correctChoice.inside} world={world} /> : chosen}
+        <Icon name={correctChoice ? 'check' : 'cross'} size={14} />
       </p>
       {right
-        .filter((answer) => answer !== own)
+        .filter((answer) => answer !== correctChoice)
         .map(({ inside }, index) => (
           <p key={index} className="right">
             <b>{t('note.whatHappened')}</b> <Text inside={inside} world={world} />
@@ -168,17 +184,17 @@ function Judged({ question, said, world }: Omit<Props, 'contents'> & { said: Sai
   )
 }
 
-/** What an answer does, or what has become of it. */
-function becomesOf(answer: Said | 'passed' | undefined, meant: ResolvedRun): string {
+/** Returns the status text for the state of an answer. */
+function formatStatus(answer: Said | 'passed' | undefined, target: ResolvedRun): string {
   if (answer === undefined) return t('note.chooseTheRunDecides')
   if (answer === 'passed') return t('note.youHaveReadOn')
   if (answer.verdict === null) return t('note.noRunHasDecided')
   const { chosen, verdict } = answer
   const { right, difference, because } = verdict
-  const which = difference === '' ? runInWords(meant) : t('note.thisRunWith', { difference })
-  if (right.length !== 1) return t('note.hereWentAnotherWay', { which })
-  const shown = because === '' ? which : `${because.replace(/\.$/, '')} (${which})`
+  const runLabel = difference === '' ? runInWords(target) : t('note.thisRunWith', { difference })
+  if (right.length !== 1) return t('note.hereWentAnotherWay', { which: runLabel })
+  const evidence = because === '' ? runLabel : `${because.replace(/\.$/, '')} (${runLabel})`
   return right.includes(chosen)
-    ? t('note.soItIs', { shown })
-    : t('note.theRunShowsSomething', { shown })
+    ? t('note.soItIs', { shown: evidence })
+    : t('note.theRunShowsSomething', { shown: evidence })
 }

@@ -8,26 +8,27 @@ import { type Stop, stopFor, stopsIn } from './rail-stops.ts'
 import { goToMoment, readingPositionStore } from './reading-position.ts'
 import './rail.css'
 
-/** Beside a lesson: a dot for each of its moments, the one that is read, and the way to each. */
+/** A navigation rail next to the lesson, with one dot for each moment. */
 export function Rail({ blocks, lab }: { blocks: readonly Block[]; lab: LabDescription }) {
   const stops = useMemo(() => stopsIn(blocks, lab), [blocks, lab])
   const at = useStore(readingPositionStore, (state) => (state.lab?.id === lab.id ? state.at : -1))
-  const said = useStore(saidStore, (state) => state.said)
+  const answers = useStore(saidStore, (state) => state.said)
   if (stops.length < 2) return null
-  const isWithheld = ({ after }: Stop) => after.some((one) => !said.has(questionKey(lab.id, one)))
-  const nameOf = (index: number) => {
-    const place = t('note.momentOf', { at: index + 1, count: stops.length })
+  const isWithheld = ({ after }: Stop) =>
+    after.some((question) => !answers.has(questionKey(lab.id, question)))
+  const formatLabel = (index: number) => {
+    const position = t('note.momentOf', { at: index + 1, count: stops.length })
     const section = stops[index]?.section
-    return section ? `${place}: ${section}` : place
+    return section ? `${position}: ${section}` : position
   }
-  const steer = (press: KeyboardEvent) => {
-    if (press.ctrlKey || press.metaKey || press.altKey) return
-    const to = stopFor(press.key, at, stops, isWithheld)
+  const handleKeyDown = (event: KeyboardEvent) => {
+    if (event.ctrlKey || event.metaKey || event.altKey) return
+    const to = stopFor(event.key, at, stops, isWithheld)
     if (to === undefined) return
-    press.preventDefault()
+    event.preventDefault()
     if (to >= 0) goToMoment(to)
   }
-  // What is withheld leads to the question that it waits for.
+  // Clicking a hidden moment goes to the question that hides it.
   const choose = (index: number) =>
     goToMoment(stops.findLastIndex((stop, before) => before <= index && !isWithheld(stop)))
   return (
@@ -40,16 +41,16 @@ export function Rail({ blocks, lab }: { blocks: readonly Block[]; lab: LabDescri
       aria-valuemin={1}
       aria-valuemax={stops.length}
       aria-valuenow={Math.max(0, at) + 1}
-      aria-valuetext={nameOf(Math.max(0, at))}
-      onKeyDown={steer}
+      aria-valuetext={formatLabel(Math.max(0, at))}
+      onKeyDown={handleKeyDown}
     >
       {stops.map((stop, index) => (
         <i
           key={index}
           aria-hidden="true"
-          data-state={isWithheld(stop) ? 'withheld' : stateOf(index, at)}
+          data-state={isWithheld(stop) ? 'withheld' : getStopState(index, at)}
           data-first={stop.isFirst || undefined}
-          title={isWithheld(stop) ? t('note.afterTheQuestion') : nameOf(index)}
+          title={isWithheld(stop) ? t('note.afterTheQuestion') : formatLabel(index)}
           onClick={() => choose(index)}
         />
       ))}
@@ -57,4 +58,5 @@ export function Rail({ blocks, lab }: { blocks: readonly Block[]; lab: LabDescri
   )
 }
 
-const stateOf = (index: number, at: number) => (index === at ? 'at' : index < at ? 'read' : 'ahead')
+const getStopState = (index: number, at: number) =>
+  index === at ? 'at' : index < at ? 'read' : 'ahead'

@@ -15,37 +15,42 @@ import { KnobNumber } from './KnobNumber.tsx'
 type NumberLink = Inline & { kind: 'number' }
 
 /**
- * `[21](=stillOut)`: the number of the run on the stage, if that is the run the text speaks of or
- * the reader's variation of it; else what is written, which is that of the run as shipped.
+ * Renders a number link, such as `[21](=stillOut)`. The value comes from the current run if that is
+ * the lesson's run or a variation of it. Otherwise, the number in the lesson source is shown.
  */
 export function RunNumber({ part, contents }: { part: NumberLink; contents: LabContents }) {
   const { description, id } = contents.summary
-  const meant = useMeantRun(part.run, description)
-  const run = useStageRun(meant, id)
-  const shown = useReading(part, run, contents)
-  if (meant === null || description === null) return part.text
-  const knob = knobNamed(part.source, contents)
+  const target = useMeantRun(part.run, description)
+  const run = useStageRun(target, id)
+  const shown = useRunValue(part, run, contents)
+  if (target === null || description === null) return part.text
+  const knob = findKnob(part.source, contents)
   if (knob !== undefined) {
-    const usual = meant.knobs[knob.id] ?? usualOf(knob, meant.scenario, description)
-    const value = run?.result.knobs[knob.id] ?? usual
+    const defaultValue =
+      target.knobs[knob.id] ?? getScenarioValue(knob, target.scenario, description)
+    const value = run?.result.knobs[knob.id] ?? defaultValue
     return (
-      <KnobNumber {...{ knob, meant, usual, value }}>
-        {writtenAs(part.text, { is: value, unit: knob.unit }, value === usual ? 'as many' : 'all')}
+      <KnobNumber {...{ knob, meant: target, usual: defaultValue, value }}>
+        {writtenAs(
+          part.text,
+          { is: value, unit: knob.unit },
+          value === defaultValue ? 'as many' : 'all',
+        )}
       </KnobNumber>
     )
   }
-  const isOwn = run !== null && shown !== undefined && !isAsMeant(run, meant)
-  if (!isOwn) {
+  const isVariation = run !== null && shown !== undefined && !isAsMeant(run, target)
+  if (!isVariation) {
     return (
-      <Tip label={t('note.measured', { meant: runInWords(meant) })}>
+      <Tip label={t('note.measured', { meant: runInWords(target) })}>
         <span className="run-number">{shown ?? part.text}</span>
       </Tip>
     )
   }
-  const label = ownInWords(part.text, shown, run, meant)
+  const label = describeVariation(part.text, shown, run, target)
   return (
     <Tip label={label}>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: whose it is opens on focus too */}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the tooltip that identifies the run also opens on focus */}
       <span className="run-number own" tabIndex={0}>
         {shown ?? part.text}
         <span className="hidden-text"> ({label})</span>
@@ -54,21 +59,24 @@ export function RunNumber({ part, contents }: { part: NumberLink; contents: LabC
   )
 }
 
-/** A figure of the head goes before a knob of the same name. */
-function knobNamed(source: string, { note, summary }: LabContents): KnobOf | undefined {
+/** A figure in the front matter takes precedence over a knob with the same name. */
+function findKnob(source: string, { note, summary }: LabContents): KnobOf | undefined {
   if (Object.hasOwn(note.figures, source)) return undefined
   return summary.description?.knobs.find(({ id }) => id === source)
 }
 
-const usualOf = (knob: KnobOf, scenario: string, { scenarios }: LabDescription) =>
+const getScenarioValue = (knob: KnobOf, scenario: string, { scenarios }: LabDescription) =>
   knobValue(
     knob,
     scenarios.find(({ id }) => id === scenario),
     {},
   )
 
-/** What a run says, as the note writes it: undefined until it is known, null if it says nothing. */
-function useReading(
+/**
+ * Returns the run's value in the lesson's format: undefined while it loads, or null if the run has
+ * no such value.
+ */
+function useRunValue(
   { source, text }: NumberLink,
   run: StageRun | null,
   { note, summary: { description } }: LabContents,
@@ -76,20 +84,28 @@ function useReading(
   const [read, setRead] = useState<{ run: StageRun; shown: string | null }>()
   useEffect(() => {
     if (run === null || description === null) return
-    let isWanted = true
+    let isCurrent = true
     numberOf(source, note.figures, description, run).then((reading) => {
       const shown = 'problem' in reading ? null : writtenAs(text, reading)
-      if (isWanted) setRead({ run, shown })
+      if (isCurrent) setRead({ run, shown })
     }, showError)
     return () => {
-      isWanted = false
+      isCurrent = false
     }
   }, [source, text, run, note, description])
   return read && read.run === run ? read.shown : undefined
 }
 
-function ownInWords(text: string, shown: string | null, run: StageRun, meant: ResolvedRun): string {
-  const whose = differenceOf(run, meant)
-  const own = shown === null ? t('note.notInThisRun', { whose }) : t('note.with', { whose })
-  return t('note.theTextsRunHas', { own, meant: runInWords(meant), text })
+function describeVariation(
+  text: string,
+  shown: string | null,
+  run: StageRun,
+  target: ResolvedRun,
+): string {
+  const difference = differenceOf(run, target)
+  const prefix =
+    shown === null
+      ? t('note.notInThisRun', { whose: difference })
+      : t('note.with', { whose: difference })
+  return t('note.theTextsRunHas', { own: prefix, meant: runInWords(target), text })
 }

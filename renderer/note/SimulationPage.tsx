@@ -7,7 +7,7 @@ import { Prose, plainWorld } from './Prose.tsx'
 
 const title = /^# (.*)\n/
 
-/** What every run models and what it leaves out, and why it may be believed. */
+/** A dialog that explains what the simulation models, what it omits, and how it is validated. */
 export function SimulationPage({ open, onClose }: { open: boolean; onClose: () => void }) {
   const [markdown, setMarkdown] = useState('')
   useEffect(() => {
@@ -20,7 +20,7 @@ export function SimulationPage({ open, onClose }: { open: boolean; onClose: () =
   const heading = title.exec(markdown)?.[1] ?? t('note.whatARunModels')
   return (
     <Dialog open={open} onClose={onClose} title={heading} className="page">
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: long text scrolls, also by keyboard */}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: long text must be scrollable by keyboard */}
       <div className="prose" tabIndex={0}>
         <Prose blocks={blocks} world={plainWorld} />
       </div>

@@ -3,13 +3,13 @@ import { courseName } from '../catalogue/outline.ts'
 import { runCommand } from '../commands/command-registry.ts'
 import { t } from '../i18n/translate.ts'
 
-/** What the lab models, what it doesn't, and the sections of the courses it covers. */
+/** Lists what the lab does and does not model, and the course sections that it covers. */
 export function Sources({ contents }: { contents: LabContents }) {
   const { models, doesNotModel, sources } = contents.note
   return (
     <section className="sources" aria-label={t('note.aboutThisLab')}>
-      <Listed title={t('note.thisLabModels')} items={models} />
-      <Listed title={t('note.itDoesNotModel')} items={doesNotModel} />
+      <TitledList title={t('note.thisLabModels')} items={models} />
+      <TitledList title={t('note.itDoesNotModel')} items={doesNotModel} />
       <p>
         <button type="button" className="link" onClick={() => runCommand('simulation-page')}>
           {t('note.whatEveryRunModels')}
@@ -27,7 +27,7 @@ export function Sources({ contents }: { contents: LabContents }) {
           </button>
         </p>
       )}
-      <Listed
+      <TitledList
         title={t('note.itCovers')}
         items={sources.map(({ course, section }) => `${courseName(course)}: ${section}`)}
       />
@@ -35,7 +35,7 @@ export function Sources({ contents }: { contents: LabContents }) {
   )
 }
 
-function Listed({ title, items }: { title: string; items: readonly string[] }) {
+function TitledList({ title, items }: { title: string; items: readonly string[] }) {
   if (items.length === 0) return null
   return (
     <>

@@ -12,13 +12,13 @@ import { captionRead, openLesson, readingPositionStore } from './reading-positio
 import './note.css'
 import './moments.css'
 
-/** With all panes open the lesson is one line above them: a sentence at a time. */
+/** Shows the lesson one sentence at a time above the panes when all panes are open. */
 export function Subtitle() {
   const contents = useStore(labStore, (state) => state.contents)
-  return contents?.summary.description ? <Line contents={contents} /> : null
+  return contents?.summary.description ? <CaptionLine contents={contents} /> : null
 }
 
-function Line({ contents }: { contents: LabContents }) {
+function CaptionLine({ contents }: { contents: LabContents }) {
   const [blocks] = useLesson(contents)
   const world = useWorld(contents)
   const { description } = contents.summary

@@ -1,24 +1,25 @@
-/** A lesson as subtitles: a sentence at a time, each with the instant that it names. */
+/** Splits a lesson into captions, each of which is a sentence that links to an event. */
 import type { Inline } from '../../app/note/inline-types.ts'
 import { linksIn } from '../../app/note/links.ts'
 import type { EventLink } from '../../app/note/resolve-instant.ts'
 import type { Moment } from './moments.ts'
 
-/** What is read at once, with all panes open. */
 export interface Caption {
-  /** Number of its moment. */
+  /** The index of the caption's moment. */
   readonly at: number
-  /** Where it leads to. */
+  /** The event that the caption seeks to. */
   readonly instant: EventLink
-  /** The sentence; a question, or a line that brings a run, is shown as it is. */
+  /**
+   * The sentence, or null for a question or a run directive, which is rendered as a whole block.
+   */
   readonly inside: readonly Inline[] | null
 }
 
-/** All of them, from top to bottom: sentences that name no instant are left out. */
+/** Returns the captions in reading order. Sentences without an event link are omitted. */
 export function captionsIn(moments: readonly Moment[]): readonly Caption[] {
   return moments.flatMap(({ block, instants }, at): readonly Caption[] => {
     if (block.kind !== 'paragraph') return [{ at, instant: instants[0]!, inside: null }]
-    return sentencesIn(block.inside).flatMap((inside) => {
+    return splitSentences(block.inside).flatMap((inside) => {
       const first = [...linksIn(inside)].find(({ kind }) => kind === 'instant')
       return first?.kind === 'instant' ? [{ at, instant: first.at, inside }] : []
     })
@@ -27,7 +28,7 @@ export function captionsIn(moments: readonly Moment[]): readonly Caption[] {
 
 const sentenceEnd = /(?<=[.!?:]["”)]?)\s+(?=["“(]?\p{Lu})/u
 
-function sentencesIn(inside: readonly Inline[]): readonly (readonly Inline[])[] {
+function splitSentences(inside: readonly Inline[]): readonly (readonly Inline[])[] {
   const sentences: Inline[][] = [[]]
   for (const part of inside) {
     if (part.kind !== 'text') {

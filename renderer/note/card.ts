@@ -1,4 +1,7 @@
-/** A card that stands at an instant: its stage waits there, and its answer is the run going on. */
+/**
+ * Controls the simulation view for a flashcard that refers to a run. The run pauses at the question
+ * and resumes when the card is turned.
+ */
 import type { BrokenRun } from '../../app/contract/study.ts'
 import type { CardText } from '../../app/note/parse-blocks.ts'
 import type { EventLink } from '../../app/note/resolve-instant.ts'
@@ -14,99 +17,114 @@ import { finishedRun, type StageRun } from './current-run.ts'
 import { instantsIn, isOfSameRun } from './moments.ts'
 import { decide, lead, playTo, stand, withRunOfAnswer, withSpec } from './seek-to-moment.ts'
 
-/** What a card does with the stage. */
-interface CardStage {
-  /** Stands where the card asks, or at an instant that was chosen in it; covers what follows. */
+interface CardController {
+  /**
+   * Seeks to the card's question, or to the link that the user chose. If `isCovered` is true, later
+   * events are hidden.
+   */
   ask(isCovered: boolean, chosen?: EventLink): void
-  /** Lets the run answer. */
+  /** Plays the run to the answer. */
   answer(): void
 }
 
-/** The card that is read in place of the lesson. */
-let open: { readonly stage: CardStage; isTurned: boolean } | null = null
+/** The card that is displayed instead of the lesson. */
+let activeCard: { readonly stage: CardController; isTurned: boolean } | null = null
 
-/** Takes a card to read; one that stands at an instant leads the stage. */
+/** Opens a card. If it refers to a run, it controls the simulation view. */
 export function openCard(
   text: CardText,
   lab: LabDescription | null,
   run: BrokenRun | undefined,
 ): void {
   closeCard()
-  const stage = lab && (run === undefined ? momentStage(text, lab) : brokenStage(run, lab))
-  if (stage === null) return
-  open = { stage, isTurned: false }
+  const controller =
+    lab &&
+    (run === undefined
+      ? createLinkedCardController(text, lab)
+      : createFailedRunController(run, lab))
+  if (controller === null) return
+  activeCard = { stage: controller, isTurned: false }
   if (followingStore.get().isLeading) leadByCard()
 }
 
-/** Shows all of its run again; true if there was a card. */
+/** Closes the card and reveals its whole run. Returns true if a card was open. */
 export function closeCard(): boolean {
-  const wasOpen = open !== null
-  open = null
+  const wasOpen = activeCard !== null
+  activeCard = null
   withdrawRequest('card')
   if (wasOpen) runStore.uncover()
   return wasOpen
 }
 
-/** Lets the run answer. */
+/** Turns the card over and reveals the answer in the run. */
 export function turnCard(): void {
-  if (open === null || open.isTurned) return
-  open.isTurned = true
-  if (followingStore.get().isLeading) open.stage.answer()
+  if (activeCard === null || activeCard.isTurned) return
+  activeCard.isTurned = true
+  if (followingStore.get().isLeading) activeCard.stage.answer()
   else runStore.uncover()
 }
 
-/** Stands where the card asks, or at an instant that was chosen in it; false if no card does. */
+/** Seeks to the card's question or to `chosen`. Returns false if no card controls the view. */
 export function leadByCard(chosen?: EventLink): boolean {
-  if (open === null) return false
-  open.stage.ask(!open.isTurned, chosen)
+  if (activeCard === null) return false
+  activeCard.stage.ask(!activeCard.isTurned, chosen)
   return true
 }
 
-/** Whether a card leads in place of the lesson. */
-export const isCardOpen = (): boolean => open !== null
+/** Returns true if a card controls the view instead of the lesson. */
+export const isCardOpen = (): boolean => activeCard !== null
 
-/** A lab's card, whose question links to instants; null for one that does not. */
-function momentStage({ question, answer }: CardText, lab: LabDescription): CardStage | null {
+/** Creates the controller for a lab's card, or returns null if its question has no event links. */
+function createLinkedCardController(
+  { question, answer }: CardText,
+  lab: LabDescription,
+): CardController | null {
   const instants = instantsIn(question)
   const last = instants.at(-1)
   if (last === undefined) return null
-  const next = instantsIn(answer).find((one) => isOfSameRun(one, last))
+  const next = instantsIn(answer).find((link) => isOfSameRun(link, last))
   const goal = next ?? { ...last, what: 'end', after: null }
-  const meant = last.run && meantRun(last.run, lab)
+  const target = last.run && meantRun(last.run, lab)
   return {
     ask: (isCovered, chosen) => lead({ instants }, isCovered ? { instants } : null, lab, chosen),
     answer: () => {
-      if (meant === null || typeof meant === 'string') return
-      void withRunOfAnswer(meant, lab, (run) => decide({ instants }, goal, run, lab))
+      if (target === null || typeof target === 'string') return
+      void withRunOfAnswer(target, lab, (run) => decide({ instants }, goal, run, lab))
     },
   }
 }
 
-/** A card that a reader made of a run in which something broke. */
-function brokenStage({ event, check, ...schedule }: BrokenRun, { id: lab }: LabDescription) {
+/** Creates the controller for a card that the user made from a failed run. */
+function createFailedRunController(
+  { event, check, ...schedule }: BrokenRun,
+  { id: lab }: LabDescription,
+) {
   const spec = { lab, history: true, ...schedule }
-  const signature = runCacheKey(spec)
-  const there = () => {
+  const cacheKey = runCacheKey(spec)
+  const getCurrentRun = () => {
     const run = finishedRun(runStore.state)
-    return run && runCacheKey(run.spec) === signature ? run : null
+    return run && runCacheKey(run.spec) === cacheKey ? run : null
   }
-  const withIt = (act: (run: StageRun, broken: number) => void) =>
-    whenCardApproved(spec, () => withRun(act))
-  const withRun = (act: (run: StageRun, broken: number) => void) =>
-    void withSpec(spec, there, (run) => {
+  const withApprovedRun = (action: (run: StageRun, failureRow: number) => void) =>
+    whenCardApproved(spec, () => withRun(action))
+  const withRun = (action: (run: StageRun, failureRow: number) => void) =>
+    void withSpec(spec, getCurrentRun, (run) => {
       const { variant, code = {} } = schedule
       showBorrowed({ lab, variant, code })
       const found = run.result.checks.find(({ name }) => name === check)
-      act(run, found?.witness?.event || run.trace.count)
+      action(run, found?.witness?.event || run.trace.count)
     })
-  const stage: CardStage = {
+  const controller: CardController = {
     ask: (isCovered) =>
-      withIt((run, broken) => {
-        const row = Math.min(event, broken - 1)
+      withApprovedRun((run, failureRow) => {
+        const row = Math.min(event, failureRow - 1)
         stand(run, row, isCovered ? row : null)
         showOnly('code')
       }),
-    answer: () => withIt((run, broken) => playTo(run, event, broken, () => showOnly('checks'))),
+    answer: () =>
+      withApprovedRun((run, failureRow) =>
+        playTo(run, event, failureRow, () => showOnly('checks')),
+      ),
   }
-  return stage
+  return controller
 }

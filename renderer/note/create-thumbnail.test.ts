@@ -16,14 +16,16 @@ const run = drawnBy(`
 for (const part of run.parts()) whole.trace.append(part)
 whole.fold(() => false)
 
-/** A column is 10 µs. */
+/** Each column represents 10 µs. */
 const span = { fromUs: 0, toUs: 1_200 }
-const marked = (marks: string) =>
+const summarizeMarks = (marks: string) =>
   [...marks.matchAll(/\|+|x+/g)].map(({ 0: run, index }) => `${run[0]} ${index}+${run.length}`)
 
-test('sketch: says who did something, who was down, and where the stage stood', () => {
+test('records activity, outages, and the cursor position', () => {
   const sketch = sketchOf(whole, span, 300)
-  expect(sketch.lanes.map(({ name, service, marks }) => [name, service, marked(marks)])).toEqual([
+  expect(
+    sketch.lanes.map(({ name, service, marks }) => [name, service, summarizeMarks(marks)]),
+  ).toEqual([
     ['shop', -1, ['| 10+1']],
     ['order', 0, ['| 10+1', 'x 30+31', '| 90+1', '| 100+1']],
     ['stock', 1, ['| 90+1', '| 100+1']],
@@ -32,9 +34,13 @@ test('sketch: says who did something, who was down, and where the stage stood', 
   expect(isSketch(JSON.parse(JSON.stringify(sketch)))).toBe(true)
 })
 
-test('sketch: of a run that a question covers it tells no more than is shown', () => {
+test('omits events that a question hides', () => {
   const covered = new IndexedTrace(whole.trace, 2)
   covered.fold(() => false)
   const { lanes } = sketchOf(covered, span, 300)
-  expect(lanes.flatMap(({ marks }) => marked(marks))).toEqual(['| 10+1', '| 10+1', 'x 30+1'])
+  expect(lanes.flatMap(({ marks }) => summarizeMarks(marks))).toEqual([
+    '| 10+1',
+    '| 10+1',
+    'x 30+1',
+  ])
 })

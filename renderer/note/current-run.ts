@@ -1,4 +1,4 @@
-/** The run on the stage, as a note reads its numbers and its instants from it. */
+/** Gives lessons access to the current run, from which they read numbers and events. */
 import { useMemo } from 'react'
 import type { Params } from '../../app/contract/api.ts'
 import type { RunName } from '../../app/note/link-syntax.ts'
@@ -15,15 +15,18 @@ import { labStore } from '../store/lab.ts'
 import { runCacheKey, runParams } from '../store/settings.ts'
 import { originOf, userVariant } from '../store/variant-files.ts'
 
-/** A finished run that can be asked, and what it was made with. */
+/** A finished run that can be queried, together with the request that started it. */
 export interface StageRun extends Askable, Traced {
   readonly result: RunResult
   readonly spec: Params<'startRun'>
-  /** The shipped variant that it ran, or from which its code was begun. */
+  /** The built-in variant that the run used, or on which the user's code is based. */
   readonly origin: string
 }
 
-/** The run that a note names there; null where none is named, or none that the lab has. */
+/**
+ * Resolves a run reference in a lesson. Returns null if there is no reference or the lab has no
+ * such run.
+ */
 export function useMeantRun(name: RunName | null, lab: LabDescription | null): ResolvedRun | null {
   return useMemo(() => {
     const run = name && lab && meantRun(name, lab)
@@ -31,74 +34,76 @@ export function useMeantRun(name: RunName | null, lab: LabDescription | null): R
   }, [name, lab])
 }
 
-/** The run on the stage, if it is finished and the one meant, or a variation of it. */
-export function useStageRun(meant: ResolvedRun | null, lab: string): StageRun | null {
-  return useRun((state) => meant && stageRun(state, meant, lab))
+/** Returns the current run if it has finished and is `target` or a variation of it. */
+export function useStageRun(target: ResolvedRun | null, lab: string): StageRun | null {
+  return useRun((state) => target && stageRun(state, target, lab))
 }
 
-/** See {@link useStageRun}. */
-export function stageRun(state: RunState, meant: ResolvedRun, lab: string): StageRun | null {
+/** The non-hook form of `useMatchingRun`. */
+export function stageRun(state: RunState, target: ResolvedRun, lab: string): StageRun | null {
   const run = finishedRun(state)
-  return run && run.spec.lab === lab && isVariationOf(run, meant) ? run : null
+  return run && run.spec.lab === lab && isVariationOf(run, target) ? run : null
 }
 
-/** Where an instant is in that run; found once. */
+/** Finds the row of an event link in a run. The result is cached. */
 export function placeIn(run: StageRun, instant: EventLink, lab: LabDescription): Place {
-  const places = found.get(run) ?? new Map<EventLink, Place>()
-  found.set(run, places)
-  const place = places.get(instant) ?? placeOf(instant, lab, run)
-  places.set(instant, place)
-  return place
+  const rows = rowCache.get(run) ?? new Map<EventLink, Place>()
+  rowCache.set(run, rows)
+  const row = rows.get(instant) ?? placeOf(instant, lab, run)
+  rows.set(instant, row)
+  return row
 }
-const found = new WeakMap<StageRun, Map<EventLink, Place>>()
+const rowCache = new WeakMap<StageRun, Map<EventLink, Place>>()
 
-/** In what a run differs from the one meant: `your code`, `your settings`, `seed 7`. */
-export function differenceOf({ spec }: StageRun, meant: ResolvedRun): string {
+/** Describes how a run differs from the lesson's run, for example `your code` or `seed 7`. */
+export function differenceOf({ spec }: StageRun, target: ResolvedRun): string {
   if (spec.variant === userVariant || spec.code !== undefined) return t('note.yourCode')
-  return spec.seed === meant.seed ? t('note.yourSettings') : t('note.seed', { seed: spec.seed })
+  return spec.seed === target.seed ? t('note.yourSettings') : t('note.seed', { seed: spec.seed })
 }
 
-/** Whether a run was made with everything the note speaks of: shipped code, knobs, faults, seed. */
-export function isAsMeant({ spec }: StageRun, meant: ResolvedRun): boolean {
-  const settings = { ...meant, faults: [], withoutScenarioFaults: false }
-  return runCacheKey(spec) === runCacheKey(runParams(spec.lab, meant.variant, {}, settings))
+/**
+ * Returns true if a run has exactly the code, knobs, faults, and seed that the lesson refers to.
+ */
+export function isAsMeant({ spec }: StageRun, target: ResolvedRun): boolean {
+  const settings = { ...target, faults: [], withoutScenarioFaults: false }
+  return runCacheKey(spec) === runCacheKey(runParams(spec.lab, target.variant, {}, settings))
 }
 
-/** Seed, code, faults and knobs may differ, but for the knobs that the note names. */
-function isVariationOf({ spec, result, origin }: StageRun, meant: ResolvedRun): boolean {
-  const named = Object.entries(meant.knobs)
+/** A variation may differ in seed, code, faults, and any knob that the lesson does not specify. */
+function isVariationOf({ spec, result, origin }: StageRun, target: ResolvedRun): boolean {
+  const named = Object.entries(target.knobs)
   return (
-    spec.scenario === meant.scenario &&
-    origin === meant.variant &&
+    spec.scenario === target.scenario &&
+    origin === target.variant &&
     named.every(([knob, value]) => result.knobs[knob] === value)
   )
 }
 
-/** One for each result, so that nothing is asked twice of a run that is looked at again. */
-const known = new WeakMap<RunResult, StageRun>()
+/** Cached per result, so that queries are not repeated when a run is shown again. */
+const runCache = new WeakMap<RunResult, StageRun>()
 
-/** The simulated run on the stage, if it is finished. */
+/** Returns the current run if it is simulated and has finished. */
 export function finishedRun(state: RunState): StageRun | null {
   const { phase, run, spec, reader } = state
-  // A text knows how a run ends, also while that is covered.
+  // The lesson needs the result even while the end of the run is hidden.
   const { result } = state.cover?.run ?? state
-  // A note speaks of simulated time.
+  // Lessons refer to simulated time, so runs on real threads do not qualify.
   if (phase !== 'done' || run === null || !spec || !result || spec.host === 'threads') return null
-  const seen = known.get(result)
-  if (seen !== undefined) return seen
+  const cached = runCache.get(result)
+  if (cached !== undefined) return cached
   const { contents } = labStore.get()
-  const isOwn = spec.variant === userVariant && contents !== null
-  const origin = isOwn ? originOf(contents, spec.code ?? {}) : spec.variant
-  const made = { spec, result, origin, trace: reader, ask: asking(run) }
-  known.set(result, made)
-  return made
+  const isUserCode = spec.variant === userVariant && contents !== null
+  const origin = isUserCode ? originOf(contents, spec.code ?? {}) : spec.variant
+  const created = { spec, result, origin, trace: reader, ask: createCachedQuery(run) }
+  runCache.set(result, created)
+  return created
 }
 
-function asking(run: number): Askable['ask'] {
-  const answers = new Map<string, ReturnType<Askable['ask']>>()
+function createCachedQuery(run: number): Askable['ask'] {
+  const results = new Map<string, ReturnType<Askable['ask']>>()
   return (sql) => {
-    const answer = answers.get(sql) ?? client().queryTables({ run, service: null, at: null, sql })
-    answers.set(sql, answer)
-    return answer
+    const result = results.get(sql) ?? client().queryTables({ run, service: null, at: null, sql })
+    results.set(sql, result)
+    return result
   }
 }

@@ -1,14 +1,14 @@
-/** Footnotes link both ways: `[1]` in the note and `// [1]` in the code. */
+/** Links `[1]` in a lesson with `// [1]` in the code, in both directions. */
 import type { LabContents } from '../../app/contract/api.ts'
 import { type Files, filesOf, pattern, textOf, variantsOf } from '../store/variant-files.ts'
 
-/** A footnote in a file; lines count from 1. */
+/** A footnote in a source file. Lines are 1-based. */
 export interface CodeFootnote {
   readonly number: number
   readonly line: number
 }
 
-/** Footnotes in the comments of a file, in order. */
+/** Returns the footnotes in a file's comments, in order. */
 export function footnotesIn(source: string): CodeFootnote[] {
   return source.split('\n').flatMap((text, index) => {
     const comment = /\/\/(.*)$/.exec(text)?.[1] ?? ''
@@ -19,12 +19,11 @@ export function footnotesIn(source: string): CodeFootnote[] {
   })
 }
 
-/** The footnote a line belongs to: its own, else the nearest above it. */
+/** Returns the number of the footnote on a line or, if it has none, the nearest one above it. */
 export function footnoteAt(source: string, line: number): number | undefined {
   return footnotesIn(source).findLast((footnote) => footnote.line <= line)?.number
 }
 
-/** Where a footnote of the note is in the code. */
 export interface FootnotePlace {
   readonly variant: string
   readonly file: string
@@ -32,16 +31,16 @@ export interface FootnotePlace {
 }
 
 /**
- * The place a footnote speaks of: in the shown variant if it is there, else in the pattern, else
- * wherever it is.
+ * Finds a footnote in the code. Searches the displayed variant, then `pattern`, then the other
+ * variants.
  */
 export function placeOf(
   contents: LabContents,
   edits: Files,
-  shown: string,
+  currentVariant: string,
   number: number,
 ): FootnotePlace | undefined {
-  for (const variant of new Set([shown, pattern, ...variantsOf(contents)])) {
+  for (const variant of new Set([currentVariant, pattern, ...variantsOf(contents)])) {
     for (const file of filesOf(contents)) {
       const text = textOf(contents, edits, variant, file) ?? ''
       const footnote = footnotesIn(text).find((note) => note.number === number)
@@ -51,7 +50,7 @@ export function placeOf(
   return undefined
 }
 
-/** The id of the first `[n]` in the note, where the code's footnote leads. */
+/** Returns the element ID of the first `[n]` in the lesson. */
 export function anchorOf(number: number): string {
   return `footnote-${number}`
 }

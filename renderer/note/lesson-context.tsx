@@ -13,7 +13,7 @@ import type { LessonContext } from './Prose.tsx'
 import { QuestionBox } from './QuestionBox.tsx'
 import { RunNumber } from './RunNumber.tsx'
 
-/** The lesson of a lab, and apart from it what its note says of the exercises. */
+/** Parses a lab's `note.md` into the lesson and its exercises section. */
 export function useLesson({ summary, note, glossary }: LabContents) {
   return useMemo((): readonly [lesson: readonly Block[], tasks: readonly Block[]] => {
     const terms = glossary.map(({ term }) => term).filter((term) => term !== summary.title)
@@ -22,7 +22,6 @@ export function useLesson({ summary, note, glossary }: LabContents) {
   }, [note, glossary, summary.title])
 }
 
-/** What a lab's text needs to know of it. */
 export function useWorld(contents: LabContents): LessonContext {
   return useMemo(() => {
     const numbers = Object.keys(contents.variants).flatMap((variant) =>
@@ -38,8 +37,8 @@ export function useWorld(contents: LabContents): LessonContext {
       moments: new Map(),
       onFootnote: (number) => {
         const { edits, variant } = labStore.get()
-        const place = placeOf(contents, edits, variant, number)
-        if (place && variantsOf(contents).includes(place.variant)) showPlace(place)
+        const location = placeOf(contents, edits, variant, number)
+        if (location && variantsOf(contents).includes(location.variant)) showPlace(location)
       },
       number: (part) => <RunNumber part={part} contents={contents} />,
       instant: (at, children) => (

@@ -19,13 +19,13 @@ Here nothing is shown.
 The cure [holds](@rush/pattern/end).
 `)
 
-test('moments: what the text tells of one run, from top to bottom', () => {
-  const told = momentsIn(lesson).map(({ instants, question }) => [
+test('extracts moments in reading order, each with the links of one run', () => {
+  const summary = momentsIn(lesson).map(({ instants, question }) => [
     ...instants.map(({ what }) => what),
     ...(question ? ['?'] : []),
   ])
-  // Of a question only what is of the run that decides it.
-  expect(told).toEqual([
+  // A question includes only the links to the run that decides it.
+  expect(summary).toEqual([
     ['call:buy'],
     ['crash:shop', 'restart:shop'],
     ['crash:shop,2', '?'],
@@ -33,7 +33,7 @@ test('moments: what the text tells of one run, from top to bottom', () => {
   ])
 })
 
-test('moments: a question covers its answer as soon as its run is spoken of', () => {
+test('finds an unanswered question from the first moment that refers to its run', () => {
   const moments = momentsIn(lesson)
   const ahead = (at: number, open = true) => questionAhead(moments, at, () => open)
   expect([0, 1, 2].map((at) => ahead(at))).toEqual([moments[2], moments[2], moments[2]])
@@ -41,23 +41,22 @@ test('moments: a question covers its answer as soon as its run is spoken of', ()
   expect(ahead(0, false)).toBeNull()
 })
 
-test('moments: a line brings nothing to the stage that is there already', () => {
+test('removes a directive that repeats the current run and pane', () => {
   const text = `A server [dies](@rush/naive "errors").\n\n{run scenario=rush variant=naive show=errors}
 {run scenario=rush variant=naive show=latency}`
-  const kept = withoutRepeats(parseBlocks(text))
-  expect(kept.map((block) => (block.kind === 'live' ? block.settings.show : block.kind))).toEqual([
-    'paragraph',
-    'latency',
-  ])
+  const blocks = withoutRepeats(parseBlocks(text))
+  expect(blocks.map((block) => (block.kind === 'live' ? block.settings.show : block.kind))).toEqual(
+    ['paragraph', 'latency'],
+  )
 })
 
-test('captions: a sentence at a time, of those that name an instant', () => {
+test('creates a caption for each sentence that links to an event', () => {
   const text =
     parseBlocks(`First [one call](@rush/naive/call:buy). It waits 1.5 s. Then [it ends](@end),
 and [another run](@quiet/naive) begins: "Well." Nothing [more](@end) is said.`)
   const captions = captionsIn(momentsIn(text))
-  const words = captions.map(({ inside }) => plainText(inside ?? []).replace(/\s+/g, ' '))
-  expect(words).toEqual([
+  const sentences = captions.map(({ inside }) => plainText(inside ?? []).replace(/\s+/g, ' '))
+  expect(sentences).toEqual([
     'First one call.',
     'Then it ends, and another run begins:',
     'Nothing more is said.',
@@ -65,14 +64,16 @@ and [another run](@quiet/naive) begins: "Well." Nothing [more](@end) is said.`)
   expect(captions.map(({ instant }) => instant.what)).toEqual(['call:buy', 'end', 'end'])
 })
 
-test('reading line: first and last lines are read, and a moment can be scrolled to', () => {
-  const [room, height] = [5_000, 800]
-  expect([0, 2_500, room].map((px) => readingLine(px, room, height))).toEqual([96, 320, 704])
-  for (const place of [100, 500, 2_000, 5_600]) {
-    const scroll = scrollFor(place, room, height)
-    expect(Math.abs(scroll + readingLine(scroll, room, height) - place)).toBeLessThan(4)
+test('lets the reading line reach the first and last lines and any position between', () => {
+  const [scrollRange, height] = [5_000, 800]
+  expect([0, 2_500, scrollRange].map((px) => readingLine(px, scrollRange, height))).toEqual([
+    96, 320, 704,
+  ])
+  for (const position of [100, 500, 2_000, 5_600]) {
+    const scroll = scrollFor(position, scrollRange, height)
+    expect(Math.abs(scroll + readingLine(scroll, scrollRange, height) - position)).toBeLessThan(4)
   }
-  // A text that hardly scrolls is read as a whole all the same.
+  // The line also traverses text that barely scrolls.
   expect([0, 50, 100].map((px) => Math.round(readingLine(px, 100, height)))).toEqual([96, 400, 704])
   expect(readingLine(0, 0, height)).toBe(96)
 })

@@ -1,45 +1,48 @@
-/** The moments of a lesson: what the stage shows while its text is read. */
+/**
+ * Extracts the moments of a lesson, which determine what the simulation view shows as the user
+ * reads.
+ */
 
 import { linksIn } from '../../app/note/links.ts'
 import type { Block, Question } from '../../app/note/parse-blocks.ts'
 import type { EventLink } from '../../app/note/resolve-instant.ts'
 
-/** A piece of text that names instants of one run, or asks about it. */
+/** A block that links to events of one run or asks a question about it. */
 export interface Moment {
   readonly block: Block
-  /** In the order in which they are told; the first that happens is where the stage stands. */
+  /** The links to that run, in text order. The view seeks to the first one whose event occurs. */
   readonly instants: readonly EventLink[]
-  /** All instants that it names, those of other runs too. */
+  /** All event links in the block, including those to other runs. */
   readonly links: readonly EventLink[]
   readonly question: Question | null
 }
 
-/** All moments of a text, from top to bottom. */
+/** Returns the moments in reading order. */
 export function momentsIn(blocks: readonly Block[]): readonly Moment[] {
   return blocks.flatMap((block): readonly Moment[] => {
     switch (block.kind) {
       case 'paragraph':
-        return momentOf(block, instantsIn(block.inside), null)
+        return createMoment(block, instantsIn(block.inside), null)
       case 'question': {
-        // The answers speak of the run that decides; what is told of others leads up to it.
+        // The answers identify the deciding run. Links to other runs are only background.
         const decided = block.answers.find(({ at }) => at !== null)?.at
-        const told = instantsIn(block.asked).filter((one) => isOfSameRun(one, decided))
+        const links = instantsIn(block.asked).filter((link) => isOfSameRun(link, decided))
         const start = decided && { ...decided, what: '', pane: null, after: null }
-        return momentOf(block, told.length === 0 && start ? [start] : told, block)
+        return createMoment(block, links.length === 0 && start ? [start] : links, block)
       }
       case 'list':
         return momentsIn(block.items.flat())
       case 'quote':
         return momentsIn(block.blocks)
       case 'live':
-        return momentOf(block, [block.at], null)
+        return createMoment(block, [block.at], null)
       default:
         return []
     }
   })
 }
 
-/** A text without the lines that would bring to the stage what the paragraph above has there. */
+/** Removes directives that would show the same run and pane as the preceding moment. */
 export function withoutRepeats(blocks: readonly Block[]): readonly Block[] {
   let last: EventLink | undefined
   return blocks.filter((block) => {
@@ -50,7 +53,10 @@ export function withoutRepeats(blocks: readonly Block[]): readonly Block[] {
   })
 }
 
-/** A question that asks about the run of that moment, and is told before another run comes. */
+/**
+ * Returns the next unanswered question about the run of moment `at`, unless another run comes
+ * first.
+ */
 export function questionAhead(
   moments: readonly Moment[],
   at: number,
@@ -63,23 +69,22 @@ export function questionAhead(
   return null
 }
 
-function momentOf(
+function createMoment(
   block: Block,
   instants: readonly EventLink[],
   question: Question | null,
 ): readonly Moment[] {
   const [first] = instants
   if (first === undefined) return []
-  const own = instants.filter((one) => isOfSameRun(one, first))
-  return [{ block, question, instants: own, links: instants }]
+  const sameRunLinks = instants.filter((link) => isOfSameRun(link, first))
+  return [{ block, question, instants: sameRunLinks, links: instants }]
 }
 
-/** All instants that a text names, in order. */
+/** Returns all event links in order. */
 export function instantsIn(parts: Parameters<typeof linksIn>[0]): readonly EventLink[] {
   return [...linksIn(parts)].flatMap((link) => (link.kind === 'instant' ? [link.at] : []))
 }
 
-/** Whether two instants are of the same run. */
 export function isOfSameRun(a: EventLink | undefined, b: EventLink | null | undefined): boolean {
   return a !== undefined && JSON.stringify(a.run) === JSON.stringify(b?.run)
 }

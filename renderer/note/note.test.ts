@@ -4,16 +4,16 @@ import type { Inline } from '../../app/note/inline-types.ts'
 import { liveFrom, parseBlocks, parseInline, takenOut } from '../../app/note/parse-blocks.ts'
 import { footnoteAt, footnotesIn, placeOf } from './footnotes.ts'
 
-const textOfInline = (inside: readonly Inline[]): string =>
+const inlineToText = (inside: readonly Inline[]): string =>
   inside
     .map((part) => {
       if (part.kind === 'footnote') return `[${part.number}]`
       if (part.kind === 'term') return `<${part.term}:${part.text}>`
-      return 'text' in part ? part.text : 'inside' in part ? textOfInline(part.inside) : ''
+      return 'text' in part ? part.text : 'inside' in part ? inlineToText(part.inside) : ''
     })
     .join('')
 
-test('note: headings, paragraphs, lists, code and tables become blocks', () => {
+test('parses headings, paragraphs, lists, code, and tables into blocks', () => {
   const blocks = parseBlocks(
     '# One *two*\n\nText.\n\n- a\n- b\n  1. c\n\n```ts\nlet x\n```\n\n| h | i |\n|---|---|\n| 1 | 2 |\n\n> said\n\n---\n',
   )
@@ -31,7 +31,7 @@ test('note: headings, paragraphs, lists, code and tables become blocks', () => {
   expect(blocks[3]).toEqual({ kind: 'code', language: 'ts', text: 'let x' })
 })
 
-test('note: a live block is one wherever it stands in a paragraph', () => {
+test('recognizes a directive on any line of a paragraph', () => {
   const blocks = parseBlocks(
     'Before it.\n{run scenario="crash-between" variant="naive" show="latency"}\nAfter it.\n\n{topology}\n',
   )
@@ -43,7 +43,7 @@ test('note: a live block is one wherever it stands in a paragraph', () => {
   })
 })
 
-test('live: what is not one stays text', () => {
+test('leaves an invalid directive as text', () => {
   expect(liveFrom('{table service=order name="orders"}')?.settings).toEqual({
     service: 'order',
     name: 'orders',
@@ -54,7 +54,7 @@ test('live: what is not one stays text', () => {
   expect(parseBlocks('The shape is {run} here.')[0]).toMatchObject({ kind: 'paragraph' })
 })
 
-test('note: footnotes are found in text, not in code', () => {
+test('finds footnotes in text but not in inline code', () => {
   const [paragraph] = parseBlocks('The row [1] and `a[2]` and **later [3]**.')
   const found: number[] = []
   const walk = (inside: readonly Inline[]) => {
@@ -67,7 +67,7 @@ test('note: footnotes are found in text, not in code', () => {
   expect(found).toEqual([1, 3])
 })
 
-test('note: no HTML and no script survives', () => {
+test('escapes HTML and removes script links', () => {
   const blocks = parseBlocks(
     '<img src=x onerror=alert(1)>\n\n[a](javascript:alert(1)) [b](https://x.org) <b>c</b>',
   )
@@ -83,27 +83,27 @@ test('note: no HTML and no script survives', () => {
   ])
 })
 
-test('glossary: a term is marked once, whole, in the singular and the plural, the longest first', () => {
+test('marks a glossary term once, as a whole word, in singular or plural, preferring the longest', () => {
   const blocks = parseBlocks(
     '## Outbox\n\nAn outbox holds events. The circuit breakers of one circuit: outbox, inboxes.',
     ['Outbox', 'Circuit', 'Circuit breaker', 'Inbox', 'vent'],
   )
   const text = blocks
-    .map((block) => ('inside' in block ? textOfInline(block.inside) : ''))
+    .map((block) => ('inside' in block ? inlineToText(block.inside) : ''))
     .join('|')
   expect(text).toBe(
     'Outbox|An <Outbox:outbox> holds events. The <Circuit breaker:circuit breakers> of one <Circuit:circuit>: outbox, <Inbox:inboxes>.',
   )
 })
 
-test('note: a section is taken out, its own subsections included', () => {
+test('extracts a section with its subsections', () => {
   const blocks = parseBlocks('## One\n\na\n\n### Sub\n\nb\n\n## Two\n\nc\n')
   const [others, section] = takenOut(blocks, 'one')
   expect([others.length, section.length]).toEqual([2, 4])
   expect(takenOut(blocks, 'three')).toEqual([blocks, []])
 })
 
-test('inline: one line without its paragraph', () => {
+test('parses inline text without a surrounding paragraph', () => {
   expect(parseInline('Wake the `relay`')).toEqual([
     { kind: 'text', text: 'Wake the ' },
     { kind: 'code', text: 'relay' },
@@ -120,7 +120,7 @@ const contents = {
   },
 } as unknown as LabContents
 
-test('footnotes: are comments, with their lines', () => {
+test('finds code footnotes only in comments and reports their lines', () => {
   expect(footnotesIn("const a = b[3]\n// [1] one\nb('[9]') // [2], [5]\n")).toEqual([
     { number: 1, line: 2 },
     { number: 2, line: 3 },
@@ -128,12 +128,12 @@ test('footnotes: are comments, with their lines', () => {
   ])
 })
 
-test('footnotes: a line belongs to the nearest one above it', () => {
+test('assigns a line to the nearest footnote above it', () => {
   const source = 'a\n// [1] one\nb\n// [2] two\nc'
   expect([1, 2, 3, 5].map((line) => footnoteAt(source, line))).toEqual([undefined, 1, 1, 2])
 })
 
-test('footnotes: lead to the shown variant first, then to the pattern', () => {
+test('looks for a footnote in the displayed variant and then in the pattern', () => {
   expect(placeOf(contents, {}, 'naive', 1)).toEqual({
     variant: 'naive',
     file: 'order.ts',

@@ -1,4 +1,4 @@
-/** What the reader said to a lesson's questions: of this window, and of those before it. */
+/** Stores the user's answers to prediction questions, including those saved earlier. */
 import type { LessonAnswer } from '../../app/contract/study.ts'
 import type { Question } from '../../app/note/parse-blocks.ts'
 import { wordsOf } from '../../app/note/questions.ts'
@@ -6,71 +6,76 @@ import { createStore } from '../create-store.ts'
 import { client, showError } from '../store/client.ts'
 import { labStore } from '../store/lab.ts'
 
-/** What was said, and what the run said to it. Answers are called by their words. */
+/** The user's answer and its verdict. Answers are identified by their text. */
 export interface Said {
   readonly chosen: string
-  /** Null while the run is being made, and where it did not come to its end. */
+  /** Null while the run is executing, and if it did not finish. */
   readonly verdict: {
-    /** Answers that came true: one, or the run went another way. */
+    /**
+     * The answers that came true. There is exactly one unless the run took an unexpected course.
+     */
     readonly right: readonly string[]
-    /** Of a run that is not the note's own; else empty. */
+    /** How the run differs from the lesson's run. Empty if it does not. */
     readonly difference: string
-    /** What shows it, in the words of the check; else empty. */
+    /** The check's explanation of the outcome. Empty if there is none. */
     readonly because: string
   } | null
 }
 
-/** By question: the answer, or that the reader went on without one. */
+/** The answers by question key. `'passed'` means that the user skipped the question. */
 export const saidStore = createStore<{
   said: ReadonlyMap<string, Said | 'passed'>
-  /** The question that was answered last: the run may still be playing on to its decision. */
+  /** The most recently answered question. Its run may still be playing toward the result. */
   last: string | null
 }>({ said: new Map(), last: null })
 
-/** A question's name among those of all labs. */
+/** Returns a key that is unique across labs. */
 export function questionKey(lab: string, question: Question): string {
   return `${lab} ${wordsOf(question)}`
 }
 
-/** Keeps what was said; null asks again. */
+/** Records and saves an answer. Null resets the question. */
 export function say(lab: string, question: Question, answer: Said | 'passed' | null): void {
   const key = questionKey(lab, question)
   saidStore.set(({ said }) => {
     const others = [...said].filter(([other]) => other !== key)
     return { said: new Map(answer === null ? others : [...others, [key, answer]]), last: key }
   })
-  const kept = { lab, question: wordsOf(question), answer: answer && keptFrom(answer) }
-  client().saveAnswer(kept).catch(showError)
+  const saved = { lab, question: wordsOf(question), answer: answer && toSavedAnswer(answer) }
+  client().saveAnswer(saved).catch(showError)
 }
 
-/** Whether nothing has been said to it yet. */
+/** Returns true if the question has been neither answered nor skipped. */
 export function isOpen(lab: string, question: Question): boolean {
   return !saidStore.get().said.has(questionKey(lab, question))
 }
 
-/** Has what was said to a lab's questions at hand as soon as the lab is; call once. */
+/** Loads the saved answers whenever a lab opens. Call this once. */
 export function recallAnswers(): void {
-  let known: string | null = null
+  let loadedLab: string | null = null
   labStore.subscribe(() => {
     const { contents } = labStore.get()
-    if (contents === null || contents.summary.id === known) return
-    known = contents.summary.id
+    if (contents === null || contents.summary.id === loadedLab) return
+    loadedLab = contents.summary.id
     const before = Object.entries(contents.answers)
-    const kept = before.map(([words, answer]) => [`${known} ${words}`, saidFrom(answer)] as const)
-    // Of this window more is known.
-    saidStore.set(({ said }) => ({ said: new Map([...kept, ...said]) }))
+    const saved = before.map(
+      ([question, answer]) => [`${loadedLab} ${question}`, fromSavedAnswer(answer)] as const,
+    )
+    // Answers in memory take precedence because they have more detail.
+    saidStore.set(({ said }) => ({ said: new Map([...saved, ...said]) }))
   })
 }
 
-function keptFrom(answer: Said | 'passed'): LessonAnswer {
+function toSavedAnswer(answer: Said | 'passed'): LessonAnswer {
   if (answer === 'passed') return { said: null, shown: null }
   const { chosen, verdict } = answer
-  // What a run of the reader's own showed is not what the note speaks of.
+  // A verdict from the user's variation is not saved, because it does not apply to the lesson's
+  // run.
   const isShown = verdict?.difference === '' && verdict.right.length === 1
   return { said: chosen, shown: isShown ? verdict.right[0]! : null }
 }
 
-function saidFrom({ said, shown }: LessonAnswer): Said | 'passed' {
+function fromSavedAnswer({ said, shown }: LessonAnswer): Said | 'passed' {
   if (said === null) return 'passed'
   const verdict = shown === null ? null : { right: [shown], difference: '', because: '' }
   return { chosen: said, verdict }

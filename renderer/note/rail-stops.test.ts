@@ -27,7 +27,7 @@ It [dies](@crash/naive/crash:order) again.
 `)
 const stops = stopsIn(lesson, lab)
 
-test('stops: one for each moment, under its heading, and behind the question it answers', () => {
+test('creates a stop for each moment, with its heading and the questions that hide it', () => {
   expect(stops).toHaveLength(momentsIn(lesson).length)
   expect(stops.map(({ section, isFirst, after }) => [section, isFirst, after.length])).toEqual([
     ['', false, 0],
@@ -38,7 +38,7 @@ test('stops: one for each moment, under its heading, and behind the question it 
   ])
 })
 
-test('stops: keys go by moment and by section, past what is withheld, and stay at the ends', () => {
+test('navigates by moment and section, skips hidden stops, and stops at both ends', () => {
   const isWithheld = ({ after }: Stop) => after.length > 0
   const from = (at: number, keys: string) =>
     keys.split(' ').map((key) => stopFor(key, at, stops, isWithheld))

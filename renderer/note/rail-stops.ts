@@ -1,4 +1,4 @@
-/** The moments of a lesson as stops on its rail: where each stands, and what it waits for. */
+/** Computes the stops on the lesson's navigation rail. */
 
 import type { Block, Question } from '../../app/note/parse-blocks.ts'
 import { plainText } from '../../app/note/parse-inline.ts'
@@ -6,23 +6,23 @@ import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { momentsIn } from './moments.ts'
 import { textParts } from './spoilers.ts'
 
-/** A moment on the rail. It tells nothing of its own text, which may answer a question. */
+/** A moment on the rail. It omits the moment's text, which could reveal an answer. */
 export interface Stop {
-  /** The heading above it; empty before the first. */
+  /** The preceding heading. Empty before the first heading. */
   readonly section: string
-  /** No other moment stands between that heading and it. */
+  /** True for the first moment after a heading. */
   readonly isFirst: boolean
-  /** Its text is withheld until something was said to these. */
+  /** The questions that must be answered or skipped before the moment is visible. */
   readonly after: readonly Question[]
 }
 
-/** One for each moment, from top to bottom. */
+/** Returns one stop for each moment, in reading order. */
 export function stopsIn(blocks: readonly Block[], lab: LabDescription | null): readonly Stop[] {
   const stops: Stop[] = []
   let section = ''
   let isFirst = false
-  for (const { blocks: own, after } of textParts(blocks, lab)) {
-    for (const block of own) {
+  for (const { blocks: partBlocks, after } of textParts(blocks, lab)) {
+    for (const block of partBlocks) {
       if (block.kind === 'heading') [section, isFirst] = [plainText(block.inside), true]
       for (const _moment of momentsIn([block])) {
         stops.push({ section, isFirst, after })
@@ -33,30 +33,33 @@ export function stopsIn(blocks: readonly Block[], lab: LabDescription | null): r
   return stops
 }
 
-/** Where a key leads from a stop, past those that are withheld; undefined for any other key. */
+/**
+ * Returns the stop that a key navigates to, skipping hidden stops, or undefined if the key is not
+ * handled.
+ */
 export function stopFor(
   key: string,
   at: number,
   stops: readonly Stop[],
   isWithheld: (stop: Stop) => boolean,
 ): number | undefined {
-  const open = stops.flatMap((stop, index) => (isWithheld(stop) ? [] : [index]))
-  const firsts = open.filter((index) => stops[index]!.isFirst)
+  const visible = stops.flatMap((stop, index) => (isWithheld(stop) ? [] : [index]))
+  const sectionStarts = visible.filter((index) => stops[index]!.isFirst)
   switch (key) {
     case 'ArrowDown':
     case 'ArrowRight':
-      return open.find((index) => index > at) ?? at
+      return visible.find((index) => index > at) ?? at
     case 'ArrowUp':
     case 'ArrowLeft':
-      return open.findLast((index) => index < at) ?? at
+      return visible.findLast((index) => index < at) ?? at
     case 'PageDown':
-      return firsts.find((index) => index > at) ?? open.at(-1)
+      return sectionStarts.find((index) => index > at) ?? visible.at(-1)
     case 'PageUp':
-      return firsts.findLast((index) => index < at) ?? open[0]
+      return sectionStarts.findLast((index) => index < at) ?? visible[0]
     case 'Home':
-      return open[0]
+      return visible[0]
     case 'End':
-      return open.at(-1)
+      return visible.at(-1)
     default:
       return undefined
   }

@@ -1,27 +1,31 @@
-/** Where one reads in a text that scrolls, px below the head of what is seen of it. */
-
-/** Shares of the height: with the first line of the text, in its midst, and with the last line. */
-const [head, midst, foot] = [0.12, 0.4, 0.88] as const
+/** Estimates where the user is reading, in pixels below the top of the viewport. */
 
 /**
- * The line at which one reads. At a fixed height the first screenful would never be read, nor the
- * last one: it slides there from the head of what is seen, and to its foot.
+ * The line's position as a fraction of the viewport height, at the start, middle, and end of the
+ * text.
  */
-export function readingLine(scrollPx: number, roomPx: number, heightPx: number): number {
-  const slide = (foot - head) * heightPx
-  if (roomPx <= slide) return head * heightPx + (roomPx <= 0 ? 0 : (slide * scrollPx) / roomPx)
-  const sunk = Math.min(scrollPx, (midst - head) * heightPx)
-  const left = (foot - midst) * heightPx - (roomPx - scrollPx)
-  return head * heightPx + sunk + Math.max(0, left)
+const [startFraction, middleFraction, endFraction] = [0.12, 0.4, 0.88] as const
+
+/**
+ * Returns the position of the reading line. A fixed line would never reach the first or last
+ * screenful, so it slides down from the top at the start and toward the bottom at the end.
+ */
+export function readingLine(scrollPx: number, scrollRangePx: number, heightPx: number): number {
+  const slide = (endFraction - startFraction) * heightPx
+  if (scrollRangePx <= slide)
+    return startFraction * heightPx + (scrollRangePx <= 0 ? 0 : (slide * scrollPx) / scrollRangePx)
+  const startShift = Math.min(scrollPx, (middleFraction - startFraction) * heightPx)
+  const endShift = (endFraction - middleFraction) * heightPx - (scrollRangePx - scrollPx)
+  return startFraction * heightPx + startShift + Math.max(0, endShift)
 }
 
-/** How far one has to scroll until the line comes to a place of the text. */
-export function scrollFor(placePx: number, roomPx: number, heightPx: number): number {
-  // The line never goes back while one scrolls on.
-  let [from, to] = [0, Math.max(0, roomPx)]
+/** Returns the scroll offset at which the reading line reaches a position in the text. */
+export function scrollFor(positionPx: number, scrollRangePx: number, heightPx: number): number {
+  // Binary search works because the line never moves backward as the user scrolls down.
+  let [from, to] = [0, Math.max(0, scrollRangePx)]
   while (to - from > 1) {
     const middle = (from + to) / 2
-    if (middle + readingLine(middle, roomPx, heightPx) < placePx) from = middle
+    if (middle + readingLine(middle, scrollRangePx, heightPx) < positionPx) from = middle
     else to = middle
   }
   return to

@@ -1,4 +1,4 @@
-/** Where the lesson is being read, and what the stage shows of it. */
+/** Tracks the reading position in the lesson and keeps the simulation view in sync with it. */
 import { type RefObject, useEffect, useRef } from 'react'
 import { flushSync } from 'react-dom'
 import type { LabContents } from '../../app/contract/api.ts'
@@ -18,21 +18,19 @@ import { readingLine, scrollFor } from './reading-line.ts'
 import { lead } from './seek-to-moment.ts'
 import { decidingRun } from './spoilers.ts'
 
-/** The stage changes when scrolling has rested so long, never during it. */
-const restMs = 150
+/** The view updates only after scrolling has paused for this long. */
+const debounceMs = 150
 
-/** What is read. */
 export interface Reading {
   readonly lab: LabDescription | null
-  /** Of the open lesson. */
+  /** The moments of the open lesson. */
   readonly moments: readonly Moment[]
-  /** The one that is being read; −1 before the first. */
+  /** The index of the current moment, or -1 before the first. */
   readonly at: number
-  /** The instant that was chosen in it, if one was. */
+  /** The event link that the user chose in that moment, if any. */
   readonly chosen: EventLink | null
 }
 
-/** The open lesson, and where it is being read. */
 export const readingPositionStore = createStore<Reading>({
   lab: null,
   moments: [],
@@ -40,82 +38,80 @@ export const readingPositionStore = createStore<Reading>({
   chosen: null,
 })
 
-/** Where scrolling came to rest, and the moment that was read there. */
-let rested = { at: -1, scrollTop: 0 }
+/** The scroll offset and moment at which scrolling last stopped. */
+let lastScroll = { at: -1, scrollTop: 0 }
 
-/** The lesson as it is drawn, and how far it was scrolled when an instant was chosen in it. */
-let shown: HTMLElement | null = null
+/** The lesson's scroll container, and its offset when the user last chose a link or a moment. */
+let scrollArea: HTMLElement | null = null
 let chosenPx = -1
 
-/** Where a lesson is to be read on when it opens, if the reader asked for that. */
-let resumed: { readonly lab: string; readonly moment: number } | null = null
+/** The moment at which to open a lesson that the user is resuming. */
+let pendingResume: { readonly lab: string; readonly moment: number } | null = null
 
-/** Has the lesson of a lab open at one of its moments, once. */
+/** Makes a lab's lesson open at a given moment the next time only. */
 export function resumeAt(lab: string, moment: number): void {
-  resumed = { lab, moment }
+  pendingResume = { lab, moment }
 }
 
-/** The question whose answer is covered. */
-let asked: Moment | null = null
+/** The question whose answer is currently hidden. */
+let coveredQuestion: Moment | null = null
 
-/** Reads on at a moment: the stage goes there, if the text has it. */
+/** Sets the current moment. In follow mode, the view seeks to it. */
 export function readAt(at: number): void {
   const { at: before } = readingPositionStore.get()
   readingPositionStore.set({ at, chosen: null })
-  if (at !== before && followingStore.get().isLeading) show(at)
+  if (at !== before && followingStore.get().isLeading) showMoment(at)
 }
 
-/** Gives the stage back to the text. */
+/** Turns follow mode back on. */
 export function followAgain(): void {
   followingStore.set({ isLeading: true })
-  if (!leadByCard()) show(readingPositionStore.get().at)
+  if (!leadByCard()) showMoment(readingPositionStore.get().at)
 }
 
-/** The lesson leads again after a card did, if the stage was not taken meanwhile. */
+/** Returns the view to the lesson after a card closes, unless the user has left follow mode. */
 export function leadAgain(): void {
-  if (followingStore.get().isLeading) show(readingPositionStore.get().at)
+  if (followingStore.get().isLeading) showMoment(readingPositionStore.get().at)
 }
 
-/** Leads to an instant that was chosen in the text. */
+/** Seeks to an event link that the user chose. */
 export function leadTo(instant: EventLink): void {
-  chosenPx = shown?.scrollTop ?? -1
+  chosenPx = scrollArea?.scrollTop ?? -1
   const { moments, at } = readingPositionStore.get()
-  const own = moments.findIndex(({ links }) => links.includes(instant))
-  readingPositionStore.set({ at: own < 0 ? at : own, chosen: instant })
+  const momentIndex = moments.findIndex(({ links }) => links.includes(instant))
+  readingPositionStore.set({ at: momentIndex < 0 ? at : momentIndex, chosen: instant })
   followingStore.set({ isLeading: true })
-  if (own >= 0 || !leadByCard(instant)) show(own < 0 ? at : own, instant)
+  if (momentIndex >= 0 || !leadByCard(instant))
+    showMoment(momentIndex < 0 ? at : momentIndex, instant)
   showView('run')
 }
 
-/**
- * Reads the next sentence that names an instant, or the one before. Who reads past a question so
- * goes on without an answer.
- */
+/** Moves to the next or previous caption. Moving past a question skips it. */
 export function readOn(by: 1 | -1): void {
   const reading = readingPositionStore.get()
   const captions = captionsIn(reading.moments)
   const next = captions[captionRead(captions, reading) + by]
   if (next === undefined) return
-  for (const question of openIn(Math.max(0, reading.at), next.at)) goOn(question)
-  if (shown !== null) scrollToMoment(shown, next.at)
+  for (const question of findUnanswered(Math.max(0, reading.at), next.at)) goOn(question)
+  if (scrollArea !== null) scrollToMoment(scrollArea, next.at)
   leadTo(next.instant)
 }
 
-/** Brings a moment to the reading line, and the stage to that moment. */
+/** Scrolls a moment to the reading line and seeks to it. */
 export function goToMoment(at: number): void {
-  if (shown !== null) scrollToMoment(shown, at)
-  chosenPx = shown?.scrollTop ?? -1
+  if (scrollArea !== null) scrollToMoment(scrollArea, at)
+  chosenPx = scrollArea?.scrollTop ?? -1
   readingPositionStore.set({ at, chosen: null })
   followAgain()
 }
 
-/** Place of the sentence that is read; −1 before the first. */
+/** Returns the index of the current caption, or -1 before the first. */
 export function captionRead(captions: readonly Caption[], { at, chosen }: Reading): number {
   const exact = captions.findIndex(({ instant }) => instant === chosen)
   return exact < 0 ? captions.findIndex((caption) => caption.at === at) : exact
 }
 
-/** Takes a lesson to read; where it is being read stays, if it is the same. */
+/** Opens a lesson. The reading position is preserved if the lab is the same. */
 export function openLesson(lab: LabDescription, blocks: readonly Block[]): void {
   const { lab: before, at } = readingPositionStore.get()
   const isSame = before?.id === lab.id
@@ -124,15 +120,17 @@ export function openLesson(lab: LabDescription, blocks: readonly Block[]): void 
     moments: momentsIn(blocks),
     ...(isSame ? {} : { at: -1, chosen: null }),
   })
-  // Nothing is scrolled where all panes are open.
-  if (shown === null && (!isSame || at < 0)) readAt(0)
+  // There is no scroll container when all panes are open.
+  if (scrollArea === null && (!isSame || at < 0)) readAt(0)
 }
 
 /**
- * Goes on without an answer: to that question, else to the one whose answer is covered, or the next
- * one. Its text is there when this returns.
+ * Skips a question. The default is the question whose answer is hidden, or else the next one. The
+ * text that it hid is rendered before this function returns.
  */
-export function goOn(question = asked?.question ?? openIn(readingPositionStore.get().at)[0]): void {
+export function goOn(
+  question = coveredQuestion?.question ?? findUnanswered(readingPositionStore.get().at)[0],
+): void {
   if (isCardOpen()) {
     runStore.uncover()
     return
@@ -140,12 +138,12 @@ export function goOn(question = asked?.question ?? openIn(readingPositionStore.g
   const { lab } = readingPositionStore.get()
   if (lab === null || question === undefined || !isOpen(lab.id, question)) return
   flushSync(() => say(lab.id, question, 'passed'))
-  if (question !== asked?.question) return
-  asked = null
+  if (question !== coveredQuestion?.question) return
+  coveredQuestion = null
   runStore.uncover()
 }
 
-/** Asks a question again: its answer is covered as it was. */
+/** Resets a question and hides its answer again. */
 export function askAgain(question: Question): void {
   const { lab, moments } = readingPositionStore.get()
   if (lab === null) return
@@ -155,109 +153,109 @@ export function askAgain(question: Question): void {
   followAgain()
 }
 
-/** Goes on without an answer to the questions that withhold a place of the lesson. */
-export function readPast(place: HTMLElement): void {
-  const after = place.closest<HTMLElement>('[data-after]')?.dataset.after ?? ''
+/** Skips the questions that hide an element of the lesson. */
+export function readPast(element: HTMLElement): void {
+  const after = element.closest<HTMLElement>('[data-after]')?.dataset.after ?? ''
   for (const at of after.split(' ')) {
-    for (const question of openIn(Number(at), Number(at) + 1)) goOn(question)
+    for (const question of findUnanswered(Number(at), Number(at) + 1)) goOn(question)
   }
 }
 
-/** Questions that wait for an answer, of the moments from one to before another. */
-function openIn(from: number, to?: number): readonly Question[] {
+/** Returns the unanswered questions from moment `from` up to, but not including, moment `to`. */
+function findUnanswered(from: number, to?: number): readonly Question[] {
   const { lab, moments } = readingPositionStore.get()
   return moments.slice(Math.max(0, from), to).flatMap(({ question }) => {
-    const waits = question !== null && lab !== null && isOpen(lab.id, question)
-    return waits && decidingRun(question, lab) !== null ? [question] : []
+    const isUnanswered = question !== null && lab !== null && isOpen(lab.id, question)
+    return isUnanswered && decidingRun(question, lab) !== null ? [question] : []
   })
 }
 
-function show(at: number, chosen?: EventLink): void {
+function showMoment(at: number, chosen?: EventLink): void {
   const { lab, moments } = readingPositionStore.get()
   const moment = moments[at]
-  // Another lab may be open by now.
+  // Another lab may have been opened in the meantime.
   if (lab === null || lab.id !== labStore.get().id) return
-  const isOwn = chosen === undefined || moment?.instants.includes(chosen)
-  if (moment === undefined || !isOwn) {
+  const isInMoment = chosen === undefined || moment?.instants.includes(chosen)
+  if (moment === undefined || !isInMoment) {
     if (chosen !== undefined) lead({ instants: [chosen] }, null, lab, chosen)
     return
   }
-  asked = questionAhead(moments, at, (question) => isOpen(lab.id, question))
-  lead(moment, asked, lab, chosen)
+  coveredQuestion = questionAhead(moments, at, (question) => isOpen(lab.id, question))
+  lead(moment, coveredQuestion, lab, chosen)
 }
 
-/** Lets the text of a scroll area lead, and marks the paragraph that is read. */
+/** Updates the reading position as `area` scrolls, and highlights the current paragraph. */
 export function useReading(
   area: RefObject<HTMLElement | null>,
   blocks: readonly Block[],
   { summary: { description } }: LabContents,
 ): void {
-  const isNew = useRef(true)
+  const isFirstRender = useRef(true)
   useEffect(() => {
     const element = area.current
     if (element === null || description === null) return
-    shown = element
+    scrollArea = element
     openLesson(description, blocks)
     const { at } = readingPositionStore.get()
-    if (isNew.current) {
-      // The text was away, and may have been read on meanwhile.
-      if (resumed?.lab === description.id) scrollToMoment(element, resumed.moment)
-      else if (at >= 0 && at === rested.at) element.scrollTop = rested.scrollTop
+    if (isFirstRender.current) {
+      // The position may have changed while the lesson was unmounted.
+      if (pendingResume?.lab === description.id) scrollToMoment(element, pendingResume.moment)
+      else if (at >= 0 && at === lastScroll.at) element.scrollTop = lastScroll.scrollTop
       else if (at >= 0) scrollToMoment(element, at)
     }
-    isNew.current = false
-    resumed = null
+    isFirstRender.current = false
+    pendingResume = null
     let timer: ReturnType<typeof setTimeout> | undefined
-    const rest = () => {
+    const scheduleUpdate = () => {
       clearTimeout(timer)
       timer = setTimeout(() => {
-        // Behind another part of the text nothing is read.
+        // The lesson is hidden behind another tab.
         if (element.clientHeight === 0) return
-        // What was scrolled past on the way to what was chosen is not meant.
+        // Scrolling that was caused by choosing a moment must not override that choice.
         if (element.scrollTop === chosenPx) return
         chosenPx = -1
-        const at = momentRead(element)
-        rested = { at, scrollTop: element.scrollTop }
+        const at = findCurrentMoment(element)
+        lastScroll = { at, scrollTop: element.scrollTop }
         if (at >= 0) readAt(at)
-      }, restMs)
+      }, debounceMs)
     }
-    rest()
-    element.addEventListener('scroll', rest, { passive: true })
+    scheduleUpdate()
+    element.addEventListener('scroll', scheduleUpdate, { passive: true })
     return () => {
-      shown = null
+      scrollArea = null
       clearTimeout(timer)
-      element.removeEventListener('scroll', rest)
+      element.removeEventListener('scroll', scheduleUpdate)
     }
   }, [area, blocks, description])
   const at = useStore(readingPositionStore, (state) => state.at)
-  // What was said brings text, and perhaps the paragraph that is read.
+  // An answer can reveal the current paragraph, so it must trigger a render.
   useStore(saidStore, ({ said }) => said)
   useEffect(() => {
-    for (const one of area.current ? momentsOf(area.current) : []) {
-      one.classList.toggle('current', one.dataset.moment === String(at))
+    for (const element of area.current ? queryMoments(area.current) : []) {
+      element.classList.toggle('current', element.dataset.moment === String(at))
     }
   })
 }
 
-const momentsOf = (area: HTMLElement) => [...area.querySelectorAll<HTMLElement>('[data-moment]')]
-const topIn = (area: HTMLElement, one: HTMLElement) =>
-  one.getBoundingClientRect().top - area.getBoundingClientRect().top
+const queryMoments = (area: HTMLElement) => [...area.querySelectorAll<HTMLElement>('[data-moment]')]
+const getRelativeTop = (area: HTMLElement, element: HTMLElement) =>
+  element.getBoundingClientRect().top - area.getBoundingClientRect().top
 
-function momentRead(area: HTMLElement): number {
+function findCurrentMoment(area: HTMLElement): number {
   const { scrollTop, scrollHeight, clientHeight } = area
   const line = readingLine(scrollTop, scrollHeight - clientHeight, clientHeight)
-  const all = momentsOf(area).filter((one) => one.closest('[hidden]') === null)
-  const read =
-    all.findLast((one) => topIn(area, one) <= line) ??
-    all.find((one) => topIn(area, one) < clientHeight)
-  return read === undefined ? -1 : Number(read.dataset.moment)
+  const all = queryMoments(area).filter((element) => element.closest('[hidden]') === null)
+  const current =
+    all.findLast((element) => getRelativeTop(area, element) <= line) ??
+    all.find((element) => getRelativeTop(area, element) < clientHeight)
+  return current === undefined ? -1 : Number(current.dataset.moment)
 }
 
-/** Scrolls so that this moment is the one that is read. */
+/** Scrolls so that the moment becomes the current one. */
 function scrollToMoment(area: HTMLElement, at: number): void {
-  const element = momentsOf(area).find(({ dataset }) => Number(dataset.moment) === at)
+  const element = queryMoments(area).find(({ dataset }) => Number(dataset.moment) === at)
   if (element === undefined) return
   const { scrollTop, scrollHeight, clientHeight } = area
-  const place = scrollTop + topIn(area, element)
-  area.scrollTop = scrollFor(place + 4, scrollHeight - clientHeight, clientHeight)
+  const positionPx = scrollTop + getRelativeTop(area, element)
+  area.scrollTop = scrollFor(positionPx + 4, scrollHeight - clientHeight, clientHeight)
 }

@@ -1,4 +1,4 @@
-/** Where the reader was in a lab: kept for the next start, and found again from the first page. */
+/** Saves the reading position so that the home page can offer to resume it. */
 
 import { plainText } from '../../app/note/parse-inline.ts'
 import { formatTime } from '../../app/trace/text/format-value.ts'
@@ -12,57 +12,62 @@ import { sketchOf } from './create-thumbnail.ts'
 import type { Moment } from './moments.ts'
 import { readingPositionStore } from './reading-position.ts'
 
-/** Reading rests so long before its place is kept. */
-const restMs = 1_000
-const mostWords = 160
+/** The position is saved after it has been unchanged for this long. */
+const debounceMs = 1_000
+const maxExcerptLength = 160
 
-/** Keeps the place that is read, from now on; call once. */
+/** Saves the reading position whenever it changes. Call this once. */
 export function watchPlace(): void {
   let timer: ReturnType<typeof setTimeout> | undefined
-  const look = () => {
+  const scheduleSave = () => {
     clearTimeout(timer)
     timer = setTimeout(() => {
-      const place = placeNow()
-      if (place !== null) updatePreferences({ lastPlace: place })
-    }, restMs)
+      const position = capturePosition()
+      if (position !== null) updatePreferences({ lastPlace: position })
+    }, debounceMs)
   }
-  readingPositionStore.subscribe(look)
-  followingStore.subscribe(look)
-  runStore.subscribe(look)
+  readingPositionStore.subscribe(scheduleSave)
+  followingStore.subscribe(scheduleSave)
+  runStore.subscribe(scheduleSave)
 }
 
-function placeNow(): LastPlace | null {
+function capturePosition(): LastPlace | null {
   const { id, contents } = labStore.get()
   const { lab, at, moments } = readingPositionStore.get()
   if (id === null || contents === null || lab?.id !== id || at < 0) return null
   const { phase, nowUs } = runStore.state
   const current = document.querySelector('.lesson .current')
-  // Of a question what is asked, without its answers.
-  const words =
-    (current?.querySelector(':scope > p') ?? current)?.textContent ?? wordsOf(moments[at])
+  // For a question, the excerpt omits the answers.
+  const excerpt =
+    (current?.querySelector(':scope > p') ?? current)?.textContent ?? getExcerpt(moments[at])
   return {
     lab: id,
     moment: at,
     moments: moments.length,
-    ...(phase === 'done' && { sketch: sketchNow() }),
-    words: words.length > mostWords ? `${words.slice(0, mostWords).trimEnd()} …` : words,
+    ...(phase === 'done' && { sketch: captureThumbnail() }),
+    words:
+      excerpt.length > maxExcerptLength
+        ? `${excerpt.slice(0, maxExcerptLength).trimEnd()} …`
+        : excerpt,
     instant: phase === 'done' ? `${formatTime(nowUs)} s` : '',
-    // Who had the stage finds it as it was; else the text leads there.
+    // Outside follow mode, the full URL restores the view. In follow mode, the lesson restores it.
     address: followingStore.get().isLeading ? `#${id}` : location.hash,
   }
 }
 
-/** As it is written: with all panes open no lesson is drawn. */
-function wordsOf(moment: Moment | undefined): string {
+/**
+ * Returns the excerpt from the source, because the lesson is not rendered when all panes are open.
+ */
+function getExcerpt(moment: Moment | undefined): string {
   const block = moment?.question?.asked[0] ?? moment?.block
   return block?.kind === 'paragraph' ? plainText(block.inside) : ''
 }
 
-/** What the timeline shows; of the whole run the part in which anything happens. */
-function sketchNow(): Sketch {
+/** Creates a thumbnail of the zoomed time span, or else of the part of the run that has events. */
+function captureThumbnail(): Sketch {
   const { readings, cover, reader, nowUs } = runStore.state
   const { span, run } = timeWindowStore.get()
   const whole = { fromUs: 0, toUs: Math.max(1, nowUs, reader.time(readings.rows)) }
-  const isOwn = span !== null && run === (cover?.run.readings ?? readings)
-  return sketchOf(readings, isOwn ? span : whole, nowUs)
+  const isZoomed = span !== null && run === (cover?.run.readings ?? readings)
+  return sketchOf(readings, isZoomed ? span : whole, nowUs)
 }

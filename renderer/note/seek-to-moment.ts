@@ -1,4 +1,4 @@
-/** Winds the stage to the instants that a lesson speaks of. */
+/** Seeks the simulation view to the events that a lesson links to. */
 import type { Params } from '../../app/contract/api.ts'
 import type { EventLink } from '../../app/note/resolve-instant.ts'
 import { checkOf } from '../../app/note/resolve-number.ts'
@@ -16,94 +16,96 @@ import { showWholeTime } from '../viewer/timeline/time-window.ts'
 import { placeIn, type StageRun, stageRun } from './current-run.ts'
 import type { Moment } from './moments.ts'
 
-/** What a text tells of a run. */
-type Told = Pick<Moment, 'instants'>
+type MomentLinks = Pick<Moment, 'instants'>
 
-/** Counts what was wished for: only the last wish is fulfilled. */
-let wishes = 0
+/** Counts requests, so that only the latest one takes effect. */
+let latestRequestId = 0
 
-/** Does something with the run that is meant, once it is on the stage: see {@link withSpec}. */
+/** Calls `action` once the lesson's run is displayed. See `withDisplayedRun`. */
 export function withRun(
-  meant: ResolvedRun,
+  target: ResolvedRun,
   lab: LabDescription,
-  act: (run: StageRun) => void,
+  action: (run: StageRun) => void,
 ): Promise<void> {
-  const settings = { ...meant, faults: [], withoutScenarioFaults: false }
-  const spec = runParams(lab.id, meant.variant, {}, settings)
-  return withSpec(spec, () => stageRun(runStore.state, meant, lab.id), act)
+  const settings = { ...target, faults: [], withoutScenarioFaults: false }
+  const spec = runParams(lab.id, target.variant, {}, settings)
+  return withSpec(spec, () => stageRun(runStore.state, target, lab.id), action)
 }
 
 /**
- * Does something with a run, once `there` finds it on the stage. What is there stays until then: a
- * run that has to be made is made out of sight, and not shown if the reader has taken the stage
- * meanwhile.
+ * Calls `action` once the requested run is displayed. A run that is not cached executes in the
+ * background while the current run stays visible. It is not shown if the user leaves follow mode in
+ * the meantime.
  */
 export async function withSpec(
   spec: Params<'startRun'>,
-  there: () => StageRun | null,
-  act: (run: StageRun) => void,
+  getCurrentRun: () => StageRun | null,
+  action: (run: StageRun) => void,
 ): Promise<void> {
-  wishes += 1
-  const wish = wishes
-  const shown = there()
-  if (shown !== null) return act(shown)
-  const kept = await keptOrMade(spec)
-  const isWanted = wish === wishes && followingStore.get().isLeading
-  if (kept === null || !isWanted || finishedRuns.get(kept.id) === undefined) return
-  const rows = kept.readings.trace.count
+  latestRequestId += 1
+  const requestId = latestRequestId
+  const shown = getCurrentRun()
+  if (shown !== null) return action(shown)
+  const record = await keptOrMade(spec)
+  const isCurrent = requestId === latestRequestId && followingStore.get().isLeading
+  if (record === null || !isCurrent || finishedRuns.get(record.id) === undefined) return
+  const rows = record.readings.trace.count
   asText(rows, () => {
-    adopt(kept.spec)
-    finishedRuns.show(kept.id, rows)
+    adopt(record.spec)
+    finishedRuns.show(record.id, rows)
   })
-  const run = there()
-  if (run !== null) act(run)
+  const run = getCurrentRun()
+  if (run !== null) action(run)
 }
 
-/** Answers whose run is being made: until it has spoken, scrolling leads nowhere else. */
-let answers = 0
+/**
+ * The number of answers that are waiting for a run. Scrolling does not change the view while this
+ * is positive.
+ */
+let pendingAnswers = 0
 
-/** The same for an answer, which a paragraph that comes by meanwhile must not take the run from. */
-export async function withRunOfAnswer(...wish: Parameters<typeof withRun>): Promise<void> {
-  answers += 1
+/** Like `withLessonRun`, but scrolling cannot supersede the request. */
+export async function withRunOfAnswer(...args: Parameters<typeof withRun>): Promise<void> {
+  pendingAnswers += 1
   try {
-    await withRun(...wish)
+    await withRun(...args)
   } finally {
-    answers -= 1
+    pendingAnswers -= 1
   }
 }
 
 /**
- * Shows a moment: the instant that was chosen, or the first of them that happens. What would answer
- * the question `ahead` stays covered.
+ * Seeks to `chosen`, or to the moment's first event that occurs. Events that would answer the
+ * question `ahead` stay hidden.
  */
 export function lead(
-  moment: Told,
-  ahead: Told | null,
+  moment: MomentLinks,
+  ahead: MomentLinks | null,
   lab: LabDescription,
   chosen?: EventLink,
 ): void {
-  if (answers > 0 && chosen === undefined) return
+  if (pendingAnswers > 0 && chosen === undefined) return
   const [first] = moment.instants
-  const meant = first?.run ? meantRun(first.run, lab) : null
-  if (meant === null || typeof meant === 'string') return
-  void withRun(meant, lab, (run) => {
+  const target = first?.run ? meantRun(first.run, lab) : null
+  if (target === null || typeof target === 'string') return
+  void withRun(target, lab, (run) => {
     const instants = chosen === undefined ? moment.instants : [chosen]
-    const shown = instants.find((one) => typeof placeIn(run, one, lab) === 'number')
-    // On a reader's own run perhaps none of them happens: the stage stays as it is.
+    const shown = instants.find((link) => typeof placeIn(run, link, lab) === 'number')
+    // In the user's variation, none of the events may occur. The view is then left unchanged.
     if (shown === undefined) return
-    const told = [...moment.instants, ...(ahead?.instants ?? [])]
-    stand(run, placeIn(run, shown, lab) as number, ahead && lastOf(told, run, lab))
-    showPaneOf(shown)
+    const links = [...moment.instants, ...(ahead?.instants ?? [])]
+    stand(run, placeIn(run, shown, lab) as number, ahead && lastOf(links, run, lab))
+    showPaneForLink(shown)
   })
 }
 
-/** The last row that is told of: what is told is no secret. */
-export function lastOf(told: readonly EventLink[], run: StageRun, lab: LabDescription): number {
-  const rows = told.map((one) => placeIn(run, one, lab))
+/** Returns the last row that the links refer to. Rows up to it need not be hidden. */
+export function lastOf(links: readonly EventLink[], run: StageRun, lab: LabDescription): number {
+  const rows = links.map((link) => placeIn(run, link, lab))
   return Math.max(1, ...rows.filter((row) => typeof row === 'number'))
 }
 
-/** Winds the run to a row; what comes after `covered` is not shown, if that is a row. */
+/** Seeks to a row. Unless `covered` is null, the rows after `covered` are hidden. */
 export function stand(run: StageRun, row: number, covered: number | null): void {
   asText(row, () => {
     runStore.pause()
@@ -115,19 +117,26 @@ export function stand(run: StageRun, row: number, covered: number | null): void 
 }
 
 /**
- * Lets the run decide a question: it plays on from where that was asked to where the answer that is
- * right comes true, and shows all of itself.
+ * Reveals the answer to a question by playing the run from the question to the event that decides
+ * it.
  */
-export function decide(asked: Told, answer: EventLink, run: StageRun, lab: LabDescription): void {
-  const from = lastOf(asked.instants, run, lab)
-  const place = placeIn(run, answer, lab)
+export function decide(
+  question: MomentLinks,
+  answer: EventLink,
+  run: StageRun,
+  lab: LabDescription,
+): void {
+  const from = lastOf(question.instants, run, lab)
+  const row = placeIn(run, answer, lab)
   const check = checkMeant(answer, run, lab)
-  // What must hold in the end is decided there.
-  const isLate = check?.kind === 'eventually' || typeof place !== 'number' || place <= from
-  playTo(run, from, isLate ? run.trace.count : place, () => showPaneOf(answer))
+  // An `eventually` check is decided at the end of the run.
+  const isLate = check?.kind === 'eventually' || typeof row !== 'number' || row <= from
+  playTo(run, from, isLate ? run.trace.count : row, () => showPaneForLink(answer))
 }
 
-/** Lets a run play on to a row, in the pane where it is best seen. */
+/**
+ * Plays the run up to a row in the appropriate pane. With reduced motion, it seeks there directly.
+ */
 export function playTo(run: StageRun, from: number, row: number, showPane: () => void): void {
   if (runStore.state.cover === null) stand(run, from, from)
   asText(row, () => {
@@ -140,7 +149,7 @@ export function playTo(run: StageRun, from: number, row: number, showPane: () =>
   })
 }
 
-/** The check that an instant is about, if it is about one. */
+/** Returns the result of the check that a link refers to, or null if there is none. */
 export function checkMeant(
   { what }: EventLink,
   { result }: StageRun,
@@ -151,8 +160,8 @@ export function checkMeant(
   return typeof check === 'string' ? null : check
 }
 
-/** Brings the pane to the front in which an instant is best seen. */
-function showPaneOf({ pane, what }: EventLink): void {
+/** Shows the pane that best displays a linked event. */
+function showPaneForLink({ pane, what }: EventLink): void {
   if (pane === null) showOnly(what.startsWith('check:') ? 'checks' : 'code')
   else if (pane === 'sequence' || pane === 'tables' || pane === 'checks') showOnly(pane)
   else showOnly('charts', pane)

@@ -39,17 +39,17 @@ A table of its own.
 The end.
 `)
 
-test('lesson: what follows a question is withheld up to the next heading', () => {
-  const told = textParts(lesson, lab).map(({ blocks, after }) => [
+test('hides the text between a question and the next heading', () => {
+  const summary = textParts(lesson, lab).map(({ blocks, after }) => [
     blocks.map(({ kind }) => kind).join(' '),
     after.map(wordsOf),
   ])
-  expect(told).toEqual([
+  expect(summary).toEqual([
     ['paragraph question', []],
     ['paragraph question', ['Who learns of it?']],
     ['paragraph', ['Who learns of it?', 'And when it is back?']],
     ['heading paragraph question paragraph', []],
   ])
-  // Where nothing can be run nothing is asked.
+  // Without a lab, no question can be decided, so nothing is hidden.
   expect(textParts(lesson, null)).toEqual([{ blocks: lesson, after: [] }])
 })

@@ -1,29 +1,32 @@
-/** Which text of a lesson would give an answer away: what follows a question, up to a heading. */
+/**
+ * Finds the text that would reveal an answer, which is everything between a question and the next
+ * heading.
+ */
 
 import type { Block, Question } from '../../app/note/parse-blocks.ts'
 import { meantRun, type ResolvedRun } from '../../app/note/resolve-run.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 
-/** Blocks that are seen together, once something was said to each of the questions. */
+/** Blocks that become visible once all questions in `after` are answered or skipped. */
 export interface TextPart {
   readonly blocks: readonly Block[]
-  readonly after: readonly Asking[]
+  readonly after: readonly QuestionBlock[]
 }
-type Asking = Block & { readonly kind: 'question' }
+type QuestionBlock = Block & { readonly kind: 'question' }
 
-/** The run that decides a question; null where none can: then it is a quotation like any other. */
+/** Returns the run that decides a question, or null if there is none. */
 export function decidingRun({ answers }: Question, lab: LabDescription | null): ResolvedRun | null {
   const name = answers.find(({ at }) => at !== null)?.at?.run ?? null
   const run = name && lab && meantRun(name, lab)
   return typeof run === 'object' ? run : null
 }
 
-/** Takes a lesson apart behind each question that a run decides, and where a section begins. */
+/** Splits a lesson after each question that a run decides, and again at the next heading. */
 export function textParts(
   blocks: readonly Block[],
   lab: LabDescription | null,
 ): readonly TextPart[] {
-  const parts: { blocks: Block[]; after: readonly Asking[] }[] = [{ blocks: [], after: [] }]
+  const parts: { blocks: Block[]; after: readonly QuestionBlock[] }[] = [{ blocks: [], after: [] }]
   for (const block of blocks) {
     const part = parts.at(-1)!
     if (block.kind === 'heading' && part.after.length > 0) parts.push({ blocks: [], after: [] })

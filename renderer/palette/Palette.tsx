@@ -12,9 +12,9 @@ import { actionEntries, type Goal, labEntries, languageEntries } from './entries
 import { go } from './navigate.ts'
 import './palette.css'
 
-type Found = Hit<Goal>
+type PaletteHit = Hit<Goal>
 
-/** Finds in everything there is to read, and what can be done, and goes there. */
+/** Searches all content and commands, and navigates to the chosen result. */
 export function Palette({ open, onClose }: { open: boolean; onClose: () => void }) {
   return (
     <Dialog open={open} onClose={onClose} title={t('palette.find')} bare className="palette">
@@ -25,13 +25,14 @@ export function Palette({ open, onClose }: { open: boolean; onClose: () => void 
 
 function Search({ onDone }: { onDone: () => void }) {
   const [query, setQuery] = useState('')
-  const { items, isCurrent } = useFound(query)
-  const choose = ({ place, sentence }: Found) => {
+  const { items, isCurrent } = useSearchResults(query)
+  const choose = ({ place, sentence }: PaletteHit) => {
     onDone()
-    // The dialog gives the focus back first; what is chosen may then take it.
+    // The dialog restores the focus first, so that the destination can then take it.
     requestAnimationFrame(() => void go(place, sentence).catch(showError))
   }
-  // Who is quicker than the answer means its first hit, not what is still there from before.
+  // If Enter is pressed before the results arrive, the first new result is chosen instead of a
+  // stale one.
   const isChosen = useRef(false)
   useEffect(() => {
     if (!isCurrent || !isChosen.current) return
@@ -46,7 +47,7 @@ function Search({ onDone }: { onDone: () => void }) {
       filter={null}
       value={query}
       onValueChange={setQuery}
-      itemToStringValue={({ title }: Found) => title}
+      itemToStringValue={({ title }: PaletteHit) => title}
       autoHighlight="always"
       keepHighlight
     >
@@ -66,14 +67,14 @@ function Search({ onDone }: { onDone: () => void }) {
         )}
       </Autocomplete.Empty>
       <Autocomplete.List className="palette-list">
-        {(hit: Found) => (
+        {(hit: PaletteHit) => (
           <Autocomplete.Item
-            key={keyOf(hit)}
+            key={getHitKey(hit)}
             value={hit}
             className="menu-item"
             onClick={() => isChosen.current || choose(hit)}
           >
-            <Shown hit={hit} />
+            <HitContent hit={hit} />
           </Autocomplete.Item>
         )}
       </Autocomplete.List>
@@ -81,10 +82,10 @@ function Search({ onDone }: { onDone: () => void }) {
   )
 }
 
-const keyOf = ({ kind, lab, title, sentence, place }: Found) =>
+const getHitKey = ({ kind, lab, title, sentence, place }: PaletteHit) =>
   JSON.stringify([kind, lab, title, sentence, place])
 
-const kindWords = (): Readonly<Record<Kind, string>> => ({
+const getKindLabels = (): Readonly<Record<Kind, string>> => ({
   lab: t('palette.lab'),
   action: '',
   setting: t('palette.setting'),
@@ -96,14 +97,21 @@ const kindWords = (): Readonly<Record<Kind, string>> => ({
   'own code': t('palette.yourCode'),
   code: t('palette.code'),
 })
-/** Of these the title is what was looked for, of the others the sentence. */
-const named: ReadonlySet<Kind> = new Set(['lab', 'action', 'setting', 'term', 'exercise', 'card'])
+/** For these kinds, the title is the main text. For the others, the matching sentence is. */
+const titledKinds: ReadonlySet<Kind> = new Set([
+  'lab',
+  'action',
+  'setting',
+  'term',
+  'exercise',
+  'card',
+])
 
-function Shown({ hit }: { hit: Found }) {
+function HitContent({ hit }: { hit: PaletteHit }) {
   const catalogue = useStore(catalogueStore, (state) => state.catalogue)
   const { kind, lab, title, place } = hit
-  const sentence = <Sentence hit={hit} />
-  const isNamed = named.has(kind)
+  const sentence = <HighlightedSentence hit={hit} />
+  const isNamed = titledKinds.has(kind)
   const from = lab === null || kind === 'lab' ? '' : titleOf(catalogue, lab)
   const where = isNamed ? from : [from, title].filter(Boolean).join(' · ')
   return (
@@ -113,12 +121,12 @@ function Shown({ hit }: { hit: Found }) {
       <span className="grow" />
       {place.kind === 'action' && <kbd>{formatShortcut(place.action)}</kbd>}
       <span className="where cut">{where}</span>
-      <span className="group">{kindWords()[kind]}</span>
+      <span className="group">{getKindLabels()[kind]}</span>
     </>
   )
 }
 
-function Sentence({ hit: { sentence, marks } }: { hit: Found }) {
+function HighlightedSentence({ hit: { sentence, marks } }: { hit: PaletteHit }) {
   let from = 0
   const pieces = marks.flatMap(([begin, end]) => {
     const piece = [
@@ -131,28 +139,28 @@ function Sentence({ hit: { sentence, marks } }: { hit: Found }) {
   return [...pieces, sentence.slice(from)]
 }
 
-/** What fits: all of it changes at once, when main has answered. */
-function useFound(query: string): { items: readonly Found[]; isCurrent: boolean } {
-  const { finder, all } = useOwn()
-  const [found, setFound] = useState<{ query: string; items: readonly Found[] }>()
+/** Returns the results. Local and remote results update together when the main process responds. */
+function useSearchResults(query: string): { items: readonly PaletteHit[]; isCurrent: boolean } {
+  const { finder, all } = useLocalEntries()
+  const [found, setFound] = useState<{ query: string; items: readonly PaletteHit[] }>()
   useEffect(() => {
-    let isWanted = true
+    let isActive = true
     let timer: ReturnType<typeof setTimeout> | undefined
     const { id, variant, file } = labStore.get()
-    const asked = { query, lab: id, shown: { variant, file } }
-    const ask = () =>
+    const request = { query, lab: id, shown: { variant, file } }
+    const search = () =>
       client()
-        .find(asked)
+        .find(request)
         .then(({ hits, isWhole }) => {
-          if (!isWanted) return
+          if (!isActive) return
           const items = inGroups([...finder.find(query), ...hits])
-          // That nothing has these words is known when all was read.
+          // An empty result is final only after all labs have been indexed.
           if (isWhole || items.length > 0) setFound({ query, items })
-          if (!isWhole) timer = setTimeout(ask, againMs)
+          if (!isWhole) timer = setTimeout(search, pollMs)
         }, showError)
-    void ask()
+    void search()
     return () => {
-      isWanted = false
+      isActive = false
       clearTimeout(timer)
     }
   }, [query, finder])
@@ -160,18 +168,18 @@ function useFound(query: string): { items: readonly Found[]; isCurrent: boolean 
   return { items: found?.items ?? none, isCurrent: found?.query === query }
 }
 
-const none: readonly Found[] = []
-/** How soon more is asked for while main still reads its labs. */
-const againMs = 400
+const none: readonly PaletteHit[] = []
+/** The polling interval while the main process is still indexing labs. */
+const pollMs = 400
 
-/** What the window itself can do, to be searched; and all of it with the labs, to choose from. */
-function useOwn(): { finder: Finder<Goal>; all: readonly Found[] } {
+/** Returns a search index of local commands, and the list to show for an empty query. */
+function useLocalEntries(): { finder: Finder<Goal>; all: readonly PaletteHit[] } {
   const contents = useStore(labStore, (state) => state.contents)
   const catalogue = useStore(catalogueStore, (state) => state.catalogue)
-  const doers = useStore(doersStore, (state) => state.doers)
+  const handlers = useStore(doersStore, (state) => state.doers)
   return useMemo(() => {
     const entries = [
-      ...actionEntries((id) => doers.has(id)),
+      ...actionEntries((id) => handlers.has(id)),
       ...languageEntries(),
       ...(contents ? labEntries(contents) : []),
     ]
@@ -181,9 +189,9 @@ function useOwn(): { finder: Finder<Goal>; all: readonly Found[] } {
       const place = { kind: 'lab', lab: id } as const
       return { kind: 'lab', lab: id, title, text: summary, place } as const
     })
-    const all = [...entries, ...labs].map(({ text: sentence, ...one }) => {
-      return { ...one, sentence, marks: [], isExact: true }
+    const all = [...entries, ...labs].map(({ text: sentence, ...entry }) => {
+      return { ...entry, sentence, marks: [], isExact: true }
     })
     return { finder, all }
-  }, [contents, catalogue, doers])
+  }, [contents, catalogue, handlers])
 }

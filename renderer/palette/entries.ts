@@ -1,4 +1,4 @@
-/** What the window itself has to be found: actions, and settings of the open lab. */
+/** The palette entries that the renderer provides: commands and the open lab's settings. */
 import type { LabContents } from '../../app/contract/api.ts'
 import type { Place } from '../../app/search/lab-documents.ts'
 import type { Findable } from '../../app/search/search-index.ts'
@@ -7,7 +7,7 @@ import { languages, nameOf } from '../i18n/languages.ts'
 import { t } from '../i18n/translate.ts'
 import { variantsOf } from '../store/variant-files.ts'
 
-/** Where a hit leads: into a lab, or to something that is done at once. */
+/** A location in a lab to navigate to, or an action to perform. */
 export type Goal =
   | Place
   | { readonly kind: 'action'; readonly action: ActionId }
@@ -15,45 +15,48 @@ export type Goal =
   | { readonly kind: 'variant'; readonly variant: string }
   | { readonly kind: 'scenario'; readonly scenario: string }
 
-/** Something that the window does. */
 type Entry = Findable<Goal>
 
-/** Actions that something can do now; the palette itself is open. */
-export function actionEntries(canDo: (id: ActionId) => boolean): readonly Entry[] {
+/** Returns the commands that currently have a handler, except the one that opens the palette. */
+export function actionEntries(hasHandler: (id: ActionId) => boolean): readonly Entry[] {
   return actions.flatMap(({ id }): readonly Entry[] => {
-    if (id === 'palette' || !canDo(id)) return []
-    return [{ ...own('action', t(`actions.${id}`)), place: { kind: 'action', action: id } }]
+    if (id === 'palette' || !hasHandler(id)) return []
+    return [{ ...createEntry('action', t(`actions.${id}`)), place: { kind: 'action', action: id } }]
   })
 }
 
-/** The languages that the window can speak. */
 export function languageEntries(): readonly Entry[] {
   const system = { title: t('palette.languageAsTheSystem'), language: null }
   const others = languages.map((language) => {
     return { title: t('palette.language', { name: nameOf(language) }), language }
   })
   return [system, ...others].map(({ title, language }) => {
-    return { ...own('action', title), place: { kind: 'language', language } }
+    return { ...createEntry('action', title), place: { kind: 'language', language } }
   })
 }
 
-/** Variants to show, and what the next run can be set to. */
+/** Returns entries for the lab's variants, scenarios, and knobs. */
 export function labEntries(contents: LabContents): readonly Entry[] {
   const { scenarios = [], knobs = [] } = contents.summary.description ?? {}
   return [
     ...variantsOf(contents).map((variant): Entry => {
       return {
-        ...own('action', t('palette.show', { variant })),
+        ...createEntry('action', t('palette.show', { variant })),
         place: { kind: 'variant', variant },
       }
     }),
     ...scenarios.map(({ id, title, about }): Entry => {
-      return { ...own('setting', title, about), place: { kind: 'scenario', scenario: id } }
+      return { ...createEntry('setting', title, about), place: { kind: 'scenario', scenario: id } }
     }),
     ...knobs.map(({ id, about }): Entry => {
-      return { ...own('setting', id, about), place: { kind: 'action', action: 'knobs' } }
+      return { ...createEntry('setting', id, about), place: { kind: 'action', action: 'knobs' } }
     }),
   ]
 }
 
-const own = (kind: Entry['kind'], title: string, text = '') => ({ kind, lab: null, title, text })
+const createEntry = (kind: Entry['kind'], title: string, text = '') => ({
+  kind,
+  lab: null,
+  title,
+  text,
+})

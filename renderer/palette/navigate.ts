@@ -1,4 +1,3 @@
-/** Leads to what was found. */
 import type { Place } from '../../app/search/lab-documents.ts'
 import { runCommand } from '../commands/command-registry.ts'
 import { takeStage } from '../current-run/follow-mode.ts'
@@ -12,55 +11,58 @@ import { showView } from '../store/view.ts'
 import { showCard } from '../study/study.ts'
 import type { Goal } from './entries.ts'
 
-/** Does an action, or opens a lab at that place; `sentence` is what was seen of it. */
-export async function go(goal: Goal, sentence: string): Promise<void> {
-  switch (goal.kind) {
+/**
+ * Runs a command or opens a location in a lab. `sentence` is the excerpt that the result displayed.
+ */
+export async function go(target: Goal, sentence: string): Promise<void> {
+  switch (target.kind) {
     case 'action':
-      runCommand(goal.action)
+      runCommand(target.action)
       return
     case 'language':
-      updatePreferences({ language: goal.language })
+      updatePreferences({ language: target.language })
       return
     case 'variant':
-      // Whoever asks for code keeps it, also if the text’s own run is just being made.
+      // Leaves follow mode, so that a lesson run that is still executing does not switch the
+      // variant back.
       takeStage()
-      showVariant(goal.variant)
+      showVariant(target.variant)
       showView('code')
       return
     case 'scenario':
-      chooseScenario(goal.scenario)
+      chooseScenario(target.scenario)
       return
     default:
-      await goTo(goal, sentence)
+      await openLocation(target, sentence)
   }
 }
 
-async function goTo(place: Place, sentence: string): Promise<void> {
-  if (place.kind === 'card') return showCard(place)
-  if (labStore.get().id !== place.lab) await openLab({ lab: place.lab })
-  switch (place.kind) {
+async function openLocation(location: Place, sentence: string): Promise<void> {
+  if (location.kind === 'card') return showCard(location)
+  if (labStore.get().id !== location.lab) await openLab({ lab: location.lab })
+  switch (location.kind) {
     case 'lab':
       showNotePart('lesson')
       return
     case 'text':
-      showNotePart(place.part, { text: place.text })
+      showNotePart(location.part, { text: location.text })
       return
     case 'exercise':
-      showNotePart('exercises', { selector: `[data-exercise="${CSS.escape(place.exercise)}"]` })
+      showNotePart('exercises', { selector: `[data-exercise="${CSS.escape(location.exercise)}"]` })
       return
     case 'own note':
       showNotePart('own', { selector: '.own-note textarea, .own-note button', focus: true })
       return
     case 'code':
       takeStage()
-      showPlace({ ...place, line: lineOf(place, sentence) }, true)
+      showPlace({ ...location, line: findLine(location, sentence) }, true)
   }
 }
 
-/** Line of a file, from 1, in which a sentence stands as it was found. */
-function lineOf({ variant, file }: Place & { kind: 'code' }, sentence: string): number {
+/** Returns the 1-based line that contains an excerpt. */
+function findLine({ variant, file }: Place & { kind: 'code' }, sentence: string): number {
   const { contents, edits } = labStore.get()
   const text = (contents && textOf(contents, edits, variant, file)) ?? ''
-  const seen = sentence.replace(/^… | …$/g, '')
-  return text.split('\n').findIndex((line) => line.includes(seen)) + 1 || 1
+  const excerpt = sentence.replace(/^… | …$/g, '')
+  return text.split('\n').findIndex((line) => line.includes(excerpt)) + 1 || 1
 }

@@ -8,20 +8,20 @@ import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
 import type { Replaying } from './replay-store.ts'
 
-/** Rows shown before the first that differs, and from it on, as far as one scrolls. */
-const before = 5
-const after = 500
+/** The number of rows to list before and after the first difference. */
+const rowsBefore = 5
+const rowsAfter = 500
 
-/** Both sides of a divergence: the rows as they were kept, and as they are here. */
+/** Shows the recorded and the replayed events side by side around a divergence. */
 export function Sides(props: {
   replaying: Replaying
   parted: Extract<Verdict, { kind: 'diverged' }>
   onClose: () => void
 }) {
-  const { replaying, parted, onClose } = props
+  const { replaying, parted: divergence, onClose } = props
   const { expected, actual, source, reason } = replaying
-  const { event, until, fields } = parted
-  const known = event === until && expected !== null
+  const { event, until, fields } = divergence
+  const isExact = event === until && expected !== null
   const jump = () => {
     onClose()
     runStore.seek(event)
@@ -29,7 +29,7 @@ export function Sides(props: {
   return (
     <Dialog open onClose={onClose} title={t('replay.whereTheTwoRuns')} className="sides">
       <p>
-        {known
+        {isExact
           ? t('replay.upToEventThey', { event: formatCount(event - 1) })
           : t('replay.theFirstEventThat', {
               event: formatCount(event),
@@ -41,15 +41,20 @@ export function Sides(props: {
       {reason && <p>{reason}</p>}
       <div className="sides-columns">
         {expected && (
-          <Side
+          <TraceColumn
             title={t('replay.asKept', { source })}
             trace={expected}
             event={event}
-            marked={known}
+            marked={isExact}
           />
         )}
         {actual && (
-          <Side title={t('replay.asItIsHere')} trace={actual} event={event} marked={known} />
+          <TraceColumn
+            title={t('replay.asItIsHere')}
+            trace={actual}
+            event={event}
+            marked={isExact}
+          />
         )}
       </div>
       <div className="sides-foot">
@@ -62,10 +67,10 @@ export function Sides(props: {
   )
 }
 
-function Side(props: { title: string; trace: TraceReader; event: number; marked: boolean }) {
+function TraceColumn(props: { title: string; trace: TraceReader; event: number; marked: boolean }) {
   const { title, trace, event, marked } = props
-  const from = Math.max(1, event - before)
-  const to = Math.min(trace.count, event + after)
+  const from = Math.max(1, event - rowsBefore)
+  const to = Math.min(trace.count, event + rowsAfter)
   const rows = Array.from({ length: Math.max(0, to - from + 1) }, (_, i) => from + i)
   return (
     <section aria-label={title}>

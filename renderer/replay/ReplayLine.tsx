@@ -10,21 +10,21 @@ import { Sides } from './DivergenceView.tsx'
 import { type Replaying, replayStore } from './replay-store.ts'
 import './replay.css'
 
-/** What came of a replay, in one line under the time bar. */
+/** Shows the status of a replay below the time bar. */
 export function ReplayLine() {
   const { replaying, sides } = useStore(replayStore, (state) => state)
   if (replaying === null) return null
   const { verdict, source, labChanged, reason } = replaying
   const isDone = verdict !== null && typeof verdict !== 'string'
-  const parted = isDone && verdict.kind === 'diverged' ? verdict : null
+  const divergence = isDone && verdict.kind === 'diverged' ? verdict : null
   return (
     <div className="replay-line">
-      <span role="status" className={parted || typeof verdict === 'string' ? 'failed' : ''}>
-        <Mark verdict={verdict} />
+      <span role="status" className={divergence || typeof verdict === 'string' ? 'failed' : ''}>
+        <VerdictIcon verdict={verdict} />
         {typeof verdict === 'string'
           ? t('replay.notReplayed', { verdict })
           : verdict === null
-            ? waitingText(replaying)
+            ? formatPendingStatus(replaying)
             : verdictText(verdict, formatCount)}
       </span>
       <span
@@ -44,13 +44,13 @@ export function ReplayLine() {
         </span>
       )}
       <span className="grow" />
-      {parted && (
+      {divergence && (
         <>
           <Button weight="quiet" onClick={() => replayStore.set({ sides: true })}>
             {t('replay.bothSides')}
           </Button>
-          <Button weight="quiet" icon="jump" onClick={() => runStore.seek(parted.event)}>
-            {t('replay.toEvent', { event: formatCount(parted.event) })}
+          <Button weight="quiet" icon="jump" onClick={() => runStore.seek(divergence.event)}>
+            {t('replay.toEvent', { event: formatCount(divergence.event) })}
           </Button>
         </>
       )}
@@ -60,10 +60,10 @@ export function ReplayLine() {
         label={t('replay.putTheReplayAway')}
         onClick={() => replayStore.set({ replaying: null, sides: false })}
       />
-      {parted && sides && (
+      {divergence && sides && (
         <Sides
           replaying={replaying}
-          parted={parted}
+          parted={divergence}
           onClose={() => replayStore.set({ sides: false })}
         />
       )}
@@ -71,12 +71,12 @@ export function ReplayLine() {
   )
 }
 
-function waitingText({ isViewOnly, expected }: Replaying): string {
+function formatPendingStatus({ isViewOnly, expected }: Replaying): string {
   if (!isViewOnly) return t('replay.replaying')
   return expected === null ? t('consent.noRecording') : t('consent.recording')
 }
 
-function Mark({ verdict }: { verdict: Replaying['verdict'] }) {
+function VerdictIcon({ verdict }: { verdict: Replaying['verdict'] }) {
   if (verdict === null) return null
   const isSame = typeof verdict !== 'string' && verdict.kind === 'identical'
   return <Icon name={isSame ? 'check' : 'warning'} size={13} />

@@ -11,14 +11,14 @@ import { catalogueStore } from '../store/lab.ts'
 import { openFile, openReplay } from './replay-store.ts'
 import { chooseReplay, keepRun, saveRun } from './save-replay.ts'
 
-type Kept = Result<'keptReplays'>
+type SavedReplayList = Result<'keptReplays'>
 
-/** The kept runs, to be replayed; the shown run to be kept; and files from elsewhere. */
+/** A dialog for opening saved replays, saving the current run, and opening a replay file. */
 export function KeptReplays({ open, onClose }: { open: boolean; onClose: () => void }) {
-  const [kept, setKept] = useState<Kept | null>(null)
-  const read = () => client().keptReplays().then(setKept, showError)
+  const [saved, setSaved] = useState<SavedReplayList | null>(null)
+  const reload = () => client().keptReplays().then(setSaved, showError)
   useEffect(() => {
-    if (open) void read()
+    if (open) void reload()
   }, [open])
   const choose = () =>
     chooseReplay((file) => {
@@ -29,7 +29,7 @@ export function KeptReplays({ open, onClose }: { open: boolean; onClose: () => v
     <Dialog open={open} onClose={onClose} title={t('replay.keptRuns')} className="kept-replays">
       <p>{t('replay.aKeptRunIs')}</p>
       <div className="kept-tools">
-        <Button weight="primary" data-first-focus onClick={() => void keepRun().then(read)}>
+        <Button weight="primary" data-first-focus onClick={() => void keepRun().then(reload)}>
           {t('replay.keepTheShownRun')}
         </Button>
         <Button
@@ -48,64 +48,68 @@ export function KeptReplays({ open, onClose }: { open: boolean; onClose: () => v
           {t('replay.openAFile')}
         </Button>
       </div>
-      <List kept={kept} read={read} onClose={onClose} />
+      <ReplayList kept={saved} read={reload} onClose={onClose} />
     </Dialog>
   )
 }
 
-function List(props: { kept: Kept | null; read: () => Promise<void>; onClose: () => void }) {
-  const { kept, read, onClose } = props
+function ReplayList(props: {
+  kept: SavedReplayList | null
+  read: () => Promise<void>
+  onClose: () => void
+}) {
+  const { kept: saved, read: reload, onClose } = props
   const labs = useStore(catalogueStore, ({ catalogue }) => catalogue?.labs ?? [])
-  if (kept === null) return null
-  const titleOf = (id: string) => labs.find((lab) => lab.id === id)?.title ?? id
+  if (saved === null) return null
+  const getTitle = (id: string) => labs.find((lab) => lab.id === id)?.title ?? id
   const remove = async (file: string) => {
     try {
       const { text } = await client().removeReplay({ file })
-      const back = () => void client().keepReplay({ text }).then(read, showError)
-      showNotice(t('replay.theKeptRunIs'), { action: { label: t('replay.undo'), run: back } })
-      await read()
+      const restore = () => void client().keepReplay({ text }).then(reload, showError)
+      showNotice(t('replay.theKeptRunIs'), { action: { label: t('replay.undo'), run: restore } })
+      await reload()
     } catch (error) {
       showError(error)
     }
   }
   return (
     <>
-      {kept.replays.length === 0 && <p className="dim">{t('replay.noRunIsKept')}</p>}
+      {saved.replays.length === 0 && <p className="dim">{t('replay.noRunIsKept')}</p>}
       <ul className="kept-list">
-        {kept.replays.map(({ file, lab, variant, scenario, seed, ...one }) => (
+        {saved.replays.map(({ file, lab, variant, scenario, seed, ...replay }) => (
           <li key={file}>
             <button
               type="button"
               onClick={() => {
                 onClose()
-                void openReplay({ file }, t('replay.labSeed', { lab: titleOf(lab), seed }))
+                void openReplay({ file }, t('replay.labSeed', { lab: getTitle(lab), seed }))
               }}
             >
-              <b className="cut">{titleOf(lab)}</b>
+              <b className="cut">{getTitle(lab)}</b>
               <span className="cut">
-                {one.edited ? t('replay.withEdits', { variant }) : variant} · {scenario} ·{' '}
+                {replay.edited ? t('replay.withEdits', { variant }) : variant} · {scenario} ·{' '}
                 {t('replay.seed', { seed })}
-                {one.faults > 0 && ` · ${t('replay.faults', { count: one.faults })}`}
+                {replay.faults > 0 && ` · ${t('replay.faults', { count: replay.faults })}`}
               </span>
               <small className="dim num">
                 {[
-                  t('replay.events', { events: one.events }),
-                  shortFingerprint(one.fingerprint),
-                  t('replay.savedAt', { at: one.savedAtMs }),
+                  t('replay.events', { events: replay.events }),
+                  shortFingerprint(replay.fingerprint),
+                  t('replay.savedAt', { at: replay.savedAtMs }),
                 ].join(' · ')}
               </small>
             </button>
             <IconButton
               icon="cross"
               size={12}
-              label={t('replay.removeTheKeptRun', { lab: titleOf(lab), seed })}
+              label={t('replay.removeTheKeptRun', { lab: getTitle(lab), seed })}
               onClick={() => void remove(file)}
             />
           </li>
         ))}
       </ul>
-      {kept.unread.length > 0 && (
-        <p className="dim">{t('replay.notReadSinceThey', { files: kept.unread.join(', ') })}</p>
+      {saved.unread.length > 0 && (
+        <p className="dim">{t('replay.notReadSinceThey', { files: saved.unread.join(', ') })}</p>
       )}
     </>
   )

@@ -1,36 +1,37 @@
-/** A run made beside the one that is looked at, which stays where it is. */
-
 import type { Params } from '../../app/contract/api.ts'
 import type { RunDoneReport } from '../../app/protocol/run.ts'
 import type { TracePart } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
 import { client } from '../store/client.ts'
 
-/** Makes a run; resolves when it has ended, with its trace. Rejects when it can't be started. */
+/**
+ * Executes a run without displaying it, and resolves with its report and trace. Rejects if the run
+ * cannot start.
+ */
 export async function runAside(
   spec: Params<'startRun'>,
 ): Promise<{ done: RunDoneReport; trace: TraceReader }> {
   const trace = new TraceReader()
   let run: number | null = null
-  // What comes before main has named the run may be of any.
-  const early: (TracePart | RunDoneReport)[] = []
+  // Messages are buffered until the run ID is known, because they could belong to any run.
+  const buffered: (TracePart | RunDoneReport)[] = []
   let finish: (done: RunDoneReport) => void = () => {}
   const ended = new Promise<RunDoneReport>((resolve) => {
     finish = resolve
   })
-  const take = (message: TracePart | RunDoneReport) => {
-    if (run === null) early.push(message)
+  const onMessage = (message: TracePart | RunDoneReport) => {
+    if (run === null) buffered.push(message)
     else if (message.run !== run) return
     else if (message.type === 'trace') trace.append(message)
     else finish(message)
   }
-  const off = [client().on('trace', take), client().on('done', take)]
+  const subscriptions = [client().on('trace', onMessage), client().on('done', onMessage)]
   try {
     const started = await client().startRun(spec)
     run = started.run
-    for (const message of early) take(message)
+    for (const message of buffered) onMessage(message)
     return { done: await ended, trace }
   } finally {
-    for (const end of off) end()
+    for (const unsubscribe of subscriptions) unsubscribe()
   }
 }

@@ -1,25 +1,26 @@
-/** A replay file dropped on the window. */
-
 import { t } from '../i18n/translate.ts'
 import { showNotice } from '../store/client.ts'
 import { openFile } from './replay-store.ts'
 
-const holdsFiles = ({ dataTransfer }: DragEvent) => dataTransfer?.types.includes('Files') === true
+const hasFiles = ({ dataTransfer }: DragEvent) => dataTransfer?.types.includes('Files') === true
 
-/** Takes dropped files until the returned function is called; without it a drop leaves the page. */
+/**
+ * Opens replay files that are dropped on the window. Without this, the browser would navigate to
+ * the file. Returns a function that removes the listeners.
+ */
 export function listenToDrops(): () => void {
-  const over = (event: DragEvent) => {
-    if (!holdsFiles(event)) return
+  const onDragOver = (event: DragEvent) => {
+    if (!hasFiles(event)) return
     event.preventDefault()
     event.dataTransfer!.dropEffect = 'copy'
     document.body.classList.add('dropping')
   }
-  const leave = (event: DragEvent) => {
-    // Moving from one pane to the next is no leaving.
+  const onDragLeave = (event: DragEvent) => {
+    // `dragleave` also fires when the pointer moves between panes.
     if (event.relatedTarget === null) document.body.classList.remove('dropping')
   }
-  const drop = (event: DragEvent) => {
-    if (!holdsFiles(event)) return
+  const onDrop = (event: DragEvent) => {
+    if (!hasFiles(event)) return
     event.preventDefault()
     event.stopPropagation()
     document.body.classList.remove('dropping')
@@ -29,12 +30,12 @@ export function listenToDrops(): () => void {
     if (file) void openFile(file)
   }
   const options = { capture: true }
-  window.addEventListener('dragover', over, options)
-  window.addEventListener('dragleave', leave, options)
-  window.addEventListener('drop', drop, options)
+  window.addEventListener('dragover', onDragOver, options)
+  window.addEventListener('dragleave', onDragLeave, options)
+  window.addEventListener('drop', onDrop, options)
   return () => {
-    window.removeEventListener('dragover', over, options)
-    window.removeEventListener('dragleave', leave, options)
-    window.removeEventListener('drop', drop, options)
+    window.removeEventListener('dragover', onDragOver, options)
+    window.removeEventListener('dragleave', onDragLeave, options)
+    window.removeEventListener('drop', onDrop, options)
   }
 }

@@ -1,10 +1,9 @@
-/** Making the shown run again, keeping it, and opening kept ones, by key and by the palette. */
 import { useActions } from '../commands/command-registry.ts'
 import { viewStore } from '../store/view.ts'
 import { openFile, replayTwice } from './replay-store.ts'
 import { chooseReplay, keepRun, saveRun } from './save-replay.ts'
 
-/** Registers them. */
+/** Registers the commands that verify, save, and open replays. */
 export function useReplayActions(): void {
   useActions({
     'replay-twice': () => void replayTwice(),

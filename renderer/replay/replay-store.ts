@@ -1,6 +1,6 @@
 /**
- * A replay under way or judged: from where it comes, what it expects, and what came of it. One at
- * a time; another run, or another lab, puts it away.
+ * Tracks the current replay: its source, its expected trace, and its verdict. There is at most one,
+ * and showing another run or lab dismisses it.
  */
 import type { Params } from '../../app/contract/api.ts'
 import { textOfFile } from '../../app/formats/decode-text.ts'
@@ -24,39 +24,38 @@ import { showView } from '../store/view.ts'
 import { runAside } from './background-run.ts'
 import { showRecording } from './recording.ts'
 
-/** What is told of a replay. */
 export interface Replaying {
-  /** A file's name, or `the same run again`. */
+  /** A file name or another label for where the replay came from. */
   readonly source: string
   readonly fingerprint: string
-  /** Null while it is under way; a sentence if it broke off. */
+  /** Null while the replay runs, or an error message if it was aborted. */
   readonly verdict: Verdict | string | null
-  /** Rows as they were; null where the file holds none. */
+  /** The recorded trace, or null if the file contains none. */
   readonly expected: TraceReader | null
-  /** Rows as they are here; null until it is judged. */
+  /** The replayed trace. Null until there is a verdict. */
   readonly actual: TraceReader | null
   readonly labChanged: boolean
-  /** What the simulation has learnt since, if that is why the runs part. */
+  /** The change to the simulator that explains the divergence, if there is one. */
   readonly reason: string | null
   /** The code is not approved, so the panes show the recorded events and nothing runs. */
   readonly isViewOnly?: boolean
 }
 
-/** The replay, if there is one, and whether both its sides are looked at. */
+/** `sides` is true while the side-by-side divergence view is open. */
 export const replayStore = createStore<{ replaying: Replaying | null; sides: boolean }>({
   replaying: null,
   sides: false,
 })
 
-/** What is said of one replay is over with the next. */
+/** Replay notices share a topic, so that each one replaces the previous one. */
 const topic = 'replay'
 
-/** The longest message main takes, less what is around it, bytes. */
-const mostBytes = 3_500_000
+/** The largest message that the main process accepts, minus the envelope. */
+const maxFileBytes = 3_500_000
 
-/** Opens a replay file that the reader chose or dropped. */
+/** Opens a replay file that the user chose or dropped. */
 export async function openFile(file: File): Promise<void> {
-  if (file.size > mostBytes) {
+  if (file.size > maxFileBytes) {
     showNotice(t('replay.isTooLong', { file: file.name }), { topic })
     return
   }
@@ -69,7 +68,7 @@ export async function openFile(file: File): Promise<void> {
  * and is compared with the recording. Otherwise the recording is shown.
  */
 export async function openReplay(from: Params<'readReplay'>, source: string): Promise<void> {
-  // What was wrong with the file before says nothing of this one.
+  // An error about the previous file does not apply to this one.
   hush(topic)
   try {
     const { replay, labChanged } = await client().readReplay(from)
@@ -84,9 +83,9 @@ export async function openReplay(from: Params<'readReplay'>, source: string): Pr
     if (labStore.get().id !== replay.lab) await openLab({ lab: replay.lab })
     const { contents } = labStore.get()
     if (contents?.summary.id !== replay.lab) return
-    const gone = goneFrom(contents.summary.description, replay)
-    if (gone !== null) {
-      showNotice(t('replay.cantBeReplayedThis', { source, gone }), { stays: true, topic })
+    const missing = findMissingSetting(contents.summary.description, replay)
+    if (missing !== null) {
+      showNotice(t('replay.cantBeReplayedThis', { source, gone: missing }), { stays: true, topic })
       return
     }
     withdrawRequest('replay')
@@ -95,9 +94,9 @@ export async function openReplay(from: Params<'readReplay'>, source: string): Pr
     settingsStore.set({ scenario, seed, knobs, faults, withoutScenarioFaults })
     showView('run')
     const rows = typeof expected === 'string' ? null : expected
-    const told = { source, labChanged, expected: rows }
-    if (files.length === 0) return start(replay, told)
-    view(replay, told)
+    const info = { source, labChanged, expected: rows }
+    if (files.length === 0) return start(replay, info)
+    showWithoutRunning(replay, info)
     const onApproved = () => void openReplay(from, source)
     showRequest({ kind: 'replay', lab, files, onApproved, onDeclined: () => closeView(replay) })
   } catch (error) {
@@ -105,17 +104,23 @@ export async function openReplay(from: Params<'readReplay'>, source: string): Pr
   }
 }
 
-/** What a replay asks for and its lab lacks, which may have changed since; null for nothing. */
-function goneFrom(lab: LabDescription | null, { scenario, knobs }: Replay): string | null {
+/**
+ * Describes a scenario or knob that the replay needs but the lab no longer has. Returns null if
+ * nothing is missing.
+ */
+function findMissingSetting(
+  lab: LabDescription | null,
+  { scenario, knobs }: Replay,
+): string | null {
   if (lab === null) return null
   if (!lab.scenarios.some(({ id }) => id === scenario)) return t('replay.noScenario', { scenario })
   const knob = Object.keys(knobs).find((name) => !lab.knobs.some(({ id }) => id === name))
   return knob === undefined ? null : t('replay.noKnob', { knob })
 }
 
-type Told = Pick<Replaying, 'source' | 'labChanged' | 'expected'>
+type ReplayInfo = Pick<Replaying, 'source' | 'labChanged' | 'expected'>
 
-function paramsOf(replay: Replay): Params<'startRun'> {
+function toRunRequest(replay: Replay): Params<'startRun'> {
   const { lab, variant, scenario, seed, knobs, code, exercise } = replay
   return {
     ...{ lab, variant, scenario, seed, knobs, code, history: true },
@@ -125,12 +130,12 @@ function paramsOf(replay: Replay): Params<'startRun'> {
   }
 }
 
-function view(replay: Replay, told: Told): void {
-  showRecording(paramsOf(replay), told.expected)
+function showWithoutRunning(replay: Replay, info: ReplayInfo): void {
+  showRecording(toRunRequest(replay), info.expected)
   const { fingerprint } = replay
   const nothing = { verdict: null, actual: null, reason: null }
   replayStore.set({
-    replaying: { ...told, ...nothing, fingerprint, isViewOnly: true },
+    replaying: { ...info, ...nothing, fingerprint, isViewOnly: true },
     sides: false,
   })
 }
@@ -143,22 +148,22 @@ function closeView({ lab, variant }: Replay): void {
   replayStore.set({ replaying: null, sides: false })
 }
 
-function start(replay: Replay, told: Told): void {
-  const spec = paramsOf(replay)
+function start(replay: Replay, info: ReplayInfo): void {
+  const spec = toRunRequest(replay)
   const { fingerprint } = replay
-  const replaying = { ...told, fingerprint, verdict: null, actual: null, reason: null }
+  const replaying = { ...info, fingerprint, verdict: null, actual: null, reason: null }
   void runStore.start(spec)
   replayStore.set({ replaying, sides: false })
-  follow(spec, replay, replaying)
+  verifyWhenDone(spec, replay, replaying)
 }
 
-/** Judges the run once it has ended; when another is looked at before, nothing is said of it. */
-function follow(spec: Params<'startRun'>, replay: Replay, replaying: Replaying): void {
-  const off = runStore.subscribe(() => {
+/** Verifies the run when it ends, unless another run has been shown by then. */
+function verifyWhenDone(spec: Params<'startRun'>, replay: Replay, replaying: Replaying): void {
+  const unsubscribe = runStore.subscribe(() => {
     const { phase, problem, result, reader, batches, spec: shown } = runStore.state
-    if (shown !== spec || replayStore.get().replaying !== replaying) return off()
+    if (shown !== spec || replayStore.get().replaying !== replaying) return unsubscribe()
     if (phase === 'starting' || phase === 'running') return
-    off()
+    unsubscribe()
     const verdict =
       result === null || result.fingerprint === ''
         ? (problem?.message ?? t('replay.theRunBrokeOff'))
@@ -170,7 +175,7 @@ function follow(spec: Params<'startRun'>, replay: Replay, replaying: Replaying):
   })
 }
 
-/** Makes the shown run a second time and says whether it is the same. */
+/** Repeats the current run and reports whether the result is identical. */
 export async function replayTwice(): Promise<void> {
   const { spec, result, reader, batches } = runStore.state
   if (result?.host === 'threads') {
@@ -183,29 +188,29 @@ export async function replayTwice(): Promise<void> {
   }
   const { fingerprint } = result
   const source = t('replay.theSameRunAgain')
-  const begun = { source, fingerprint, expected: reader, actual: null, labChanged: false }
-  const replaying = { ...begun, verdict: null, reason: null }
+  const initial = { source, fingerprint, expected: reader, actual: null, labChanged: false }
+  const replaying = { ...initial, verdict: null, reason: null }
   replayStore.set({ replaying, sides: false })
-  const judged = (change: Partial<Replaying>) => {
+  const setOutcome = (change: Partial<Replaying>) => {
     if (replayStore.get().replaying !== replaying) return
     replayStore.set({ replaying: { ...replaying, ...change } })
   }
   try {
     const { done, trace } = await runAside({ ...spec, history: false })
     if (done.result.fingerprint === '') {
-      judged({ verdict: done.result.error?.message ?? t('replay.theSecondRunBroke') })
+      setOutcome({ verdict: done.result.error?.message ?? t('replay.theSecondRunBroke') })
       return
     }
     const expected = { fingerprint, events: result.events, batches }
-    const seen = { ...done.result, batches: done.batches ?? [], trace }
-    judged({ verdict: verdictOf(expected, reader, seen), actual: trace })
+    const actual = { ...done.result, batches: done.batches ?? [], trace }
+    setOutcome({ verdict: verdictOf(expected, reader, actual), actual: trace })
   } catch (error) {
     replayStore.set({ replaying: null })
     showError(error)
   }
 }
 
-/** Puts the replay away when something else is looked at; call once. */
+/** Dismisses the replay when another run or lab is shown. Call this once. */
 export function watchReplays(): void {
   let { spec } = runStore.state
   runStore.subscribe(() => {

@@ -1,4 +1,4 @@
-/** Keeping the shown run: as a file to hand on, and among the kept runs of the data folder. */
+/** Saves the current run as a replay, either to a file or in the data folder. */
 import { packedRows } from '../../app/replay/rows-codec.ts'
 import { chooseFile } from '../controls/choose-file.ts'
 import { download } from '../controls/download.ts'
@@ -6,8 +6,8 @@ import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
 import { client, showError, showNotice } from '../store/client.ts'
 
-/** The shown run as the text of a replay file, with its rows where they are few. */
-async function textOfShown(): Promise<{ name: string; text: string } | null> {
+/** Serializes the current run as a replay file. The trace is included if it is small enough. */
+async function serializeCurrentRun(): Promise<{ name: string; text: string } | null> {
   const { run, result, reader } = runStore.state
   if (run === null || result === null) {
     showNotice(t('replay.thereIsNoFinished'))
@@ -17,10 +17,10 @@ async function textOfShown(): Promise<{ name: string; text: string } | null> {
   return client().replayText({ run, rows })
 }
 
-/** Lets the browser, or the window's dialog, save the shown run as a file. */
+/** Saves the current run through the browser's download or the native save dialog. */
 export async function saveRun(): Promise<void> {
   try {
-    const file = await textOfShown()
+    const file = await serializeCurrentRun()
     if (file === null) return
     download(file.name, new Blob([file.text], { type: 'application/json' }))
   } catch (error) {
@@ -28,10 +28,10 @@ export async function saveRun(): Promise<void> {
   }
 }
 
-/** Keeps the shown run in the data folder. */
+/** Saves the current run in the data folder. */
 export async function keepRun(): Promise<void> {
   try {
-    const file = await textOfShown()
+    const file = await serializeCurrentRun()
     if (file === null) return
     await client().keepReplay({ text: file.text })
     showNotice(t('replay.theRunIsKept'))
@@ -40,7 +40,7 @@ export async function keepRun(): Promise<void> {
   }
 }
 
-/** Lets the reader choose a kept run that is a file. */
+/** Opens a file picker for replay files. */
 export function chooseReplay(open: (file: File) => void): void {
   chooseFile('.orrery,application/json', open)
 }

@@ -14,20 +14,20 @@ import { withoutVariant } from './title.ts'
 import { type Leaf, treeOf } from './tree.ts'
 import './runs.css'
 
-/** The lab's finished runs, branches under the runs they were made from. */
+/** Lists the lab's finished runs, with branches below their parents. */
 export function BranchList() {
-  const kept = useStore(finishedRuns.store, (state) => state)
-  if (kept.runs.length === 0) {
+  const history = useStore(finishedRuns.store, (state) => state)
+  if (history.runs.length === 0) {
     return (
       <Empty>
         <p>{t('runs.runsThatHaveEnded')}</p>
       </Empty>
     )
   }
-  return <RunList kept={kept} />
+  return <RunList kept={history} />
 }
 
-/** Walking from run to run by key. */
+/** Registers the commands that switch between runs. */
 export function useRunsActions(): void {
   useActions({
     'next-run': () => showNeighbour(1),
@@ -36,27 +36,27 @@ export function useRunsActions(): void {
   })
 }
 
-function RunList({ kept }: { kept: KeptState }) {
+function RunList({ kept: history }: { kept: KeptState }) {
   const list = useRef<HTMLUListElement>(null)
   const [renaming, setRenaming] = useState<number | null>(null)
-  const { runs, shown, letGo } = kept
-  const walk = (event: KeyboardEvent) => {
+  const { runs, shown, letGo: evicted } = history
+  const handleKeyDown = (event: KeyboardEvent) => {
     const buttons = [...(list.current?.querySelectorAll<HTMLElement>('.kept-name') ?? [])]
-    const at = buttons.indexOf(document.activeElement as HTMLElement)
-    if (at < 0) return
-    const id = Number(buttons[at]!.dataset.run)
-    if (event.key === 'ArrowDown') buttons[Math.min(buttons.length - 1, at + 1)]!.focus()
-    else if (event.key === 'ArrowUp') buttons[Math.max(0, at - 1)]!.focus()
+    const index = buttons.indexOf(document.activeElement as HTMLElement)
+    if (index < 0) return
+    const id = Number(buttons[index]!.dataset.run)
+    if (event.key === 'ArrowDown') buttons[Math.min(buttons.length - 1, index + 1)]!.focus()
+    else if (event.key === 'ArrowUp') buttons[Math.max(0, index - 1)]!.focus()
     else if (event.key === 'Home') buttons[0]!.focus()
     else if (event.key === 'End') buttons.at(-1)!.focus()
     else if (event.key === 'F2') setRenaming(id)
     else if (event.key === 'Delete') {
-      buttons[at === 0 ? 1 : at - 1]?.focus()
+      buttons[index === 0 ? 1 : index - 1]?.focus()
       removeKept(id)
     } else return
     event.preventDefault()
   }
-  const ended = (id: number) => {
+  const finishRenaming = (id: number) => {
     setRenaming(null)
     requestAnimationFrame(() =>
       list.current?.querySelector<HTMLElement>(`[data-run="${id}"]`)?.focus(),
@@ -64,14 +64,14 @@ function RunList({ kept }: { kept: KeptState }) {
   }
   return (
     <>
-      <ul ref={list} className="kept" onKeyDown={walk}>
+      <ul ref={list} className="kept" onKeyDown={handleKeyDown}>
         {treeOf(runs).map((leaf) => (
           <li key={leaf.run.id}>
-            <Rails leaf={leaf} />
+            <TreeLines leaf={leaf} />
             {renaming === leaf.run.id ? (
-              <NameField run={leaf.run} onEnd={() => ended(leaf.run.id)} />
+              <NameField run={leaf.run} onEnd={() => finishRenaming(leaf.run.id)} />
             ) : (
-              <KeptLine
+              <RunRow
                 run={leaf.run}
                 shown={leaf.run.id === shown}
                 onRename={() => setRenaming(leaf.run.id)}
@@ -85,30 +85,30 @@ function RunList({ kept }: { kept: KeptState }) {
           runs: finishedRuns.limits.runs,
           megabytes: finishedRuns.limits.bytes >> 20,
         })}{' '}
-        {letGo.length > 0 &&
+        {evicted.length > 0 &&
           t('runs.noLongerKept', {
-            titles: letGo.slice(0, 3).join('; '),
-            more: Math.max(0, letGo.length - 3),
+            titles: evicted.slice(0, 3).join('; '),
+            more: Math.max(0, evicted.length - 3),
           })}
       </p>
     </>
   )
 }
 
-/** Lines that lead from a run to its branches. */
-function Rails({ leaf }: { leaf: Leaf<RunRecord> }) {
+/** Draws the tree lines that connect a run to its branches. */
+function TreeLines({ leaf }: { leaf: Leaf<RunRecord> }) {
   const { rails, last, run } = leaf
   if (run.branch === null) return null
-  const own = 14 * rails.length + 6.5
+  const x = 14 * rails.length + 6.5
   return (
     <svg className="rails" width={14 * (rails.length + 1)} height="36" aria-hidden="true">
       {rails.map((on, depth) => on && <path key={depth} d={`M${14 * depth + 6.5} 0V36`} />)}
-      <path d={`M${own} 0V${last ? 18 : 36}M${own} 18H${own + 7}`} />
+      <path d={`M${x} 0V${last ? 18 : 36}M${x} 18H${x + 7}`} />
     </svg>
   )
 }
 
-function KeptLine(props: { run: RunRecord; shown: boolean; onRename: () => void }) {
+function RunRow(props: { run: RunRecord; shown: boolean; onRename: () => void }) {
   const { run, shown, onRename } = props
   const { variant, code } = run.spec
   const edited = variant !== userVariant && code !== undefined
@@ -147,15 +147,15 @@ function KeptLine(props: { run: RunRecord; shown: boolean; onRename: () => void 
 
 function NameField({ run, onEnd }: { run: RunRecord; onEnd: () => void }) {
   const [name, setName] = useState(run.title)
-  const end = (take: boolean) => {
-    if (take) finishedRuns.rename(run.id, name)
+  const end = (shouldSave: boolean) => {
+    if (shouldSave) finishedRuns.rename(run.id, name)
     onEnd()
   }
   return (
     <input
       className="field grow"
       aria-label={t('runs.nameOf', { title: run.title })}
-      // biome-ignore lint/a11y/noAutofocus: it opens because its reader asked for it
+      // biome-ignore lint/a11y/noAutofocus: the field appears only when the user asks to rename the run
       autoFocus
       value={name}
       maxLength={120}

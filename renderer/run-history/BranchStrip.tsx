@@ -12,13 +12,15 @@ import { showKept, showOriginal } from './select-run.ts'
 import { changedChecks, rootOf, treeOf, verdictText } from './tree.ts'
 import './runs.css'
 
-/** The shown run among its branches: which event, which change, what became of the checks. */
+/**
+ * Shows the current run's branches, each with its branch point, its change, and its check results.
+ */
 export function BranchStrip() {
   const { runs, shown } = useStore(finishedRuns.store, (state) => state)
   const list = useRef<HTMLOListElement>(null)
   useEffect(() => {
-    const twig = shown === null ? null : list.current?.querySelector('[aria-current]')
-    twig?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
+    const current = shown === null ? null : list.current?.querySelector('[aria-current]')
+    current?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
   }, [shown])
   const root = shown === null ? undefined : rootOf(runs, shown)
   const family = root && runs.filter((run) => rootOf(runs, run.id) === root)
@@ -30,7 +32,7 @@ export function BranchStrip() {
         {treeOf(family).map(({ run, rails }) => (
           <li key={run.id}>
             {run !== root && <span className="twig">{'└'.padStart(rails.length, ' ')}</span>}
-            <Twig run={run} shown={run.id === shown} original={run === root} />
+            <BranchButton run={run} shown={run.id === shown} original={run === root} />
           </li>
         ))}
       </ol>
@@ -49,28 +51,36 @@ export function BranchStrip() {
   )
 }
 
-function Twig({ run, shown, original }: { run: RunRecord; shown: boolean; original: boolean }) {
+function BranchButton({
+  run,
+  shown,
+  original,
+}: {
+  run: RunRecord
+  shown: boolean
+  original: boolean
+}) {
   const parent = finishedRuns.get(run.branch?.parent ?? null)
   const { nowHeld, nowFailed } = changedChecks(
     run.result.checks,
     parent?.result.checks ?? run.result.checks,
   )
-  const wrong = partedText(run)
+  const warning = partedText(run)
   const verdict = run.result.error ? t('runs.brokeOff') : verdictText(run.result.checks)
   const failed = run.result.error !== null || run.result.checks.some(isViolated)
-  const about = [
+  const tooltipLines = [
     run.title,
     ...(run.branch ? [t('runs.fromTheEvent', { event: formatCount(run.branch.event) })] : []),
     ...nowHeld.map((name) => t('runs.nowHeld', { name })),
     ...nowFailed.map((name) => t('runs.nowFailed', { name })),
-    ...(wrong === '' ? [] : [wrong]),
+    ...(warning === '' ? [] : [warning]),
   ]
   return (
     <button
       type="button"
       className="twig-run"
       aria-current={shown ? 'true' : undefined}
-      title={about.join('\n')}
+      title={tooltipLines.join('\n')}
       onClick={() => showKept(run.id)}
     >
       <span className="cut">{original ? t('runs.original') : run.title}</span>
@@ -79,7 +89,7 @@ function Twig({ run, shown, original }: { run: RunRecord; shown: boolean; origin
       )}
       <small className={failed ? 'failed' : ''}>{verdict}</small>
       {nowHeld.length > 0 && <small>{t('runs.countNowHeld', { count: nowHeld.length })}</small>}
-      {wrong !== '' && <small className="failed">{t('runs.anotherBeginning')}</small>}
+      {warning !== '' && <small className="failed">{t('runs.anotherBeginning')}</small>}
     </button>
   )
 }

@@ -13,20 +13,22 @@ import { openPast } from './saved-runs.ts'
 import { withoutVariant } from './title.ts'
 import './runs.css'
 
-const shownAtOnce = 20
+const initialCount = 20
 
-/** Runs of the open lab that the window has no more: of other days, or of another window. */
+/**
+ * Lists the open lab's saved runs that are not in memory, such as those from another day or window.
+ */
 export function EarlierRuns() {
   const { runs } = useStore(finishedRuns.store, (state) => state)
   const past = usePastRuns(finishedRuns.lab, runs.length)
-  const [shown, setShown] = useState(shownAtOnce)
-  const here = new Set(runs.map(({ result }) => result.fingerprint))
-  const earlier = past.filter(({ fingerprint }) => !here.has(fingerprint))
+  const [shown, setShown] = useState(initialCount)
+  const inMemory = new Set(runs.map(({ result }) => result.fingerprint))
+  const earlier = past.filter(({ fingerprint }) => !inMemory.has(fingerprint))
   if (earlier.length === 0) return null
   return (
     <section className="earlier" aria-labelledby="earlier-runs">
       <h3 id="earlier-runs">{t('runs.earlier')}</h3>
-      <PastList runs={earlier.slice(0, shown)} />
+      <PastRunList runs={earlier.slice(0, shown)} />
       {earlier.length > shown && (
         <Button weight="quiet" onClick={() => setShown(shown + 100)}>
           {t('runs.more', { count: earlier.length - shown })}
@@ -36,35 +38,38 @@ export function EarlierRuns() {
   )
 }
 
-/** On the first page: the last runs of all labs. */
+/** Lists the most recent runs of all labs on the home page. */
 export function LastRuns() {
   const past = usePastRuns(null, 0, 5)
   if (past.length === 0) return null
   return (
     <section className="last-runs" aria-labelledby="last-runs">
       <h2 id="last-runs">{t('runs.yourLastRuns')}</h2>
-      <PastList runs={past} withLab />
+      <PastRunList runs={past} withLab />
     </section>
   )
 }
 
-/** Read again whenever `changes` does. */
-function usePastRuns(lab: string | null, changes: number, most?: number): readonly PastRun[] {
+/** Reloads the runs whenever `changes` changes. */
+function usePastRuns(lab: string | null, changes: number, limit?: number): readonly PastRun[] {
   const [runs, setRuns] = useState<readonly PastRun[]>([])
   useEffect(() => {
-    let isWanted = true
-    const asked = { ...(lab === null ? {} : { lab }), ...(most === undefined ? {} : { most }) }
-    client()
-      .pastRuns(asked)
-      .then((answer) => isWanted && setRuns(answer.runs), showError)
-    return () => {
-      isWanted = false
+    let isCurrent = true
+    const request = {
+      ...(lab === null ? {} : { lab }),
+      ...(limit === undefined ? {} : { most: limit }),
     }
-  }, [lab, changes, most])
+    client()
+      .pastRuns(request)
+      .then((response) => isCurrent && setRuns(response.runs), showError)
+    return () => {
+      isCurrent = false
+    }
+  }, [lab, changes, limit])
   return runs
 }
 
-function PastList({ runs, withLab }: { runs: readonly PastRun[]; withLab?: boolean }) {
+function PastRunList({ runs, withLab }: { runs: readonly PastRun[]; withLab?: boolean }) {
   const catalogue = useStore(catalogueStore, (state) => state.catalogue)
   return (
     <ul className="past">
@@ -74,10 +79,10 @@ function PastList({ runs, withLab }: { runs: readonly PastRun[]; withLab?: boole
             <span className="cut" title={run.title}>
               {withLab && `${titleOf(catalogue, run.lab)} `}
               <span className={withLab ? 'hidden-text' : undefined}>
-                {withoutVariant(run.title, variantOf(run))}
+                {withoutVariant(run.title, getVariant(run))}
               </span>
             </span>
-            <RunColumns {...run} variant={variantOf(run)} when={whenText(run.at)} />
+            <RunColumns {...run} variant={getVariant(run)} when={whenText(run.at)} />
           </button>
         </li>
       ))}
@@ -85,6 +90,9 @@ function PastList({ runs, withLab }: { runs: readonly PastRun[]; withLab?: boole
   )
 }
 
-/** A reader's code is kept as changes to the variant it was begun from. */
-const variantOf = ({ title, variant }: PastRun): string =>
+/**
+ * The user's code is stored as edits to a built-in variant, so only the title shows that a run used
+ * it.
+ */
+const getVariant = ({ title, variant }: PastRun): string =>
   withoutVariant(title, userVariant) === title ? variant : userVariant

@@ -3,15 +3,15 @@ import { t } from '../i18n/translate.ts'
 
 interface Props {
   readonly variant: string
-  /** It has code of its own over the variant's. */
+  /** True if the run overrides some of the variant's code. */
   readonly edited?: boolean
   readonly verdict: string
   readonly failed: boolean
-  /** When it was made, or where it parts from another. */
+  /** The time of the run, or its branch point. */
   readonly when: string
 }
 
-/** What stands after a run's name in a list, each below that of the run above. */
+/** The aligned columns that follow a run's title in a list. */
 export function RunColumns({ variant, edited, verdict, failed, when }: Props) {
   return (
     <>
@@ -31,7 +31,7 @@ export function RunColumns({ variant, edited, verdict, failed, when }: Props) {
   )
 }
 
-/** `14:05` of today, else `5 May, 14:05`, as the reader's language writes it. */
+/** Formats a time in the user's language: `14:05` for today, and otherwise `5 May, 14:05`. */
 export function whenText(at: string): string {
   const date = new Date(at)
   const isToday = date.toDateString() === new Date().toDateString()

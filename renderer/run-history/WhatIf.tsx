@@ -9,10 +9,10 @@ import { t } from '../i18n/translate.ts'
 import { showNotice } from '../store/client.ts'
 import { branchOff, openWhatIf, whatIfStore, whatIfsHere } from './branch.ts'
 
-/** The menu of what could have gone otherwise at the event at the cursor. */
+/** A menu of alternative outcomes for the event at the cursor. */
 export function WhatIf() {
   const at = useStore(whatIfStore, (state) => state.at)
-  useActions({ 'what-if': openBesidePlayhead })
+  useActions({ 'what-if': openAtPlayhead })
   const close = () => whatIfStore.set({ at: null })
   return (
     <MenuAt at={at} label={t('runs.whatIf')} onClose={close}>
@@ -23,38 +23,40 @@ export function WhatIf() {
 
 function Choices() {
   const { cursorRow } = runStore.state
-  const all = whatIfsHere()
+  const options = whatIfsHere()
   return (
     <>
       <MenuHead>{t('runs.whatIfAtEvent', { event: formatCount(cursorRow) })}</MenuHead>
-      {all.length === 0 && (
+      {options.length === 0 && (
         <MenuItem disabled onSelect={() => {}}>
-          {whyNothing()}
+          {explainNoOptions()}
         </MenuItem>
       )}
-      {all.map((one, index) => (
-        <Fragment key={one.label}>
-          {index > 0 && all[index - 1]!.group !== one.group && <MenuLine />}
-          <MenuItem onSelect={() => void branchOff(one)}>{one.label}</MenuItem>
+      {options.map((option, index) => (
+        <Fragment key={option.label}>
+          {index > 0 && options[index - 1]!.group !== option.group && <MenuLine />}
+          <MenuItem onSelect={() => void branchOff(option)}>{option.label}</MenuItem>
         </Fragment>
       ))}
     </>
   )
 }
 
-function whyNothing(): string {
+function explainNoOptions(): string {
   const { result, reader, readings, cursorRow } = runStore.state
   if (result === null) return t('runs.onlyARunThatHas')
   if (result.host === 'threads') return t('runs.aMeasuredRunCannot')
   const lane = reader.instance(cursorRow)
-  const down = readings.outages.at(cursorRow).some((one) => isDown(one.kind) && one.lane === lane)
+  const down = readings.outages
+    .at(cursorRow)
+    .some((outage) => isDown(outage.kind) && outage.lane === lane)
   return down
     ? t('runs.isDownHereChoose', { name: reader.lane(lane).name })
     : t('runs.nothingCanGoOtherwise')
 }
 
-/** Where the eye is: at the step in question, else at the time bar. */
-function openBesidePlayhead(): void {
+/** Opens the menu at the current step or, if there is none, at the time bar. */
+function openAtPlayhead(): void {
   if (runStore.state.rows === 0) {
     showNotice(t('runs.thereIsNoEvent'))
     return

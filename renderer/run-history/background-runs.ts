@@ -1,4 +1,4 @@
-/** Runs that are made out of sight, and kept like any other. */
+/** Executes runs without displaying them and adds them to the finished runs. */
 import type { Params } from '../../app/contract/api.ts'
 import { windowFrames } from '../current-run/frames.ts'
 import { RunStore } from '../current-run/run-store.ts'
@@ -6,29 +6,33 @@ import { client, showNotice } from '../store/client.ts'
 import { runCacheKey } from '../store/settings.ts'
 import { finishedRuns, type RunRecord } from './finished-runs.ts'
 
-/** Where such a run is made, one at a time. */
+/** Executes one background run at a time. */
 export const besideRuns = new RunStore({ client, frames: windowFrames })
 
-/** A run made so: a kept one, if there is one. Null if another was asked for meanwhile. */
+/**
+ * Returns a cached run or executes a new one. Resolves to null if the run has no result or another
+ * request supersedes it.
+ */
 export function keptOrMade(spec: Params<'startRun'>): RunRecord | Promise<RunRecord | null> {
-  const signature = runCacheKey(spec)
-  const kept = finishedRuns.state.runs.find(
-    (one) => one.spec.exercise === undefined && runCacheKey(one.spec) === signature,
+  const cacheKey = runCacheKey(spec)
+  const cached = finishedRuns.state.runs.find(
+    (candidate) =>
+      candidate.spec.exercise === undefined && runCacheKey(candidate.spec) === cacheKey,
   )
-  return kept ?? made(spec)
+  return cached ?? executeRun(spec)
 }
 
-function made(spec: Params<'startRun'>): Promise<RunRecord | null> {
+function executeRun(spec: Params<'startRun'>): Promise<RunRecord | null> {
   void besideRuns.start(spec)
   return new Promise((resolve) => {
-    const stop = besideRuns.subscribe(() => {
+    const unsubscribe = besideRuns.subscribe(() => {
       const { state } = besideRuns
       const isEnded = state.phase === 'done' || state.phase === 'failed'
       if (state.spec === spec && !isEnded) return
-      stop()
+      unsubscribe()
       const run = state.spec === spec ? finishedRuns.add(state) : null
-      const told = [state.refused, state].find((one) => one?.spec === spec)
-      if (told?.problem) showNotice(told.problem.message)
+      const outcome = [state.refused, state].find((candidate) => candidate?.spec === spec)
+      if (outcome?.problem) showNotice(outcome.problem.message)
       resolve(run)
     })
   })

@@ -1,4 +1,4 @@
-/** Making a branch of the shown run: its faults changed at an event, all else as it was. */
+/** Creates a branch of the current run, which differs only in its faults from a given event on. */
 import type { MouseEvent } from 'react'
 import type { Params } from '../../app/contract/api.ts'
 import { formatCount } from '../../app/trace/text/format-value.ts'
@@ -11,48 +11,54 @@ import { finishedRuns, type RunRecord } from './finished-runs.ts'
 import { adopt } from './select-run.ts'
 import { type WhatIf, whatIfs } from './what-if.ts'
 
-/** Where the menu of what could have gone otherwise is open, px of the window; null: it is not. */
+/** The position of the what-if menu in window pixels, or null if it is closed. */
 export const whatIfStore = createStore<{ at: { x: number; y: number } | null }>({ at: null })
 
-/** Opens that menu for the event at the cursor. */
+/** Opens the what-if menu for the event at the cursor. */
 export function openWhatIf(at: { x: number; y: number }): void {
   whatIfStore.set({ at })
 }
 
-/** Opens it at a pointer that was pressed in a list of the window's run. */
+/** Returns a handler that opens the what-if menu at the pointer. */
 export function whatIfMenu(store: RunStore): (event: MouseEvent<HTMLElement>) => void {
   return (event) => {
-    // Any other run that is drawn, as on the first page, is not kept.
+    // Other runs, such as the demo on the home page, are not stored and cannot be branched.
     if (store !== runStore) return
     event.preventDefault()
-    // Where the focus is when the menu closes.
+    // The focus returns here when the menu closes.
     event.currentTarget.focus({ preventScroll: true })
     openWhatIf({ x: event.clientX, y: event.clientY })
   }
 }
 
-/** What could have gone otherwise at the cursor; nothing before a run has ended. */
+/** Returns the what-if options at the cursor. There are none until the run has ended. */
 export function whatIfsHere(): WhatIf[] {
   const { reader, readings, messages, faults, cursorRow, result } = runStore.state
-  // A measured run can't be made again, so it has no branches.
+  // A run on real threads is not reproducible, so it cannot be branched.
   if (result === null || result.host === 'threads') return []
   const { outages } = readings
   return whatIfs({ trace: reader, messages, outages, faults, words: faultText }, cursorRow)
 }
 
-/** The same run with other faults. What the scenario has stays the scenario's where it can. */
+/**
+ * Returns the parent's request with different faults. The scenario's faults remain implicit if they
+ * are unchanged.
+ */
 export function specWith(
   parent: Pick<RunRecord, 'spec' | 'faults'>,
   faults: WhatIf['faults'],
 ): Params<'startRun'> {
   const { exercise: _, withoutScenarioFaults, ...spec } = parent.spec
-  const own = withoutScenarioFaults ? 0 : parent.faults.length - spec.faults.length
-  const keepsOwn = parent.faults.slice(0, own).every((fault, at) => faults[at] === fault)
-  if (keepsOwn && !withoutScenarioFaults) return { ...spec, faults: faults.slice(own) }
+  const scenarioFaultCount = withoutScenarioFaults ? 0 : parent.faults.length - spec.faults.length
+  const keepsScenarioFaults = parent.faults
+    .slice(0, scenarioFaultCount)
+    .every((fault, at) => faults[at] === fault)
+  if (keepsScenarioFaults && !withoutScenarioFaults)
+    return { ...spec, faults: faults.slice(scenarioFaultCount) }
   return { ...spec, faults: [...faults], withoutScenarioFaults: true }
 }
 
-/** Makes the branch; it is kept beside the run it was made from, and shown at that event. */
+/** Runs a branch, stores it under its parent, and shows it at the branch point. */
 export async function branchOff({ change, event, faults }: WhatIf): Promise<void> {
   const parent = finishedRuns.shown
   if (parent === undefined) {
@@ -64,7 +70,9 @@ export async function branchOff({ change, event, faults }: WhatIf): Promise<void
   await finishedRuns.start(spec, { parent: parent.id, event, change })
 }
 
-/** What is wrong with a branch that does not begin as its parent did; '' if it does. */
+/**
+ * Returns a warning if a branch diverges from its parent too early, and otherwise an empty string.
+ */
 export function partedText({ branch }: RunRecord): string {
   if (branch === null || branch.parted === null || branch.parted > branch.event) return ''
   const row = formatCount(branch.parted)

@@ -19,8 +19,8 @@ const spec = (seed: number) =>
     faults: [],
   }) as unknown as Params<'startRun'>
 
-/** Frames that come when asked for, and a main that names each run it is asked to start. */
-class World {
+/** Provides manually driven animation frames and a fake main process that assigns run IDs. */
+class Harness {
   frames: ((nowMs: number) => void)[] = []
   started: Params<'startRun'>[] = []
   listeners = new Map<string, (payload: never) => void>()
@@ -46,7 +46,7 @@ class World {
       for (const frame of this.frames.splice(0)) frame(0)
     }
   }
-  /** Brings the run that was started last to its end. */
+  /** Finishes the most recently started run. */
   async end(fingerprint: string, held = true): Promise<void> {
     await Promise.resolve()
     await Promise.resolve()
@@ -78,93 +78,94 @@ class World {
   }
 }
 
-let world: World
+let harness: Harness
 beforeEach(() => {
-  world = new World()
+  harness = new Harness()
 })
 const titles = () =>
-  world.kept.state.runs.map(({ title }) => title.replace(/^naive · | · rush$/g, ''))
+  harness.kept.state.runs.map(({ title }) => title.replace(/^naive · | · rush$/g, ''))
 
-test('kept runs: each run that ends is kept; one made again keeps its place and name', async () => {
-  await world.run(1)
-  await world.run(2)
-  world.kept.rename(1, '  the first ')
-  world.kept.rename(2, '   ')
-  await world.run(1)
+test('stores each finished run and preserves its position and title when it is repeated', async () => {
+  await harness.run(1)
+  await harness.run(2)
+  harness.kept.rename(1, '  the first ')
+  harness.kept.rename(2, '   ')
+  await harness.run(1)
   expect(titles()).toEqual(['the first', 'seed 2'])
-  expect(world.kept.state.shown).toBe(1)
-  // The same settings with another outcome (the code changed on the disk) are another run.
-  await world.run(1, 'other')
+  expect(harness.kept.state.shown).toBe(1)
+  // The same settings with a different outcome (because the code changed on disk) count as a new
+  // run.
+  await harness.run(1, 'other')
   expect(titles()).toEqual(['the first', 'seed 2', 'seed 1'])
 })
 
-test('kept runs: one is shown again without being made again, at a row', async () => {
-  await world.run(1)
-  await world.run(2)
-  expect(world.store.state.reader.payload(3)).toBe('run 2')
-  world.kept.show(1, 2)
-  world.settle()
-  expect(world.store.state).toMatchObject({ phase: 'done', rows: 3, cursorRow: 2 })
-  expect(world.store.state.reader.payload(3)).toBe('run 1')
-  expect(world.store.state.tables).not.toBeNull()
-  expect(world.kept.shown!.spec.seed).toBe(1)
-  expect(world.started).toHaveLength(2)
-  expect(world.kept.state.runs).toHaveLength(2)
+test('shows a stored run at a row without executing it again', async () => {
+  await harness.run(1)
+  await harness.run(2)
+  expect(harness.store.state.reader.payload(3)).toBe('run 2')
+  harness.kept.show(1, 2)
+  harness.settle()
+  expect(harness.store.state).toMatchObject({ phase: 'done', rows: 3, cursorRow: 2 })
+  expect(harness.store.state.reader.payload(3)).toBe('run 1')
+  expect(harness.store.state.tables).not.toBeNull()
+  expect(harness.kept.shown!.spec.seed).toBe(1)
+  expect(harness.started).toHaveLength(2)
+  expect(harness.kept.state.runs).toHaveLength(2)
 })
 
-test('kept runs: while a run is made none is shown; a removed one can be put back', async () => {
-  await world.run(1)
-  void world.store.start(spec(2))
-  expect(world.kept.state.shown).toBeNull()
-  await world.end('f2')
-  const putBack = world.kept.remove(2)
+test('selects no run while one is executing, and restores a removed run', async () => {
+  await harness.run(1)
+  void harness.store.start(spec(2))
+  expect(harness.kept.state.shown).toBeNull()
+  await harness.end('f2')
+  const restore = harness.kept.remove(2)
   expect(titles()).toEqual(['seed 1'])
-  putBack()
+  restore()
   expect(titles()).toEqual(['seed 1', 'seed 2'])
-  expect(world.kept.state.shown).toBe(2)
+  expect(harness.kept.state.shown).toBe(2)
 })
 
-test('kept runs: another lab begins with none; back in the first its own are there', async () => {
-  await world.run(1)
-  await world.run(2)
-  world.store.seek(2)
-  world.settle()
-  const putBack = world.kept.remove(1)
-  world.kept.open('saga')
+test('stores runs separately for each lab', async () => {
+  await harness.run(1)
+  await harness.run(2)
+  harness.store.seek(2)
+  harness.settle()
+  const restore = harness.kept.remove(1)
+  harness.kept.open('saga')
   expect(titles()).toEqual([])
-  expect(world.store.state).toMatchObject({ phase: 'idle', result: null, rows: 0 })
-  putBack()
-  expect([titles(), world.kept.left]).toEqual([[], undefined])
-  world.kept.open('outbox')
+  expect(harness.store.state).toMatchObject({ phase: 'idle', result: null, rows: 0 })
+  restore()
+  expect([titles(), harness.kept.left]).toEqual([[], undefined])
+  harness.kept.open('outbox')
   expect(titles()).toEqual(['seed 1', 'seed 2'])
-  expect(world.kept.left).toEqual({ id: 2, row: 2 })
-  expect(world.kept.state.shown).toBeNull()
+  expect(harness.kept.left).toEqual({ id: 2, row: 2 })
+  expect(harness.kept.state.shown).toBeNull()
 })
 
-test('kept runs: a branch knows its parent, and stands alone when that is removed', async () => {
-  await world.run(1)
-  world.kept.start(spec(9), { parent: 1, event: 2, change: 'this message is lost' })
-  await world.end('f9', false)
-  const branch = world.kept.shown!
+test('links a branch to its parent and detaches it when the parent is removed', async () => {
+  await harness.run(1)
+  harness.kept.start(spec(9), { parent: 1, event: 2, change: 'this message is lost' })
+  await harness.end('f9', false)
+  const branch = harness.kept.shown!
   expect(branch).toMatchObject({ title: 'this message is lost', branch: { parent: 1, event: 2 } })
-  world.kept.remove(1)
-  expect(world.kept.get(branch.id)!.branch).toBeNull()
+  harness.kept.remove(1)
+  expect(harness.kept.get(branch.id)!.branch).toBeNull()
 })
 
-test('kept runs: over the limit the oldest goes and is named; parents of the shown one stay', async () => {
-  await world.run(1)
-  await world.run(2)
-  world.kept.start(spec(3), { parent: 1, event: 2, change: 'delayed' })
-  await world.end('f3')
-  world.kept.start(spec(4), { parent: 1, event: 2, change: 'dropped' })
-  await world.end('f4')
+test('evicts and reports the oldest run, but not the ancestors of the displayed run', async () => {
+  await harness.run(1)
+  await harness.run(2)
+  harness.kept.start(spec(3), { parent: 1, event: 2, change: 'delayed' })
+  await harness.end('f3')
+  harness.kept.start(spec(4), { parent: 1, event: 2, change: 'dropped' })
+  await harness.end('f4')
   expect(titles()).toEqual(['seed 1', 'delayed', 'dropped'])
-  expect(world.kept.state.letGo).toEqual(['naive · seed 2 · rush'])
-  world.kept.open('saga')
-  expect(world.kept.state.letGo).toEqual([])
+  expect(harness.kept.state.letGo).toEqual(['naive · seed 2 · rush'])
+  harness.kept.open('saga')
+  expect(harness.kept.state.letGo).toEqual([])
 })
 
-test('bound: bytes count too; the shown run stays whatever it takes', () => {
+test('enforces the size limit but never evicts the displayed run', () => {
   const run = (id: number, bytes: number, parent: number | null = null) => ({
     id,
     bytes,
@@ -172,39 +173,40 @@ test('bound: bytes count too; the shown run stays whatever it takes', () => {
   })
   const ids = (runs: { id: number }[]) => runs.map(({ id }) => id).join()
   const limits = { runs: 10, bytes: 100 }
-  const made = keepable([run(1, 40), run(2, 40), run(3, 40)], 1, limits)
-  expect([ids(made.keep), ids(made.letGo)]).toEqual(['1,3', '2'])
+  const result = keepable([run(1, 40), run(2, 40), run(3, 40)], 1, limits)
+  expect([ids(result.keep), ids(result.letGo)]).toEqual(['1,3', '2'])
   expect(ids(keepable([run(1, 40), run(2, 400)], 2, limits).keep)).toBe('2')
   const orphan = keepable([run(1, 90), run(2, 40, 1)], 9, limits)
   expect(orphan.keep).toEqual([run(2, 40)])
 })
 
-test('tree: branches stand under their parent, with rails beside those that go on', () => {
+test('lists branches under their parents with connecting lines', () => {
   const run = (id: number, parent: number | null) => ({
     id,
     branch: parent === null ? null : { parent },
   })
   const runs = [run(1, null), run(2, null), run(3, 1), run(4, 3), run(5, 1)]
-  const drawn = treeOf(runs).map(
+  const lines = treeOf(runs).map(
     ({ run, rails, last }) =>
       rails.map((on) => (on ? '│' : ' ')).join('') +
       (run.branch ? (last ? '└' : '├') : '') +
       run.id,
   )
-  expect(drawn).toEqual(['1', '├3', '│└4', '└5', '2'])
+  expect(lines).toEqual(['1', '├3', '│└4', '└5', '2'])
   expect(rootOf(runs, 4)!.id).toBe(1)
   expect(rootOf(runs, 2)!.id).toBe(2)
 })
 
-test('tree: verdicts in words, and what changed against the parent', () => {
+test('summarizes check results and their changes from the parent', () => {
   const checks = (...held: boolean[]) =>
-    held.map((one, at) => {
-      return { name: `c${at}`, kind: 'always' as const, judged: true, held: one }
+    held.map((passed, at) => {
+      return { name: `c${at}`, kind: 'always' as const, judged: true, held: passed }
     }) as never[]
   expect(verdictText(checks(true, true))).toBe('2 held')
   expect(verdictText(checks(true, false))).toBe('1 held, 1 failed')
   expect(verdictText(checks())).toBe('no checks')
-  // What never happened breaks nothing: it may be of another scenario.
+  // A `sometimes` check that was not observed is not a failure, because it may apply to another
+  // scenario.
   const rare = { name: 'rare', kind: 'sometimes', judged: true, held: false }
   const open = { name: 'open', kind: 'always', judged: false, held: false }
   expect(verdictText([...checks(true), rare] as never)).toBe('1 held, 1 unseen')
@@ -215,7 +217,7 @@ test('tree: verdicts in words, and what changed against the parent', () => {
   })
 })
 
-test('branch: the scenario’s faults stay the scenario’s until one of them is changed', () => {
+test("leaves the scenario's faults implicit until one of them changes", () => {
   const crash = (target: string, atMs: number) =>
     ({ kind: 'crash', target, when: { atMs } }) as const
   const own = [crash('a', 1)]

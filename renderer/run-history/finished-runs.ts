@@ -1,7 +1,6 @@
 /**
- * The finished runs of the window, whole: shown again without being made again, compared, and
- * branched from. They are there again whenever their lab is. Bounded by number and by the bytes of
- * their traces.
+ * Caches finished runs in memory, so that they can be shown, compared, and branched without running
+ * them again. Runs survive switching labs. The cache is limited by run count and trace size.
  */
 import { firstDivergence } from '../../app/compare/divergence.ts'
 import type { Params } from '../../app/contract/api.ts'
@@ -17,72 +16,71 @@ import { runCacheKey } from '../store/settings.ts'
 import { keepable, keptLimits, traceBytes } from './eviction.ts'
 import { titleOf } from './title.ts'
 
-/** Where a run parted from another on purpose. */
+/** Describes how a run was branched from another. */
 export interface Branch {
-  /** Id of the run it was made from. */
+  /** The ID of the parent run. */
   readonly parent: number
-  /** Row of both traces after which they may differ. */
+  /** The row after which the two traces may differ. */
   readonly event: number
-  /** What was done there, in words. */
+  /** A description of the change. */
   readonly change: string
   /**
-   * First row that differs from the parent's: at `event` or before it something else differs than
-   * the change. Null: none does, or nobody has looked yet.
+   * The first row that differs from the parent. If it is at or before `event`, something other than
+   * the change caused it. Null if no row differs or the traces have not been compared yet.
    */
   readonly parted: number | null
 }
 
-/** A run that has ended, with all that its panes show. */
+/** A finished run with all the data that the panes display. */
 export interface RunRecord extends FinishedRun {
-  /** The window's own number of it, from 1. */
+  /** An ID that is local to this window and starts at 1. */
   readonly id: number
-  /** In words; the reader may rename it. */
+  /** The display title, which the user can change. */
   readonly title: string
-  /** When it ended, as an ISO date. */
+  /** The time at which the run ended, in ISO 8601 format. */
   readonly at: string
   readonly spec: Params<'startRun'>
   readonly result: RunResult
   readonly series: readonly MetricSeries[]
   readonly shapes: readonly TableShape[]
   readonly changes: readonly RowChange[]
-  /** Its trace (`readings.trace`) and the indexes over it. */
+  /** The trace and its indexes. */
   readonly readings: IndexedTrace
-  /** Null for a run that is no branch, and for a branch whose parent was let go. */
+  /** Null if the run is not a branch or its parent was evicted. */
   readonly branch: Branch | null
-  /** Memory its trace takes. */
+  /** The memory that the trace uses. */
   readonly bytes: number
 }
 
-/** State of the kept runs: those of the open lab. */
+/** The cached runs of the open lab. */
 export interface KeptState {
-  /** In the order they were made. */
+  /** In order of creation. */
   readonly runs: readonly RunRecord[]
-  /** Id of the one the panes show; null while they show none of these. */
+  /** The ID of the displayed run, or null if none of these runs is displayed. */
   readonly shown: number | null
-  /** Titles of those that were let go to stay within the limits, the last first. */
+  /** The titles of evicted runs, most recent first. */
   readonly letGo: readonly string[]
 }
 
-/** What was looked at when a lab was left. */
-interface Left {
+/** The run and row that were displayed when the user left a lab. */
+interface LastViewed {
   readonly id: number
   readonly row: number
 }
 
-/** The kept runs of a window. */
 export class KeptRuns {
   readonly store: Store<KeptState> = createStore<KeptState>({ runs: [], shown: null, letGo: [] })
   readonly #runs: RunStore
   readonly limits: typeof keptLimits
-  /** What the next runs are branches of, by the spec they are started with. */
-  readonly #origins = new WeakMap<object, Branch>()
+  /** The branch information for pending runs, keyed by their request. */
+  readonly #pendingBranches = new WeakMap<object, Branch>()
   #lab: string | null = null
-  /** Runs of all labs, in the order they were made. */
+  /** The runs of all labs, in order of creation. */
   #all: readonly RunRecord[] = []
-  #letGo: readonly { readonly lab: string; readonly title: string }[] = []
-  /** By lab. */
-  readonly #left = new Map<string | null, Left>()
-  #seen: RunResult | null = null
+  #evicted: readonly { readonly lab: string; readonly title: string }[] = []
+  /** Keyed by lab ID. */
+  readonly #lastViewed = new Map<string | null, LastViewed>()
+  #lastResult: RunResult | null = null
   #lastId = 0
 
   constructor(runs: RunStore, limits = keptLimits) {
@@ -94,172 +92,180 @@ export class KeptRuns {
     return this.store.get()
   }
 
-  /** Id of the open lab. */
+  /** The ID of the open lab. */
   get lab(): string | null {
     return this.#lab
   }
 
-  /** A kept run of the open lab; undefined once it was let go. */
+  /** Returns a run of the open lab, or undefined if it was evicted. */
   get(id: number | null): RunRecord | undefined {
     return this.state.runs.find((run) => run.id === id)
   }
 
-  /** The run the panes show, if it has ended. */
+  /** The displayed run, if it has finished. */
   get shown(): RunRecord | undefined {
     return this.get(this.state.shown)
   }
 
-  /** Keeps every run that ends, and tells of it, until the returned function is called. */
-  follow(told: (run: RunRecord) => void = () => {}): () => void {
+  /**
+   * Caches every run that finishes and passes it to `onFinished`. Returns an unsubscribe function.
+   */
+  follow(onFinished: (run: RunRecord) => void = () => {}): () => void {
     return this.#runs.subscribe(() => {
-      const kept = this.#look()
-      if (kept !== null) told(kept)
+      const record = this.#sync()
+      if (record !== null) onFinished(record)
     })
   }
 
-  /** Starts a run that is kept as a branch; the clock stays where the two part. */
+  /** Starts a branch run and seeks to its branch point. */
   async start(spec: Params<'startRun'>, branch: Omit<Branch, 'parted'>): Promise<void> {
-    this.#origins.set(spec, { ...branch, parted: null })
+    this.#pendingBranches.set(spec, { ...branch, parted: null })
     await this.#runs.start(spec)
     this.#runs.seek(branch.event)
   }
 
-  /** Answers a run that has just ended. */
-  #look(): RunRecord | null {
+  /**
+   * Syncs with the run store. Returns the record of a run that has just finished, and otherwise
+   * null.
+   */
+  #sync(): RunRecord | null {
     const { phase, spec, result } = this.#runs.state
     if (phase === 'idle' || phase === 'starting' || phase === 'running') {
       if (this.state.shown !== null) this.store.set({ shown: null })
       return null
     }
     if (result === null || spec === null) return null
-    if (result === this.#seen) {
-      // Shown again by itself, since the run after it could not begin.
-      const again = this.state.runs.find((run) => run.result === result)
-      if (again !== undefined && this.state.shown === null) this.store.set({ shown: again.id })
+    if (result === this.#lastResult) {
+      // The run store restored this run because the next one failed to start.
+      const restored = this.state.runs.find((run) => run.result === result)
+      if (restored !== undefined && this.state.shown === null)
+        this.store.set({ shown: restored.id })
       return null
     }
-    this.#seen = result
-    const { runs, kept } = this.#with(this.#runs.state, spec, result)
-    this.#bound(runs, kept.id)
-    return kept
+    this.#lastResult = result
+    const { runs, kept: record } = this.#upsert(this.#runs.state, spec, result)
+    this.#applyLimits(runs, record.id)
+    return record
   }
 
-  /** Keeps a run that was made beside the shown one, and answers it; null if it has no result. */
+  /** Caches a background run and returns its record, or null if it has no result. */
   add(ended: FinishedRun): RunRecord | null {
     const { spec, result } = ended
     if (spec === null || result === null) return null
-    const { runs, kept } = this.#with(ended, spec, result)
-    this.#bound(runs, this.state.shown)
-    return kept
+    const { runs, kept: record } = this.#upsert(ended, spec, result)
+    this.#applyLimits(runs, this.state.shown)
+    return record
   }
 
-  #with(state: FinishedRun, spec: Params<'startRun'>, result: RunResult) {
+  #upsert(state: FinishedRun, spec: Params<'startRun'>, result: RunResult) {
     const ended = { ...endedOf(state), spec, result, at: new Date().toISOString() }
     const { trace } = ended.readings
-    const branch = this.#checked(this.#origins.get(spec) ?? null, trace)
+    const branch = this.#verifyBranch(this.#pendingBranches.get(spec) ?? null, trace)
     const bytes = traceBytes(trace)
-    const same = this.#again(spec, result)
-    // A run made again is the same run: its place, its name and its branches stay.
-    const kept: RunRecord = same
+    const same = this.#findIdentical(spec, result)
+    // A repeated run keeps its position, title, and branches.
+    const record: RunRecord = same
       ? { ...same, ...ended, branch: same.branch ?? branch, bytes }
       : { id: ++this.#lastId, title: branch?.change ?? titleOf(spec), ...ended, branch, bytes }
-    const runs = same ? this.#all.map((one) => (one === same ? kept : one)) : [...this.#all, kept]
-    return { runs, kept }
+    const runs = same
+      ? this.#all.map((run) => (run === same ? record : run))
+      : [...this.#all, record]
+    return { runs, kept: record }
   }
 
-  /** Looks whether a branch is its parent up to where it was to part from it. */
-  #checked(branch: Branch | null, trace: TraceReader): Branch | null {
+  /** Finds the first row at which a branch actually differs from its parent. */
+  #verifyBranch(branch: Branch | null, trace: TraceReader): Branch | null {
     const parent = this.get(branch?.parent ?? null)
     if (branch === null || parent === undefined) return null
     const parted = firstDivergence(parent.readings.trace, trace)
     return { ...branch, parted: parted?.row ?? null }
   }
 
-  #again(spec: Params<'startRun'>, result: RunResult): RunRecord | undefined {
-    // What is measured is never the same twice.
+  #findIdentical(spec: Params<'startRun'>, result: RunResult): RunRecord | undefined {
+    // Runs on real threads are never identical.
     if (result.host === 'threads') return undefined
-    const signature = runCacheKey(spec)
+    const cacheKey = runCacheKey(spec)
     return this.state.runs.find(
-      (one) =>
-        one.result.fingerprint === result.fingerprint &&
-        one.spec.exercise === spec.exercise &&
-        runCacheKey(one.spec) === signature,
+      (run) =>
+        run.result.fingerprint === result.fingerprint &&
+        run.spec.exercise === spec.exercise &&
+        runCacheKey(run.spec) === cacheKey,
     )
   }
 
-  #bound(runs: readonly RunRecord[], shown: number | null): void {
-    // Ids begin at 1.
+  #applyLimits(runs: readonly RunRecord[], shown: number | null): void {
+    // IDs start at 1, so 0 matches no run.
     const { keep, letGo } = keepable(runs, shown ?? 0, this.limits)
-    const gone = letGo.map(({ title, spec: { lab } }) => ({ lab, title })).reverse()
-    this.#letGo = [...gone, ...this.#letGo].slice(0, 50)
-    this.#put(keep, shown)
+    const evicted = letGo.map(({ title, spec: { lab } }) => ({ lab, title })).reverse()
+    this.#evicted = [...evicted, ...this.#evicted].slice(0, 50)
+    this.#publish(keep, shown)
   }
 
-  /** Takes the runs of all labs, of which the open one's are seen. */
-  #put(all: readonly RunRecord[], shown: number | null): void {
+  /** Stores the runs of all labs and publishes those of the open lab. */
+  #publish(all: readonly RunRecord[], shown: number | null): void {
     this.#all = all
     this.store.set({
       runs: all.filter(({ spec }) => spec.lab === this.#lab),
-      letGo: this.#letGo.filter(({ lab }) => lab === this.#lab).map(({ title }) => title),
+      letGo: this.#evicted.filter(({ lab }) => lab === this.#lab).map(({ title }) => title),
       shown,
     })
   }
 
-  /** Shows a kept run in every pane, at `row` if it has that many, else where its cursor was. */
+  /** Shows a cached run in all panes, at `row` if the run has that many rows. */
   show(id: number, row: number): void {
-    const kept = this.get(id)
-    if (kept === undefined) return
-    this.#seen = kept.result
-    this.#runs.show(kept, row)
+    const record = this.get(id)
+    if (record === undefined) return
+    this.#lastResult = record.result
+    this.#runs.show(record, row)
     this.store.set({ shown: id })
   }
 
-  /** Gives it another name; an empty one is not taken. */
+  /** Renames a run. An empty title is ignored. */
   rename(id: number, title: string): void {
     const name = title.trim().slice(0, 120)
     if (name === '') return
     const all = this.#all.map((run) => (run.id === id ? { ...run, title: name } : run))
-    this.#put(all, this.state.shown)
+    this.#publish(all, this.state.shown)
   }
 
   /**
-   * Lets a run go; its branches stand by themselves. The panes go on showing it. Answers what puts
-   * it back.
+   * Removes a run and detaches its branches. The panes continue to show it. Returns a function that
+   * restores it.
    */
   remove(id: number): () => void {
-    const gone = this.get(id)
-    if (gone === undefined) return () => {}
+    const removed = this.get(id)
+    if (removed === undefined) return () => {}
     const branches = new Map(this.#all.map((run) => [run.id, run.branch]))
     const isBranch = (run: RunRecord) => branches.get(run.id)?.parent === id
-    const left = this.#all.filter((run) => run !== gone)
+    const remaining = this.#all.filter((run) => run !== removed)
     const { shown } = this.state
-    this.#put(
-      left.map((run) => (isBranch(run) ? { ...run, branch: null } : run)),
+    this.#publish(
+      remaining.map((run) => (isBranch(run) ? { ...run, branch: null } : run)),
       shown === id ? null : shown,
     )
     return () => {
       const others = this.#all.filter((run) => run.id !== id)
-      const back = others.map((run) =>
+      const reattached = others.map((run) =>
         isBranch(run) ? { ...run, branch: branches.get(run.id)! } : run,
       )
-      const all = [...back, gone].sort((a, b) => a.id - b.id)
-      this.#put(all, this.#runs.state.result === gone.result ? id : this.state.shown)
+      const all = [...reattached, removed].sort((a, b) => a.id - b.id)
+      this.#publish(all, this.#runs.state.result === removed.result ? id : this.state.shown)
     }
   }
 
-  /** Goes to another lab: its runs are there again, and the panes show none of them yet. */
+  /** Switches to another lab's runs, without displaying any of them. */
   open(lab: string | null): void {
     const { shown } = this.state
-    if (shown === null) this.#left.delete(this.#lab)
-    else this.#left.set(this.#lab, { id: shown, row: this.#runs.state.cursorRow })
+    if (shown === null) this.#lastViewed.delete(this.#lab)
+    else this.#lastViewed.set(this.#lab, { id: shown, row: this.#runs.state.cursorRow })
     this.#lab = lab
     this.#runs.clear()
-    this.#put(this.#all, null)
+    this.#publish(this.#all, null)
   }
 
-  /** The run, and its row, that the panes showed when the open lab was left. */
-  get left(): Left | undefined {
-    return this.#left.get(this.#lab)
+  /** The run and row that were displayed when the user last left the open lab. */
+  get left(): LastViewed | undefined {
+    return this.#lastViewed.get(this.#lab)
   }
 }
 
@@ -267,12 +273,12 @@ export class KeptRuns {
 export const finishedRuns = new KeptRuns(runStore)
 
 /** Keeps the runs of each lab from now on, and tells of each that the reader made; call once. */
-export function keepRuns(told: (run: RunRecord) => void): void {
-  const follow = () => {
+export function keepRuns(onFinished: (run: RunRecord) => void): void {
+  const syncLab = () => {
     const { id } = labStore.get()
     if (id !== finishedRuns.lab) finishedRuns.open(id)
   }
-  follow()
-  labStore.subscribe(follow)
-  finishedRuns.follow(told)
+  syncLab()
+  labStore.subscribe(syncLab)
+  finishedRuns.follow(onFinished)
 }

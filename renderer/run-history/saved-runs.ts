@@ -1,4 +1,4 @@
-/** The runs of other days: kept as they end, opened again as replays. */
+/** Saves finished runs to the persistent history and reopens them as replays. */
 import type { PastRun } from '../../app/contract/history.ts'
 import { isViolated } from '../../app/protocol/run.ts'
 import { t } from '../i18n/translate.ts'
@@ -9,7 +9,6 @@ import { verdictText } from './tree.ts'
 
 const topic = 'history'
 
-/** What is said of a run that has ended. */
 export function verdictOfRun({ result }: Pick<RunRecord, 'result'>): {
   verdict: string
   failed: boolean
@@ -21,16 +20,16 @@ export function verdictOfRun({ result }: Pick<RunRecord, 'result'>): {
   }
 }
 
-/** Puts a run that the reader made into the history; one that can't be made again is left out. */
+/** Saves a run to the history. Runs on real threads are skipped because they cannot be replayed. */
 export function rememberRun({ run, title, result }: RunRecord): void {
   if (run === null || result.host === 'threads') return
-  const told = { title: title.slice(0, 300), ...verdictOfRun({ result }) }
+  const summary = { title: title.slice(0, 300), ...verdictOfRun({ result }) }
   client()
-    .keepPastRun({ run, ...told })
+    .keepPastRun({ run, ...summary })
     .catch((error) => showError(error, topic))
 }
 
-/** Makes a run of another day again and shows it, in its lab and with its code. */
+/** Replays a run from the history in its lab and with its code. */
 export function openPast({ at, title }: PastRun): void {
   void openReplay({ at }, title)
 }

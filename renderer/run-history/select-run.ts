@@ -1,4 +1,4 @@
-/** Going from one kept run to another, with the settings that made it. */
+/** Switches between cached runs and restores their settings. */
 import { failuresOf, nextFailure } from '../current-run/failures.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
@@ -11,85 +11,89 @@ import { variantsOf } from '../store/variant-files.ts'
 import { finishedRuns, type RunRecord } from './finished-runs.ts'
 import { rootOf } from './tree.ts'
 
-/** Shows a kept run; the next run is made with its settings, and the clock stays where it can. */
+/** Shows a cached run and applies its settings. The cursor position is preserved where possible. */
 export function showKept(id: number): void {
-  const kept = finishedRuns.get(id)
-  if (kept === undefined) return
-  const row = rowIn(kept)
-  adopt(kept.spec)
+  const record = finishedRuns.get(id)
+  if (record === undefined) return
+  const row = chooseCursorRow(record)
+  adopt(record.spec)
   finishedRuns.show(id, row)
 }
 
-/** Shows what the open lab was left with, if an address asks for nothing else. */
+/** Restores the run that the lab last displayed, unless the URL requests a different one. */
 export function showLeft({ variant, scenario, seed }: Address): void {
   const { left } = finishedRuns
-  const kept = finishedRuns.get(left?.id ?? null)
-  if (left === undefined || kept === undefined || runStore.state.phase !== 'idle') return
-  const { spec } = kept
+  const record = finishedRuns.get(left?.id ?? null)
+  if (left === undefined || record === undefined || runStore.state.phase !== 'idle') return
+  const { spec } = record
   if ((variant ?? spec.variant) !== spec.variant) return
   if ((scenario ?? spec.scenario) !== spec.scenario || (seed ?? spec.seed) !== spec.seed) return
   adopt(spec)
-  finishedRuns.show(kept.id, left.row)
+  finishedRuns.show(record.id, left.row)
 }
 
-/** Where the cursor goes: at most to where the two runs part, else to what failed, or the end. */
-function rowIn(to: RunRecord): number {
+/**
+ * Chooses the cursor row. For a related run, it is at most the branch point. Otherwise, it is the
+ * first failure or the end.
+ */
+function chooseCursorRow(to: RunRecord): number {
   const { cursorRow } = runStore.state
   const { shown } = finishedRuns
-  const parted = shown && partingOf(finishedRuns.state.runs, shown, to)
-  if (parted !== undefined) return Math.min(cursorRow, parted)
+  const branchRow = shown && partingOf(finishedRuns.state.runs, shown, to)
+  if (branchRow !== undefined) return Math.min(cursorRow, branchRow)
   const rows = to.readings.trace.count
   return nextFailure(failuresOf(to.result.checks, rows), 0) || rows
 }
 
 type Linked = Pick<RunRecord, 'id' | 'branch'>
 
-/** Last row two runs of one tree have in common; undefined for runs of different trees. */
+/** Returns the last row that two runs of one tree share, or undefined if they are unrelated. */
 export function partingOf<Run extends Linked>(
   runs: readonly Run[],
   a: Run,
   b: Run,
 ): number | undefined {
   if (rootOf(runs, a.id) !== rootOf(runs, b.id)) return undefined
-  const one = lineOf(runs, a)
-  const other = lineOf(runs, b)
-  let parted = Number.POSITIVE_INFINITY
-  // What lies above the run they both descend from was decided for both.
-  for (const [line, against] of [
-    [one, other],
-    [other, one],
+  const lineageA = getLineage(runs, a)
+  const lineageB = getLineage(runs, b)
+  let branchRow = Number.POSITIVE_INFINITY
+  // Branch points above the common ancestor apply to both runs.
+  for (const [lineage, against] of [
+    [lineageA, lineageB],
+    [lineageB, lineageA],
   ] as const) {
-    for (const run of line) {
+    for (const run of lineage) {
       if (against.includes(run)) break
-      parted = Math.min(parted, run.branch?.event ?? parted)
+      branchRow = Math.min(branchRow, run.branch?.event ?? branchRow)
     }
   }
-  return parted
+  return branchRow
 }
 
-/** A run and those it descends from, nearest first. */
-function lineOf<Run extends Linked>(runs: readonly Run[], run: Run): Run[] {
-  const line: Run[] = []
+/** Returns a run and its ancestors, nearest first. */
+function getLineage<Run extends Linked>(runs: readonly Run[], run: Run): Run[] {
+  const lineage: Run[] = []
   let at: Run | undefined = run
-  while (at !== undefined && !line.includes(at)) {
-    line.push(at)
+  while (at !== undefined && !lineage.includes(at)) {
+    lineage.push(at)
     const parent: number | undefined = at.branch?.parent
     at = runs.find(({ id }) => id === parent)
   }
-  return line
+  return lineage
 }
 
-/** Chooses the settings a run was made with. */
+/** Makes a run's settings the current settings. */
 export function adopt(spec: RunRecord['spec']): void {
   const { scenario, seed, knobs, faults, withoutScenarioFaults = false, variant } = spec
   const { host = 'simulation' } = spec
   settingsStore.set({ scenario, seed, knobs, faults, withoutScenarioFaults, host })
   forgetPlans()
-  const { contents, variant: now } = labStore.get()
-  if (contents && now !== variant && variantsOf(contents).includes(variant)) showVariant(variant)
+  const { contents, variant: currentVariant } = labStore.get()
+  if (contents && currentVariant !== variant && variantsOf(contents).includes(variant))
+    showVariant(variant)
 }
 
-/** The run made before the shown one, or after it, around. */
+/** Shows the previous or next run, wrapping around at the ends. */
 export function showNeighbour(by: 1 | -1): void {
   const { runs, shown } = finishedRuns.state
   if (runs.length === 0) return
@@ -98,7 +102,7 @@ export function showNeighbour(by: 1 | -1): void {
   showKept(runs[(from + by + runs.length) % runs.length]!.id)
 }
 
-/** The run at the top of the shown one's tree. */
+/** Shows the root of the current run's tree. */
 export function showOriginal(): void {
   const { shown, runs } = finishedRuns.state
   const root = shown === null ? undefined : rootOf(runs, shown)
@@ -106,12 +110,12 @@ export function showOriginal(): void {
   showKept(root.id)
 }
 
-/** Lets a kept run go; it can be had back until the next notice. */
+/** Removes a cached run and shows a notice that offers to undo the removal. */
 export function removeKept(id: number): void {
-  const kept = finishedRuns.get(id)
-  if (kept === undefined) return
-  const putBack = finishedRuns.remove(id)
-  showNotice(t('runs.isRemoved', { title: kept.title }), {
-    action: { label: t('runs.undo'), run: putBack },
+  const record = finishedRuns.get(id)
+  if (record === undefined) return
+  const restore = finishedRuns.remove(id)
+  showNotice(t('runs.isRemoved', { title: record.title }), {
+    action: { label: t('runs.undo'), run: restore },
   })
 }

@@ -1,12 +1,11 @@
-/** What a run is called before its reader names it. */
 import type { Params } from '../../app/contract/api.ts'
 import { t } from '../i18n/translate.ts'
 import { faultText } from '../run-settings/fault-text.ts'
 import { labStore } from '../store/lab.ts'
 
 /**
- * `naive · seed 42 · rate 150 · order crashes at 1 s · Dies just before it publishes`: what tells
- * runs of one lab apart comes first, since a narrow list cuts the rest.
+ * Returns a run's default title, such as `naive · seed 42 · rate 150 · <fault> · <scenario>`. The
+ * parts that distinguish runs come first, because narrow lists truncate the rest.
  */
 export function titleOf(spec: Params<'startRun'>): string {
   const { contents } = labStore.get()
@@ -23,6 +22,6 @@ export function titleOf(spec: Params<'startRun'>): string {
   ].join(' · ')
 }
 
-/** A title without the variant that it begins with, for a list that has a column for that. */
+/** Removes the leading variant from a title, for lists that have a variant column. */
 export const withoutVariant = (title: string, variant: string): string =>
   title.startsWith(`${variant} · `) ? title.slice(variant.length + 3) : title

@@ -1,4 +1,4 @@
-/** Kept runs as a tree: branches under the run they were made from. */
+/** Arranges runs as a tree of branches and summarizes their checks. */
 import { type CheckResult, isViolated, verdictWord } from '../../app/protocol/run.ts'
 import { t } from '../i18n/translate.ts'
 
@@ -7,54 +7,58 @@ interface Node {
   readonly branch: { readonly parent: number } | null
 }
 
-/** A run and how deep it hangs; `rails` says for each level above whether its line goes on. */
+/**
+ * A run in the flattened tree. For each ancestor level, `rails` specifies whether its vertical line
+ * continues.
+ */
 export interface Leaf<Run> {
   readonly run: Run
   readonly rails: readonly boolean[]
-  /** Nothing of the same parent comes after it. */
+  /** True for the last child of its parent. */
   readonly last: boolean
 }
 
-/** Roots in the order they were made, each followed by its branches. */
+/** Returns the roots in order of creation, each followed by its branches. */
 export function treeOf<Run extends Node>(runs: readonly Run[]): Leaf<Run>[] {
-  const known = new Set(runs.map(({ id }) => id))
-  const parentOf = ({ branch }: Run) => (branch && known.has(branch.parent) ? branch.parent : null)
-  const leaves: Leaf<Run>[] = []
+  const ids = new Set(runs.map(({ id }) => id))
+  const getParentId = ({ branch }: Run) => (branch && ids.has(branch.parent) ? branch.parent : null)
+  const rows: Leaf<Run>[] = []
   const add = (parent: number | null, rails: readonly boolean[]) => {
-    const children = runs.filter((run) => parentOf(run) === parent)
+    const children = runs.filter((run) => getParentId(run) === parent)
     for (const [at, run] of children.entries()) {
       const last = at === children.length - 1
-      leaves.push({ run, rails, last })
+      rows.push({ run, rails, last })
       add(run.id, parent === null ? [] : [...rails, !last])
     }
   }
   add(null, [])
-  return leaves
+  return rows
 }
 
-/** The run at the top of a run's tree. */
 export function rootOf<Run extends Node>(runs: readonly Run[], id: number): Run | undefined {
   let at = runs.find((run) => run.id === id)
   for (;;) {
     const parent = at?.branch?.parent
-    const above = runs.find((run) => run.id === parent)
-    if (above === undefined) return at
-    at = above
+    const parentRun = runs.find((run) => run.id === parent)
+    if (parentRun === undefined) return at
+    at = parentRun
   }
 }
 
-/** `2 held, 1 failed, 1 unseen`: unseen is a `sometimes` that never happened, seen is held. */
+/** Summarizes how many checks passed, failed, were not observed, and were not evaluated. */
 export function verdictText(checks: readonly CheckResult[]): string {
   if (checks.length === 0) return t('runs.noChecks')
-  const words = checks.map((check) => (check.held ? 'held' : verdictWord(check)))
+  const statuses = checks.map((check) => (check.held ? 'held' : verdictWord(check)))
   return ['held', 'failed', 'unseen', 'not judged']
-    .map((word) => [word, words.filter((one) => one === word).length] as const)
+    .map((status) => [status, statuses.filter((other) => other === status).length] as const)
     .filter(([, count]) => count > 0)
-    .map(([word, count]) => t('runs.judged', { count, word }))
+    .map(([status, count]) => t('runs.judged', { count, word: status }))
     .join(', ')
 }
 
-/** Names of checks that fail where the parent's did not, and the other way round. */
+/**
+ * Returns the names of the checks that changed between passing and failing, compared with `before`.
+ */
 export function changedChecks(
   checks: readonly CheckResult[],
   before: readonly CheckResult[],

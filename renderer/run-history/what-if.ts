@@ -1,4 +1,4 @@
-/** What could have gone otherwise at an event: each a change to the faults of its run. */
+/** Lists alternative outcomes for an event, each expressed as a change to the run's faults. */
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import { EventKind } from '../../app/trace/format.ts'
 import type { Messages, SentMessage } from '../../app/trace/indexes/link-messages.ts'
@@ -8,27 +8,26 @@ import { ownName } from '../../app/trace/target-names.ts'
 import { t } from '../i18n/translate.ts'
 import { lasting } from '../run-settings/fault-text.ts'
 
-/** One thing that could have gone otherwise. */
 export interface WhatIf {
   readonly group: 'message' | 'call' | 'instance' | 'fault'
-  /** As the menu says it: `Lose this message`. */
+  /** The menu label, such as `Lose this message`. */
   readonly label: string
-  /** What a branch with it is called: `the 5th message from order to broker is lost`. */
+  /** The title of the resulting branch. */
   readonly change: string
-  /** Last row that a run with it has in common with this one. */
+  /** The last row that the branch shares with this run. */
   readonly event: number
-  /** All faults of the run with it. */
+  /** The complete fault list of the branch. */
   readonly faults: readonly Fault[]
 }
 
-/** The run that is asked about. */
+/** The run for which options are computed. */
 export interface AskedRun {
   readonly trace: TraceReader
   readonly messages: Messages
   readonly outages: Outages
-  /** All its faults. */
+  /** All faults of the run. */
   readonly faults: readonly Fault[]
-  /** Says a fault in words. */
+  /** Formats a fault for display. */
   readonly words: (fault: Fault) => string
 }
 
@@ -37,41 +36,41 @@ const pauseMs = 500
 const slowFactor = 5
 const slowMs = 1_000
 
-/** What could have gone otherwise at a row, the nearest first. */
+/** Returns the options for a row, most specific first. */
 export function whatIfs(run: AskedRun, row: number): WhatIf[] {
   if (row < 1 || row > run.trace.count) return []
   return [
-    ...withoutIt(run, row),
-    ...aboutMessage(run, row),
-    ...aboutCall(run, row),
-    ...aboutInstance(run, row),
+    ...listFaultRemovals(run, row),
+    ...listMessageOptions(run, row),
+    ...listCallOptions(run, row),
+    ...listInstanceOptions(run, row),
   ]
 }
 
-/** The fault whose work a row is, taken away. */
-function withoutIt(run: AskedRun, row: number): WhatIf[] {
-  const fault = faultOf(run, row)
+/** Offers to remove the fault that caused a row. */
+function listFaultRemovals(run: AskedRun, row: number): WhatIf[] {
+  const fault = findCausingFault(run, row)
   if (fault === undefined) return []
-  const faults = run.faults.filter((one) => one !== fault)
+  const faults = run.faults.filter((other) => other !== fault)
   const change = t('runs.without', { fault: run.words(fault) })
   const label = t('runs.withoutThis', { what: fault.kind })
   return [{ group: 'fault', label, change, event: row - 1, faults }]
 }
 
-/** The fault that caused a crash or began an outage; undefined where none did. */
-function faultOf({ trace, faults }: AskedRun, row: number): Fault | undefined {
+/** Returns the fault that caused a crash or started an outage, if any. */
+function findCausingFault({ trace, faults }: AskedRun, row: number): Fault | undefined {
   const kind = trace.kindName(row)
   const lane = trace.lane(trace.instance(row))
-  const names = (name: string) => name === lane.name || name === lane.service
+  const matchesLane = (name: string) => name === lane.name || name === lane.service
   const ms = trace.time(row) / 1_000
   return faults.find((fault) => {
     if (fault.kind !== kind) return false
     switch (fault.kind) {
       case 'crash':
-        return names(fault.target) && becauseOf(fault) === trace.payload(row)
+        return matchesLane(fault.target) && becauseOf(fault) === trace.payload(row)
       case 'pause':
       case 'slow':
-        return names(fault.target) && fault.fromMs === ms
+        return matchesLane(fault.target) && fault.fromMs === ms
       case 'partition':
         return fault.fromMs === ms && trace.payload(row) === `${fault.a} – ${fault.b}`
       default:
@@ -80,51 +79,55 @@ function faultOf({ trace, faults }: AskedRun, row: number): Fault | undefined {
   })
 }
 
-/** What the engine writes under a crash of this fault. */
+/** Returns the reason that the engine records in the trace for this crash fault. */
 export function becauseOf(fault: Extract<Fault, { kind: 'crash' }>): string {
-  return `${momentOf(fault)}${fault.losesDisk ? ', with its disk' : ''}`
+  return `${formatCrashTrigger(fault)}${fault.losesDisk ? ', with its disk' : ''}`
 }
 
-function momentOf({ when }: Extract<Fault, { kind: 'crash' }>): string {
+function formatCrashTrigger({ when }: Extract<Fault, { kind: 'crash' }>): string {
   if ('atMs' in when) return `at ${Math.round(when.atMs * 1_000) / 1_000} ms`
   if ('event' in when) return `right after event ${when.event}`
   if ('call' in when) return `${when.side} its SDK call ${when.call}`
   return when.nth === 1 ? `${when.side} ${when.point}` : `${when.side} ${when.point} ${when.nth}`
 }
 
-function aboutMessage(run: AskedRun, row: number): WhatIf[] {
+function listMessageOptions(run: AskedRun, row: number): WhatIf[] {
   const message = run.messages.at(row)
   if (message === null) return []
   const { from, to, nth, after } = message
-  // What is said of the same message already would go before what is said now.
-  const others = run.faults.filter((fault) => !isAbout(fault, message))
-  const made = (label: string, fault: Fault): WhatIf => ({
+  // An existing fault for the same message would take precedence over the new one.
+  const others = run.faults.filter((fault) => !targetsMessage(fault, message))
+  const createOption = (label: string, fault: Fault): WhatIf => ({
     group: 'message',
     label,
     change: run.words(fault),
     event: after,
     faults: [...others, fault],
   })
-  const way = { from, to, nth }
-  const deliver: Fault = { kind: 'deliver', ...way }
+  const target = { from, to, nth }
+  const deliver: Fault = { kind: 'deliver', ...target }
   const kind = run.trace.kind(row)
-  if (kind === EventKind.drop) return [made(t('runs.deliverThisMessage'), deliver)]
-  const isHurt = kind === EventKind.duplicate || kind === EventKind.delay
+  if (kind === EventKind.drop) return [createOption(t('runs.deliverThisMessage'), deliver)]
+  const isFaulted = kind === EventKind.duplicate || kind === EventKind.delay
   return [
-    ...(isHurt ? [made(t('runs.deliverItOnceIn'), deliver)] : []),
-    made(t('runs.loseThisMessage'), { kind: 'drop', ...way }),
-    made(t('runs.deliverThisMessageTwice'), { kind: 'duplicate', ...way }),
+    ...(isFaulted ? [createOption(t('runs.deliverItOnceIn'), deliver)] : []),
+    createOption(t('runs.loseThisMessage'), { kind: 'drop', ...target }),
+    createOption(t('runs.deliverThisMessageTwice'), { kind: 'duplicate', ...target }),
     ...delaysMs.map((byMs) =>
-      made(t('runs.delayThisMessageBy', { byMs: lasting(byMs) }), { kind: 'delay', ...way, byMs }),
+      createOption(t('runs.delayThisMessageBy', { byMs: lasting(byMs) }), {
+        kind: 'delay',
+        ...target,
+        byMs,
+      }),
     ),
   ]
 }
 
-function isAbout(fault: Fault, { from, to, nth }: SentMessage): boolean {
+function targetsMessage(fault: Fault, { from, to, nth }: SentMessage): boolean {
   return 'from' in fault && fault.from === from && fault.to === to && fault.nth === nth
 }
 
-/** Kinds of rows that are SDK calls, with the word a crash point knows them by. */
+/** Maps the event kinds that are SDK calls to their crash point names. */
 const calls = new Map<number, string>([
   [EventKind.send, 'call'],
   [EventKind.publish, 'publish'],
@@ -133,17 +136,18 @@ const calls = new Map<number, string>([
   [EventKind.work, 'work'],
 ])
 
-function aboutCall(run: AskedRun, at: number): WhatIf[] {
+function listCallOptions(run: AskedRun, at: number): WhatIf[] {
   const { trace } = run
-  // A statement is pointed at where its database executes it; its call is what woke that.
+  // The user selects a statement where the database executes it. The SDK call is the parent of that
+  // event.
   const row = trace.kind(at) === EventKind.execute ? trace.parent(at) : at
   const lane = trace.lane(trace.instance(row))
   if (lane.kind !== 'service' || !calls.has(trace.kind(row))) return []
   const target = ownName(lane, trace.lanes)
-  const when = (side: 'before' | 'after') => pointOf(trace, row, side)
-  const made = (side: 'before' | 'after'): WhatIf => {
+  const when = (side: 'before' | 'after') => toCrashPoint(trace, row, side)
+  const createOption = (side: 'before' | 'after'): WhatIf => {
     const fault: Fault = { kind: 'crash', target, when: when(side) }
-    const what = callName(trace, row)
+    const what = getCallName(trace, row)
     return {
       group: 'call',
       label: t('runs.crashThis', { target, side, what }),
@@ -152,10 +156,10 @@ function aboutCall(run: AskedRun, at: number): WhatIf[] {
       faults: [...run.faults, fault],
     }
   }
-  return [made('before'), made('after')]
+  return [createOption('before'), createOption('after')]
 }
 
-function callName(trace: TraceReader, row: number): string {
+function getCallName(trace: TraceReader, row: number): string {
   const kind = trace.kind(row)
   if (kind !== EventKind.query) return calls.get(kind)!
   const name = trace.name(row)
@@ -165,10 +169,11 @@ function callName(trace: TraceReader, row: number): string {
 type Point = Extract<Extract<Fault, { kind: 'crash' }>['when'], { side: string }>
 
 /**
- * A side of an SDK call as a crash point: by its word where the trace tells it for certain, else by
- * its number among all of the instance's calls. Both count over all lives.
+ * Identifies one side of an SDK call as a crash point: by name if the trace determines it
+ * unambiguously, and otherwise by its position among all of the instance's calls. Both counts
+ * continue across restarts.
  */
-function pointOf(trace: TraceReader, row: number, side: 'before' | 'after'): Point {
+function toCrashPoint(trace: TraceReader, row: number, side: 'before' | 'after'): Point {
   const kind = trace.kind(row)
   const lane = trace.instance(row)
   const name = trace.name(row)
@@ -183,13 +188,15 @@ function pointOf(trace: TraceReader, row: number, side: 'before' | 'after'): Poi
   let nth = 0
   for (let at = 1; at <= row; at++) {
     if (trace.instance(at) !== lane) continue
-    const one = trace.kind(at)
-    if (one === EventKind.crash) {
-      // A call it died before was counted, but left no row.
-      const because = String(trace.payload(at))
-      const hidden = point === null ? /^before / : new RegExp(`^before ${escaped(point)}( |$)`)
-      if (hidden.test(because)) nth++
-    } else if (point === null ? calls.has(one) : one === kind && matches(trace, at, kind, name))
+    const rowKind = trace.kind(at)
+    if (rowKind === EventKind.crash) {
+      // A call that was preempted by a crash was counted but has no row.
+      const reason = String(trace.payload(at))
+      const hidden = point === null ? /^before / : new RegExp(`^before ${escapeRegExp(point)}( |$)`)
+      if (hidden.test(reason)) nth++
+    } else if (
+      point === null ? calls.has(rowKind) : rowKind === kind && matches(trace, at, kind, name)
+    )
       nth++
   }
   return point === null ? { side, call: nth } : { side, point, nth }
@@ -199,31 +206,36 @@ function matches(trace: TraceReader, row: number, kind: number, name: string): b
   return kind === EventKind.sleep || kind === EventKind.work || trace.name(row) === name
 }
 
-function escaped(text: string): string {
+function escapeRegExp(text: string): string {
   return text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
 }
 
-function aboutInstance(run: AskedRun, row: number): WhatIf[] {
-  const { trace, outages, faults, words } = run
+function listInstanceOptions(run: AskedRun, row: number): WhatIf[] {
+  const { trace, outages, faults, words: formatFault } = run
   const number = trace.instance(row)
   const target = ownName(trace.lane(number), trace.lanes)
   if (trace.lane(number).kind !== 'service') return []
-  const isGone = outages.at(row).some(({ kind, lane }) => isDown(kind) && lane === number)
-  if (isGone) return []
-  const made = (label: string, fault: Fault): WhatIf => {
-    const rest = { change: words(fault), event: row, faults: [...faults, fault] }
+  const isUnavailable = outages.at(row).some(({ kind, lane }) => isDown(kind) && lane === number)
+  if (isUnavailable) return []
+  const createOption = (label: string, fault: Fault): WhatIf => {
+    const rest = { change: formatFault(fault), event: row, faults: [...faults, fault] }
     return { group: 'instance', label, ...rest }
   }
-  // A microsecond later, so that all that shares this instant is as it was.
+  // The fault starts one microsecond later, so that other events with the same timestamp are
+  // unchanged.
   const fromMs = (trace.time(row) + 1) / 1_000
   const during = (ms: number) => ({ target, fromMs, untilMs: (trace.time(row) + 1) / 1_000 + ms })
   return [
-    made(t('runs.crashRightHere', { target }), { kind: 'crash', target, when: { event: row } }),
-    made(t('runs.pauseFromHereFor', { target, pauseMs: lasting(pauseMs) }), {
+    createOption(t('runs.crashRightHere', { target }), {
+      kind: 'crash',
+      target,
+      when: { event: row },
+    }),
+    createOption(t('runs.pauseFromHereFor', { target, pauseMs: lasting(pauseMs) }), {
       kind: 'pause',
       ...during(pauseMs),
     }),
-    made(t('runs.slowDownFoldFrom', { target, slowFactor, slowMs: lasting(slowMs) }), {
+    createOption(t('runs.slowDownFoldFrom', { target, slowFactor, slowMs: lasting(slowMs) }), {
       kind: 'slow',
       factor: slowFactor,
       ...during(slowMs),

@@ -8,10 +8,10 @@ import { t } from '../i18n/translate.ts'
 import { labStore } from '../store/lab.ts'
 import { choicesOf, type FaultForm, type Values } from './fault-forms.ts'
 
-/** Names faults can be about: from the lab, and from the trace where there is one. */
+/** Returns the names that faults can target, from the lab and from the trace if there is one. */
 export function useParts() {
   const contents = useStore(labStore, (state) => state.contents)
-  // Lanes are only ever added to: their number tells when to look again.
+  // Lanes are append-only, so their count is enough to detect a change.
   useRun((state) => state.reader.lanes.length)
   const services = contents?.summary.description?.services ?? []
   const { lanes } = runStore.state.reader
@@ -25,21 +25,21 @@ export function useParts() {
   return { services, instances, parties, databases }
 }
 
-/** The fields of a form, filled with `values`; those that have none are left out. */
+/** Renders the fields of a fault form. Fields without a value are omitted. */
 export function FaultFields(props: {
   form: FaultForm
   values: Values
   onChange: (values: Values) => void
 }) {
   const { form, values, onChange } = props
-  const parts = useParts()
+  const targets = useParts()
   const set = (name: string, value: number | string) => onChange({ ...values, [name]: value })
   return form.fields
     .filter(({ name }) => name in values)
-    .map(({ name, word, kind }) => {
+    .map(({ name, word: labelKey, kind }) => {
       const value = values[name]!
-      const label = t(`faultFields.${word}`)
-      const offered = choicesOf(kind, parts)
+      const label = t(`faultFields.${labelKey}`)
+      const offered = choicesOf(kind, targets)
       const choices = offered?.includes(String(value)) ? offered : offered && [value, ...offered]
       return (
         <div key={name} className="fault-field">
@@ -48,7 +48,7 @@ export function FaultFields(props: {
             <Select
               label={label}
               value={String(value)}
-              options={choices.map((one) => ({ value: String(one), label: String(one) }))}
+              options={choices.map((choice) => ({ value: String(choice), label: String(choice) }))}
               onChange={(chosen) => set(name, chosen)}
             />
           ) : (

@@ -27,29 +27,29 @@ import {
 import { faultText } from './fault-text.ts'
 import { useIsIdle } from './unmatched-faults.ts'
 
-/** The faults of the next run, drawn again when they change. */
+/** Returns the faults of the next run and rerenders when they change. */
 export function usePlannedFaults(): PlannedFault[] {
   useStore(settingsStore, (state) => state)
   useRun((state) => state.faults)
   return plannedFaults()
 }
 
-/** The faults of the next run: told, edited, added, taken away. */
+/** Lists and edits the faults of the next run. */
 export function Faults() {
   const planned = usePlannedFaults()
   return (
     <>
-      <Plan planned={planned} />
-      <ForLab planned={planned} />
+      <FaultPlan planned={planned} />
+      <FaultCode planned={planned} />
     </>
   )
 }
 
-/** What undoes changes of the faults. */
+/** The undo, redo, and reset buttons for faults. */
 export function FaultTools() {
   const { past, future } = useStore(faultHistory, (state) => state)
   const { faults, withoutScenarioFaults } = useStore(settingsStore, (state) => state)
-  const isAsGiven = faults.length === 0 && !withoutScenarioFaults
+  const isDefault = faults.length === 0 && !withoutScenarioFaults
   return (
     <>
       <IconButton
@@ -66,18 +66,18 @@ export function FaultTools() {
         disabled={future.length === 0}
         onClick={redoFaults}
       />
-      <Button weight="quiet" disabled={isAsGiven} onClick={resetFaults}>
+      <Button weight="quiet" disabled={isDefault} onClick={resetFaults}>
         {t('run.reset')}
       </Button>
     </>
   )
 }
 
-/** One form at a time: that of a fault in the list, or that of another. */
-function Plan({ planned }: { planned: readonly PlannedFault[] }) {
+/** Shows at most one form at a time, for either an existing fault or a new one. */
+function FaultPlan({ planned }: { planned: readonly PlannedFault[] }) {
   const [editing, setEditing] = useState<number | 'new' | null>(null)
   const box = useRef<HTMLDivElement>(null)
-  // The keyboard goes on in what has taken the place of the pressed button.
+  // Moves the focus to the element that replaces the pressed button.
   const change = (isNew: boolean) => {
     flushSync(() => setEditing(isNew ? 'new' : null))
     box.current?.querySelector<HTMLElement>('button, input')?.focus()
@@ -104,7 +104,7 @@ function Plan({ planned }: { planned: readonly PlannedFault[] }) {
 
 function FaultList(props: {
   planned: readonly PlannedFault[]
-  /** Place of the fault whose fields are shown. */
+  /** The index of the fault that is being edited. */
   editing: number | null
   onEdit: (at: number | null) => void
 }) {
@@ -152,7 +152,7 @@ function FaultList(props: {
   )
 }
 
-/** A fault's fields; what is set in them is the fault at once. */
+/** Edits a fault. Changes apply immediately. */
 export function EditFault(props: { at: number; form: FaultForm; values: Values }) {
   const { at, form, values } = props
   return (
@@ -166,28 +166,28 @@ export function EditFault(props: { at: number; form: FaultForm; values: Values }
   )
 }
 
-/** The shown instant, where a fault is most often wanted. */
-function cursorMs(): number {
+/** Returns the time at the cursor, which is the default time for a new fault. */
+function getCursorMs(): number {
   const { reader, cursorRow } = runStore.state
   return cursorRow === 0 ? 1_000 : Math.round(reader.time(cursorRow) / 1_000)
 }
 
 function NewFault({ onAdded }: { onAdded: () => void }) {
-  const parts = useParts()
+  const targets = useParts()
   const offered = faultForms.filter(({ fields }) =>
-    fields.every(({ kind }) => choicesOf(kind, parts)?.length !== 0),
+    fields.every(({ kind }) => choicesOf(kind, targets)?.length !== 0),
   )
   const [form, setForm] = useState<FaultForm>(faultForms[0]!)
   const [values, setValues] = useState<Values>(() => ({
-    atMs: cursorMs(),
-    fromMs: cursorMs(),
-    untilMs: cursorMs() + 1_000,
+    atMs: getCursorMs(),
+    fromMs: getCursorMs(),
+    untilMs: getCursorMs() + 1_000,
     event: Math.max(1, runStore.state.cursorRow),
   }))
   const filled: Values = Object.fromEntries(
     form.fields.map(({ name, kind, start }) => [
       name,
-      values[name] ?? (start === '' ? (choicesOf(kind, parts)?.[0] ?? '') : start),
+      values[name] ?? (start === '' ? (choicesOf(kind, targets)?.[0] ?? '') : start),
     ]),
   )
   return (
@@ -197,7 +197,7 @@ function NewFault({ onAdded }: { onAdded: () => void }) {
         label={t('run.kindOfFault')}
         value={form.id}
         options={offered.map(({ id }) => ({ value: id, label: t(`faultForms.${id}`) }))}
-        onChange={(id) => setForm(faultForms.find((one) => one.id === id) ?? form)}
+        onChange={(id) => setForm(faultForms.find((candidate) => candidate.id === id) ?? form)}
       />
       <FaultFields
         form={form}
@@ -218,8 +218,8 @@ function NewFault({ onAdded }: { onAdded: () => void }) {
   )
 }
 
-/** The same faults in the words of `lab.ts`. */
-function ForLab({ planned }: { planned: readonly PlannedFault[] }) {
+/** Shows the faults as code for `lab.ts`. */
+function FaultCode({ planned }: { planned: readonly PlannedFault[] }) {
   const code = faultsCode(planned.map(({ fault }) => fault))
   const copy = () =>
     navigator.clipboard.writeText(code).then(
@@ -229,7 +229,7 @@ function ForLab({ planned }: { planned: readonly PlannedFault[] }) {
   return (
     <details className="fault-code">
       <summary>{t('run.forLabTs')}</summary>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls: for the keyboard */}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the code must be scrollable by keyboard */}
       <pre tabIndex={0}>{code}</pre>
       <Button onClick={() => void copy()}>{t('run.copy')}</Button>
     </details>

@@ -7,14 +7,14 @@ import { type Scenario, settingsStore } from '../store/settings.ts'
 
 type HostName = 'simulation' | 'threads'
 
-const choose = (host: HostName) => settingsStore.set({ host })
+const setHost = (host: HostName) => settingsStore.set({ host })
 
-/** From the simulation to the machine's cores, and back. */
+/** Switches between the simulation and real threads. */
 export function toggleHost(): void {
-  choose(settingsStore.get().host === 'threads' ? 'simulation' : 'threads')
+  setHost(settingsStore.get().host === 'threads' ? 'simulation' : 'threads')
 }
 
-/** Whether the next run is simulated, or executed on the machine's own cores. */
+/** Selects whether the next run is simulated or runs on real threads. */
 export function HostMenu({ scenario }: { scenario: Scenario }) {
   const host = useStore(settingsStore, (state) => state.host ?? 'simulation')
   const seconds = scenario.endMs / 1_000
@@ -36,7 +36,7 @@ export function HostMenu({ scenario }: { scenario: Scenario }) {
     >
       <MenuChoice<HostName>
         value={host}
-        onChange={choose}
+        onChange={setHost}
         options={[
           {
             value: 'simulation',
@@ -54,7 +54,7 @@ export function HostMenu({ scenario }: { scenario: Scenario }) {
   )
 }
 
-/** What every place says that shows figures of a run on real threads. */
+/** The label that accompanies all figures from a run on real threads. */
 export function Measured() {
   return <span title={t('run.oneThreadForEach')}>{t('run.measuredOnThisMachine')}</span>
 }

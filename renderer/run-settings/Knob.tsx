@@ -7,23 +7,23 @@ import type { KnobOf } from '../store/settings.ts'
 
 type Value = number | string
 
-/** What turns one knob: a slider with a field, or a menu. */
+/** The control for one knob: a slider with a number field, or a menu. */
 export function Knob(props: {
   knob: KnobOf
   value: Value
-  /** It is not where the scenario has it. */
+  /** True if the value overrides the scenario's value. */
   turned: boolean
-  /** Undefined gives it back to the scenario. */
+  /** Undefined restores the scenario's value. */
   onChange: (value: Value | undefined) => void
 }) {
-  const { knob, value, turned, onChange } = props
+  const { knob, value, turned: isOverridden, onChange } = props
   return (
     <div className="knob">
       <div className="knob-head">
         <span>{knob.about}</span>
         <code>{knob.id}</code>
         <span className="grow" />
-        {turned && (
+        {isOverridden && (
           <IconButton
             icon="reset"
             size={13}

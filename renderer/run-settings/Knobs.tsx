@@ -7,7 +7,7 @@ import {
 } from '../store/settings.ts'
 import { Knob } from './Knob.tsx'
 
-/** The lab's knobs, as the next run has them. */
+/** Lists the lab's knobs with their values for the next run. */
 export function Knobs(props: {
   knobs: readonly KnobOf[]
   scenario: Scenario | undefined

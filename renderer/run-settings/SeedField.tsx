@@ -4,7 +4,9 @@ import { NumberField } from '../controls/NumberField.tsx'
 import { t } from '../i18n/translate.ts'
 import { drawSeed, type Scenario, settingsStore } from '../store/settings.ts'
 
-/** The seed of the next run, another one by chance, and the way back to the scenario's. */
+/**
+ * Edits the seed of the next run, with buttons to randomize it and to restore the scenario's seed.
+ */
 export function SeedField({ seed, scenario }: { seed: number; scenario: Scenario }) {
   return (
     <span className="seed">

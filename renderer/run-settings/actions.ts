@@ -1,4 +1,4 @@
-/** Starting and stopping runs, from wherever the window offers it. */
+/** Starts and stops runs. */
 import type { Params } from '../../app/contract/api.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
@@ -10,7 +10,7 @@ import { pattern, userVariant, variantsOf } from '../store/variant-files.ts'
 import { showView } from '../store/view.ts'
 import { changePlan, forgetPlans } from './fault-plan.ts'
 
-/** What a run of the shown code with the chosen settings would be; null while no lab is open. */
+/** Returns the request for the displayed code and current settings, or null if no lab is open. */
 export function nextRun(): Params<'startRun'> | null {
   const { contents, variant, edits } = labStore.get()
   const settings = settingsStore.get()
@@ -23,7 +23,7 @@ export function nextRun(): Params<'startRun'> | null {
   return { ...runParams(lab, base, {}, settings), code: { ...code } }
 }
 
-/** Runs the shown code with the chosen settings. */
+/** Runs the displayed code with the current settings. */
 export function runNow(): void {
   const params = nextRun()
   if (!params) {
@@ -31,17 +31,16 @@ export function runNow(): void {
     showNotice(summary?.problem?.message ?? t('run.thereIsNoLab'))
     return
   }
-  // The run takes what is on the screen; saving goes on beside it.
+  // The run uses the code in the editor, so it does not wait for the save.
   void flushEdits()
   void runStore.start(params)
 }
 
-/** Stops the run. */
 export function stopRun(): void {
   void runStore.stop()
 }
 
-/** A run that a note, an exercise or a palette entry asks for. */
+/** A run that a lesson, an exercise, or a palette entry specifies. */
 export interface Wanted {
   readonly scenario: string
   readonly variant: string
@@ -49,13 +48,13 @@ export interface Wanted {
   readonly knobs?: KnobValues | undefined
 }
 
-/** Shows that code, chooses these settings and nothing else, and runs: as its author meant it. */
-export function runAsMeant(wanted: Wanted): void {
-  choose(wanted)
+/** Applies a preset and starts its run. */
+export function runAsMeant(preset: Wanted): void {
+  choose(preset)
   runNow()
 }
 
-/** Shows that code and chooses these settings, for the reader to go on from. */
+/** Shows the preset's variant and replaces all settings with those of the preset. */
 export function choose({ scenario, variant, seed, knobs }: Wanted): void {
   const { contents } = labStore.get()
   if (!contents) return
@@ -67,23 +66,23 @@ export function choose({ scenario, variant, seed, knobs }: Wanted): void {
     knobs: knobs ?? {},
     faults: [],
     withoutScenarioFaults: false,
-    // What a note says of a run, and what an exercise's check counts, is of simulated time.
+    // Lessons and exercises always refer to simulated time.
     host: 'simulation',
   })
 }
 
-/** Shows the code an exercise is done in, with the settings it speaks of. */
+/** Shows the starting code of an exercise and applies its settings. */
 export function setUpExercise(id: string): void {
   const { contents, edits } = labStore.get()
-  const exercise = contents?.summary.description?.exercises.find((one) => one.id === id)
+  const exercise = contents?.summary.description?.exercises.find((candidate) => candidate.id === id)
   if (!exercise) return
-  // The first key in a shipped variant begins the reader's own code from there.
-  const isBegun = exercise.variant === pattern || Object.keys(edits).length > 0
-  choose({ ...exercise, variant: isBegun ? userVariant : exercise.variant })
+  // The first edit of a built-in variant creates the user's copy from that variant.
+  const usesUserVariant = exercise.variant === pattern || Object.keys(edits).length > 0
+  choose({ ...exercise, variant: usesUserVariant ? userVariant : exercise.variant })
   showView('code')
 }
 
-/** Makes a run that was found elsewhere, takes its settings over, and goes to an event of it. */
+/** Applies the settings of a run request, starts the run, and seeks to an event. */
 export function showRun(spec: Params<'startRun'>, event: number): void {
   const { contents } = labStore.get()
   if (contents?.summary.id !== spec.lab) return
@@ -93,7 +92,7 @@ export function showRun(spec: Params<'startRun'>, event: number): void {
   changePlan({ faults, withoutScenarioFaults })
   showView('run')
   void runStore.start(spec).then(() => {
-    // Without a place of its own it goes where its first check fails.
+    // Without an event, the run store seeks to the first failed check.
     if (event > 0) runStore.seek(event)
   })
 }

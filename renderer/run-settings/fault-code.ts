@@ -1,87 +1,87 @@
-/** Faults in the words of `lab.ts`, to be copied there: `crash('order').before('publish', 5)`. */
+/** Formats faults as source code for `lab.ts`, such as `crash('order').before('publish', 5)`. */
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 
-/** A fault as a lab's author writes it. Evaluated, it is the same fault. */
+/** Returns an expression that evaluates to the same fault. */
 export function faultCode(fault: Fault): string {
   switch (fault.kind) {
     case 'crash':
-      return `crash(${text(fault.target)}).${moment(fault)}`
+      return `crash(${quote(fault.target)}).${formatCrashTrigger(fault)}`
     case 'restart':
-      return `restart(${text(fault.target)}).at(${number(fault.atMs)})`
+      return `restart(${quote(fault.target)}).at(${formatNumber(fault.atMs)})`
     case 'start':
-      return `start(${text(fault.service)}${options(fault, ['version', 'place'])}).at(${number(fault.atMs)})`
+      return `start(${quote(fault.service)}${formatOptions(fault, ['version', 'place'])}).at(${formatNumber(fault.atMs)})`
     case 'stop':
-      return `stop(${text(fault.target)}${options(fault, ['drainMs'])}).at(${number(fault.atMs)})`
+      return `stop(${quote(fault.target)}${formatOptions(fault, ['drainMs'])}).at(${formatNumber(fault.atMs)})`
     case 'pause':
-      return `pause(${text(fault.target)})${during(fault)}`
+      return `pause(${quote(fault.target)})${formatInterval(fault)}`
     case 'slow':
-      return `slow(${text(fault.target)}, ${number(fault.factor)})${during(fault)}`
+      return `slow(${quote(fault.target)}, ${formatNumber(fault.factor)})${formatInterval(fault)}`
     case 'partition':
-      return `partition(${text(fault.a)}, ${text(fault.b)})${during(fault)}`
+      return `partition(${quote(fault.a)}, ${quote(fault.b)})${formatInterval(fault)}`
     case 'delay':
-      return `delay(${message(fault)}, ${number(fault.byMs)})`
+      return `delay(${formatMessageArgs(fault)}, ${formatNumber(fault.byMs)})`
     case 'drop':
     case 'duplicate':
     case 'deliver':
-      return `${fault.kind}(${message(fault)})`
+      return `${fault.kind}(${formatMessageArgs(fault)})`
     case 'overtake': {
       const { to, nth, by, withinMs } = fault
-      const within = withinMs === undefined ? '' : `, ${number(withinMs)}`
-      return `overtake(${text(to)}, ${number(nth)}, ${number(by)}${within})`
+      const within = withinMs === undefined ? '' : `, ${formatNumber(withinMs)}`
+      return `overtake(${quote(to)}, ${formatNumber(nth)}, ${formatNumber(by)}${within})`
     }
   }
 }
 
-/** Those of these settings that a fault has, as a last argument. */
-function options(fault: Fault, names: readonly string[]): string {
-  const own = Object.entries(fault).filter(([name]) => names.includes(name))
-  const written = own.map(([name, value]) => {
-    return `${name}: ${typeof value === 'number' ? number(value) : text(String(value))}`
+/** Formats those of the named options that the fault has as a trailing argument. */
+function formatOptions(fault: Fault, names: readonly string[]): string {
+  const present = Object.entries(fault).filter(([name]) => names.includes(name))
+  const entries = present.map(([name, value]) => {
+    return `${name}: ${typeof value === 'number' ? formatNumber(value) : quote(String(value))}`
   })
-  return written.length === 0 ? '' : `, { ${written.join(', ')} }`
+  return entries.length === 0 ? '' : `, { ${entries.join(', ')} }`
 }
 
 type Crash = Extract<Fault, { kind: 'crash' }>
 
-function moment({ when, restartAfterMs, losesDisk }: Crash): string {
+function formatCrashTrigger({ when, restartAfterMs, losesDisk }: Crash): string {
   const set = [
-    restartAfterMs === undefined ? [] : `restartAfterMs: ${number(restartAfterMs)}`,
+    restartAfterMs === undefined ? [] : `restartAfterMs: ${formatNumber(restartAfterMs)}`,
     losesDisk === undefined ? [] : `losesDisk: ${losesDisk}`,
   ].flat()
-  const options = set.length === 0 ? '' : `, { ${set.join(', ')} }`
-  if ('atMs' in when) return `at(${number(when.atMs)}${options})`
-  if ('event' in when) return `afterEvent(${number(when.event)}${options})`
-  if ('call' in when) return `${when.side}Call(${number(when.call)}${options})`
-  const nth = when.nth === 1 && options === '' ? '' : `, ${number(when.nth)}`
-  return `${when.side}(${text(when.point)}${nth}${options})`
+  const optionsArg = set.length === 0 ? '' : `, { ${set.join(', ')} }`
+  if ('atMs' in when) return `at(${formatNumber(when.atMs)}${optionsArg})`
+  if ('event' in when) return `afterEvent(${formatNumber(when.event)}${optionsArg})`
+  if ('call' in when) return `${when.side}Call(${formatNumber(when.call)}${optionsArg})`
+  const nth = when.nth === 1 && optionsArg === '' ? '' : `, ${formatNumber(when.nth)}`
+  return `${when.side}(${quote(when.point)}${nth}${optionsArg})`
 }
 
-function during({ fromMs, untilMs }: { fromMs: number; untilMs: number }): string {
-  return `.from(${number(fromMs)}).until(${number(untilMs)})`
+function formatInterval({ fromMs, untilMs }: { fromMs: number; untilMs: number }): string {
+  return `.from(${formatNumber(fromMs)}).until(${formatNumber(untilMs)})`
 }
 
-function message({ from, to, nth }: { from: string; to: string; nth: number }): string {
-  return `${text(from)}, ${text(to)}, ${number(nth)}`
+function formatMessageArgs({ from, to, nth }: { from: string; to: string; nth: number }): string {
+  return `${quote(from)}, ${quote(to)}, ${formatNumber(nth)}`
 }
 
-/** A text in quotes; what could end it or the line is escaped. */
-function text(value: string): string {
+/** Returns a single-quoted string literal, with quotes and line terminators escaped. */
+function quote(value: string): string {
   const inside = JSON.stringify(value).slice(1, -1).replaceAll('\\"', '"')
-  return `'${inside.replaceAll("'", "\\'").replace(/[\u2028\u2029]/g, escaped)}'`
+  return `'${inside.replaceAll("'", "\\'").replace(/[\u2028\u2029]/g, escapeCharacter)}'`
 }
 
-const escaped = (sign: string) => `\\u${sign.charCodeAt(0).toString(16)}`
+const escapeCharacter = (character: string) => `\\u${character.charCodeAt(0).toString(16)}`
 
-/** A number, its thousands apart as the labs write them. */
-function number(value: number): string {
+/** Formats a number with `_` as the thousands separator. */
+function formatNumber(value: number): string {
   const digits = String(value)
   return /^\d{4,}$/.test(digits) ? digits.replace(/\B(?=(\d{3})+$)/g, '_') : digits
 }
 
-/** The `faults` of a scenario, with the import it needs. */
+/** Returns a scenario's `faults` property, with a comment that lists the required imports. */
 export function faultsCode(faults: readonly Fault[]): string {
   if (faults.length === 0) return 'faults: [],'
-  const words = [...new Set(faults.map(({ kind }) => kind))].sort().join(', ')
+  const imports = [...new Set(faults.map(({ kind }) => kind))].sort().join(', ')
   const lines = faults.map((fault) => `  ${faultCode(fault)},`)
-  return [`// import { ${words} } from 'orrery'`, 'faults: [', ...lines, '],'].join('\n')
+  return [`// import { ${imports} } from 'orrery'`, 'faults: [', ...lines, '],'].join('\n')
 }

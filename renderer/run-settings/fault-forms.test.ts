@@ -3,32 +3,32 @@ import { fault as faultSchema } from '../../app/protocol/schemas.ts'
 import { choicesOf, faultForms, formOf } from './fault-forms.ts'
 import { faultText } from './fault-text.ts'
 
-const parts = {
+const targets = {
   instances: ['order#1'],
   services: ['order'],
   parties: ['*', 'order', 'broker'],
   databases: ['database/order'],
 }
 
-/** A form as it is first filled. */
-function filled(form: (typeof faultForms)[number]) {
+/** Returns the initial values of a form. */
+function getInitialValues(form: (typeof faultForms)[number]) {
   return Object.fromEntries(
     form.fields.map(({ name, kind, start }) => [
       name,
-      start === '' ? (choicesOf(kind, parts)?.[0] ?? '') : start,
+      start === '' ? (choicesOf(kind, targets)?.[0] ?? '') : start,
     ]),
   )
 }
 
-test('faults: what any form makes passes the check at the contract', () => {
+test("builds a fault that passes the contract's schema from every form", () => {
   for (const form of faultForms) {
-    const checked = faultSchema.safeParse(form.build(filled(form)))
+    const checked = faultSchema.safeParse(form.build(getInitialValues(form)))
     expect([form.id, checked.error?.issues ?? []]).toEqual([form.id, []])
   }
 })
 
-test('faults: a span never ends before it begins, a number is never below one', () => {
-  const form = (id: string) => faultForms.find((one) => one.id === id)!
+test('clamps an interval to end after its start and a count to at least one', () => {
+  const form = (id: string) => faultForms.find((candidate) => candidate.id === id)!
   expect(form('pause').build({ target: 'a', fromMs: 900, untilMs: 100 })).toMatchObject({
     fromMs: 900,
     untilMs: 901,
@@ -36,8 +36,10 @@ test('faults: a span never ends before it begins, a number is never below one', 
   expect(form('drop').build({ from: 'a', to: 'b', nth: 0 })).toMatchObject({ nth: 1 })
 })
 
-test('faults: are said in words', () => {
-  expect(faultForms.map((form) => faultText(form.build(filled(form))))).toMatchInlineSnapshot(`
+test('formats every kind of fault as text', () => {
+  expect(
+    faultForms.map((form) => faultText(form.build(getInitialValues(form)))),
+  ).toMatchInlineSnapshot(`
     [
       "order#1 crashes before its 1st commit, back after 300 ms",
       "order#1 crashes at 1 s, back after 300 ms",
@@ -66,9 +68,9 @@ test('faults: are said in words', () => {
   )
 })
 
-test('faults: any is edited in the form it would have been made in, and comes out as it was', () => {
+test('round-trips every fault through the form that created it', () => {
   for (const form of faultForms) {
-    const fault = form.build(filled(form))
+    const fault = form.build(getInitialValues(form))
     const edited = formOf(fault)
     expect([form.id, edited.form.id]).toEqual([form.id, form.id])
     expect(edited.form.build(edited.values)).toEqual(fault)

@@ -1,8 +1,7 @@
-/** Faults as forms. */
+/** Defines the forms for creating and editing faults. */
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import type { Words } from '../i18n/translate.ts'
 
-/** What a field of a fault's form asks for. */
 export type FieldKind =
   | 'instance'
   | 'process'
@@ -13,56 +12,57 @@ export type FieldKind =
   | 'number'
   | 'side'
   | 'point'
-/** One field; `start` is what it holds first. */
+/** A form field. `start` is its initial value. */
 export interface Field {
   readonly name: string
-  /** What it is called, among the words of `faultFields`. */
+  /** The key of the field's label in the `faultFields` UI strings. */
   readonly word: keyof Words['faultFields']
   readonly kind: FieldKind
   readonly start: number | string
 }
-/** Field → what it holds. */
+/** Field values by field name. */
 export type Values = Readonly<Record<string, number | string>>
 
-/** One kind of fault as a form offers it. */
+/** The form for one kind of fault. */
 export interface FaultForm {
-  /** It is called so among the words of `faultForms`. */
+  /** Also the key of the form's label in the `faultForms` UI strings. */
   readonly id: keyof Words['faultForms']
   readonly fields: readonly Field[]
   readonly build: (values: Values) => Fault
 }
 
 const target: Field = { name: 'target', word: 'instance', kind: 'instance', start: '' }
-/** An instance or a database; what befalls the broker is a crash alone. */
+/** An instance or a database. The broker is not offered, because it cannot be paused or slowed. */
 const process: Field = { name: 'target', word: 'what', kind: 'process', start: '' }
 const at: Field = { name: 'atMs', word: 'at', kind: 'ms', start: 1_000 }
 const from: Field = { name: 'fromMs', word: 'from', kind: 'ms', start: 1_000 }
 const until: Field = { name: 'untilMs', word: 'until', kind: 'ms', start: 2_000 }
-const back: Field = { name: 'restartAfterMs', word: 'backAfter', kind: 'ms', start: 300 }
+const restartAfter: Field = { name: 'restartAfterMs', word: 'backAfter', kind: 'ms', start: 300 }
 const sender: Field = { name: 'from', word: 'from', kind: 'party', start: '' }
 const receiver: Field = { name: 'to', word: 'to', kind: 'party', start: '' }
 const nth: Field = { name: 'nth', word: 'number', kind: 'number', start: 1 }
 
-const text = (values: Values, name: string) => String(values[name] ?? '')
-const number = (values: Values, name: string) => Number(values[name] ?? 0)
-const whole = (values: Values, name: string) => Math.max(1, Math.round(number(values, name)))
-const span = (values: Values) => ({
-  fromMs: number(values, 'fromMs'),
-  untilMs: Math.max(number(values, 'fromMs') + 1, number(values, 'untilMs')),
+const readText = (values: Values, name: string) => String(values[name] ?? '')
+const readNumber = (values: Values, name: string) => Number(values[name] ?? 0)
+const readCount = (values: Values, name: string) =>
+  Math.max(1, Math.round(readNumber(values, name)))
+const readInterval = (values: Values) => ({
+  fromMs: readNumber(values, 'fromMs'),
+  untilMs: Math.max(readNumber(values, 'fromMs') + 1, readNumber(values, 'untilMs')),
 })
-const way = (values: Values) => ({
-  from: text(values, 'from'),
-  to: text(values, 'to'),
-  nth: whole(values, 'nth'),
+const readMessage = (values: Values) => ({
+  from: readText(values, 'from'),
+  to: readText(values, 'to'),
+  nth: readCount(values, 'nth'),
 })
-const sideOf = (values: Values) => (text(values, 'side') === 'after' ? 'after' : 'before')
-/** A fault that says nothing of a restart leaves it to the platform. */
-const restart = (values: Values) => ({
-  ...('restartAfterMs' in values ? { restartAfterMs: number(values, 'restartAfterMs') } : {}),
-  ...('losesDisk' in values ? { losesDisk: text(values, 'losesDisk') === 'true' } : {}),
+const readSide = (values: Values) => (readText(values, 'side') === 'after' ? 'after' : 'before')
+/** Without `restartAfterMs`, the platform's default restart behavior applies. */
+const readRestartOptions = (values: Values) => ({
+  ...('restartAfterMs' in values ? { restartAfterMs: readNumber(values, 'restartAfterMs') } : {}),
+  ...('losesDisk' in values ? { losesDisk: readText(values, 'losesDisk') === 'true' } : {}),
 })
 
-/** The forms, in the order they are offered. */
+/** The forms in display order. */
 export const faultForms: readonly FaultForm[] = [
   {
     id: 'crash-call',
@@ -71,48 +71,48 @@ export const faultForms: readonly FaultForm[] = [
       { name: 'side', word: 'when', kind: 'side', start: 'before' },
       { name: 'point', word: 'step', kind: 'point', start: 'commit' },
       nth,
-      back,
+      restartAfter,
     ],
     build: (values) => ({
       kind: 'crash',
-      target: text(values, 'target'),
+      target: readText(values, 'target'),
       when: {
-        side: sideOf(values),
-        point: text(values, 'point'),
-        nth: whole(values, 'nth'),
+        side: readSide(values),
+        point: readText(values, 'point'),
+        nth: readCount(values, 'nth'),
       },
-      ...restart(values),
+      ...readRestartOptions(values),
     }),
   },
   {
     id: 'crash-at',
-    fields: [process, at, back],
+    fields: [process, at, restartAfter],
     build: (values) => ({
       kind: 'crash',
-      target: text(values, 'target'),
-      when: { atMs: number(values, 'atMs') },
-      ...restart(values),
+      target: readText(values, 'target'),
+      when: { atMs: readNumber(values, 'atMs') },
+      ...readRestartOptions(values),
     }),
   },
   {
     id: 'lose-disk',
-    fields: [{ ...process, kind: 'disk' }, at, back],
+    fields: [{ ...process, kind: 'disk' }, at, restartAfter],
     build: (values) => ({
       kind: 'crash',
-      target: text(values, 'target'),
-      when: { atMs: number(values, 'atMs') },
-      ...restart(values),
+      target: readText(values, 'target'),
+      when: { atMs: readNumber(values, 'atMs') },
+      ...readRestartOptions(values),
       losesDisk: true,
     }),
   },
   {
     id: 'crash-event',
-    fields: [target, { name: 'event', word: 'event', kind: 'number', start: 1 }, back],
+    fields: [target, { name: 'event', word: 'event', kind: 'number', start: 1 }, restartAfter],
     build: (values) => ({
       kind: 'crash',
-      target: text(values, 'target'),
-      when: { event: whole(values, 'event') },
-      ...restart(values),
+      target: readText(values, 'target'),
+      when: { event: readCount(values, 'event') },
+      ...readRestartOptions(values),
     }),
   },
   {
@@ -121,28 +121,32 @@ export const faultForms: readonly FaultForm[] = [
       target,
       { name: 'side', word: 'when', kind: 'side', start: 'before' },
       { name: 'call', word: 'call', kind: 'number', start: 1 },
-      back,
+      restartAfter,
     ],
     build: (values) => ({
       kind: 'crash',
-      target: text(values, 'target'),
-      when: { side: sideOf(values), call: whole(values, 'call') },
-      ...restart(values),
+      target: readText(values, 'target'),
+      when: { side: readSide(values), call: readCount(values, 'call') },
+      ...readRestartOptions(values),
     }),
   },
   {
     id: 'pause',
     fields: [process, from, until],
-    build: (values) => ({ kind: 'pause', target: text(values, 'target'), ...span(values) }),
+    build: (values) => ({
+      kind: 'pause',
+      target: readText(values, 'target'),
+      ...readInterval(values),
+    }),
   },
   {
     id: 'slow',
     fields: [process, { name: 'factor', word: 'times', kind: 'number', start: 5 }, from, until],
     build: (values) => ({
       kind: 'slow',
-      target: text(values, 'target'),
-      factor: Math.max(0.01, number(values, 'factor')),
-      ...span(values),
+      target: readText(values, 'target'),
+      factor: Math.max(0.01, readNumber(values, 'factor')),
+      ...readInterval(values),
     }),
   },
   {
@@ -155,30 +159,34 @@ export const faultForms: readonly FaultForm[] = [
     ],
     build: (values) => ({
       kind: 'partition',
-      a: text(values, 'a'),
-      b: text(values, 'b'),
-      ...span(values),
+      a: readText(values, 'a'),
+      b: readText(values, 'b'),
+      ...readInterval(values),
     }),
   },
   {
     id: 'drop',
     fields: [sender, receiver, nth],
-    build: (values) => ({ kind: 'drop', ...way(values) }),
+    build: (values) => ({ kind: 'drop', ...readMessage(values) }),
   },
   {
     id: 'duplicate',
     fields: [sender, receiver, nth],
-    build: (values) => ({ kind: 'duplicate', ...way(values) }),
+    build: (values) => ({ kind: 'duplicate', ...readMessage(values) }),
   },
   {
     id: 'delay',
     fields: [sender, receiver, nth, { name: 'byMs', word: 'by', kind: 'ms', start: 500 }],
-    build: (values) => ({ kind: 'delay', ...way(values), byMs: number(values, 'byMs') }),
+    build: (values) => ({
+      kind: 'delay',
+      ...readMessage(values),
+      byMs: readNumber(values, 'byMs'),
+    }),
   },
   {
     id: 'deliver',
     fields: [sender, receiver, nth],
-    build: (values) => ({ kind: 'deliver', ...way(values) }),
+    build: (values) => ({ kind: 'deliver', ...readMessage(values) }),
   },
   {
     id: 'overtake',
@@ -190,10 +198,10 @@ export const faultForms: readonly FaultForm[] = [
     ],
     build: (values) => ({
       kind: 'overtake',
-      to: text(values, 'to'),
-      nth: whole(values, 'nth'),
-      by: whole(values, 'by'),
-      ...('withinMs' in values ? { withinMs: number(values, 'withinMs') } : {}),
+      to: readText(values, 'to'),
+      nth: readCount(values, 'nth'),
+      by: readCount(values, 'by'),
+      ...('withinMs' in values ? { withinMs: readNumber(values, 'withinMs') } : {}),
     }),
   },
   {
@@ -201,8 +209,8 @@ export const faultForms: readonly FaultForm[] = [
     fields: [{ name: 'service', word: 'service', kind: 'service', start: '' }, at],
     build: (values) => ({
       kind: 'start',
-      service: text(values, 'service'),
-      atMs: number(values, 'atMs'),
+      service: readText(values, 'service'),
+      atMs: readNumber(values, 'atMs'),
     }),
   },
   {
@@ -210,9 +218,9 @@ export const faultForms: readonly FaultForm[] = [
     fields: [target, at, { name: 'drainMs', word: 'timeToFinish', kind: 'ms', start: 1_000 }],
     build: (values) => ({
       kind: 'stop',
-      target: text(values, 'target'),
-      atMs: number(values, 'atMs'),
-      drainMs: number(values, 'drainMs'),
+      target: readText(values, 'target'),
+      atMs: readNumber(values, 'atMs'),
+      drainMs: readNumber(values, 'drainMs'),
     }),
   },
   {
@@ -220,13 +228,13 @@ export const faultForms: readonly FaultForm[] = [
     fields: [process, at],
     build: (values) => ({
       kind: 'restart',
-      target: text(values, 'target'),
-      atMs: number(values, 'atMs'),
+      target: readText(values, 'target'),
+      atMs: readNumber(values, 'atMs'),
     }),
   },
 ]
 
-/** The form a fault is edited in, and what it holds there. */
+/** Returns the form that edits a fault, with the fault's values. */
 export function formOf(fault: Fault): { form: FaultForm; values: Values } {
   const flat: Record<string, number | string> = {}
   const { when, ...rest } = { when: {}, ...fault }
@@ -234,43 +242,43 @@ export function formOf(fault: Fault): { form: FaultForm; values: Values } {
     if (typeof value === 'number' || typeof value === 'string') flat[name] = value
     else if (typeof value === 'boolean') flat[name] = String(value)
   }
-  const form = faultForms.find(({ id }) => id === idOf(fault))!
+  const form = faultForms.find(({ id }) => id === getFormId(fault))!
   return { form, values: flat }
 }
 
-function idOf(fault: Fault): string {
+function getFormId(fault: Fault): string {
   if (fault.kind !== 'crash') return fault.kind
   const { when } = fault
   if ('atMs' in when) return fault.losesDisk ? 'lose-disk' : 'crash-at'
   return 'event' in when ? 'crash-event' : 'call' in when ? 'crash-nth' : 'crash-call'
 }
 
-/** Steps a crash can be bound to; a method's name may follow `call:`. */
+/** The steps at which a crash can occur. `call` can be followed by `:` and a method name. */
 export const crashPoints = ['commit', 'publish', 'query', 'call', 'sleep', 'work'] as const
 
-/** Names in a lab that faults can be about. */
+/** The names in a lab that faults can target. */
 export interface FaultParts {
   readonly instances: readonly string[]
   readonly services: readonly string[]
   readonly parties: readonly string[]
-  /** `database/order`. */
+  /** Names such as `database/order`. */
   readonly databases?: readonly string[]
 }
 
-/** What a field may hold: names of the lab's parts. Undefined for a number. */
-export function choicesOf(kind: FieldKind, parts: FaultParts): readonly string[] | undefined {
-  const { databases = [] } = parts
+/** Returns the allowed values of a field, or undefined for a numeric field. */
+export function choicesOf(kind: FieldKind, targets: FaultParts): readonly string[] | undefined {
+  const { databases = [] } = targets
   switch (kind) {
     case 'instance':
-      return parts.instances
+      return targets.instances
     case 'process':
-      return [...parts.instances, ...databases]
+      return [...targets.instances, ...databases]
     case 'disk':
       return databases
     case 'service':
-      return parts.services
+      return targets.services
     case 'party':
-      return parts.parties
+      return targets.parties
     case 'side':
       return ['before', 'after']
     case 'point':

@@ -1,4 +1,4 @@
-/** The faults of the next run as one list that is edited, undone and redone. */
+/** Edits the faults of the next run as one list, with undo and redo. */
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import { createStore } from '../create-store.ts'
 import { runStore } from '../current-run/run-store.ts'
@@ -6,30 +6,32 @@ import { labStore } from '../store/lab.ts'
 import { type Settings, settingsStore } from '../store/settings.ts'
 import { changed, emptyHistory, type History, redone, undone } from './undo.ts'
 
-/** What a run is asked with. */
+/** The fault-related part of the run settings. */
 export type FaultPlan = Pick<Settings, 'faults' | 'withoutScenarioFaults'>
 
-/** One fault of the next run. */
 export interface PlannedFault {
   readonly fault: Fault
-  /** The scenario's own, as the lab has it. */
+  /** True if the fault comes from the scenario. */
   readonly isScenarios: boolean
 }
 
-/** What was planned before, and what was undone. */
+/** The undo and redo history of the fault plan. */
 export const faultHistory = createStore<History<FaultPlan>>(emptyHistory())
 
-function present(): FaultPlan {
+function getCurrentPlan(): FaultPlan {
   const { faults, withoutScenarioFaults } = settingsStore.get()
   return { faults, withoutScenarioFaults }
 }
 
-/** The scenario's own faults, as the shown run had them, else as they are with its usual knobs. */
+/**
+ * Returns the scenario's faults from the current run if its settings match, and otherwise those for
+ * the default knob values.
+ */
 export function scenarioFaults(): readonly Fault[] {
   const { scenario, knobs } = settingsStore.get()
   const { spec, faults, result } = runStore.state
   const description = labStore.get().contents?.summary.description
-  // A measured run does not tell with which faults it was made.
+  // A run on real threads does not report its faults.
   const isSame =
     result?.host === 'simulation' &&
     spec?.lab === description?.id &&
@@ -41,84 +43,84 @@ export function scenarioFaults(): readonly Fault[] {
   return description?.scenarios.find(({ id }) => id === scenario)?.faults ?? []
 }
 
-/** All faults of the next run, the scenario's first. */
+/** Returns all faults of the next run, starting with the scenario's. */
 export function plannedFaults(
-  plan: FaultPlan = present(),
-  own: readonly Fault[] = scenarioFaults(),
+  plan: FaultPlan = getCurrentPlan(),
+  fromScenario: readonly Fault[] = scenarioFaults(),
 ): PlannedFault[] {
   const added = plan.faults.map((fault) => ({ fault, isScenarios: false }))
   if (plan.withoutScenarioFaults) return added
-  return [...own.map((fault) => ({ fault, isScenarios: true })), ...added]
+  return [...fromScenario.map((fault) => ({ fault, isScenarios: true })), ...added]
 }
 
-/** The plan with the fault at a place replaced, or taken away; a change to one of the scenario's
- * takes them all over. */
+/**
+ * Returns the plan with the fault at index `at` replaced, or removed if `fault` is null. Changing a
+ * scenario fault copies all of the scenario's faults into the plan.
+ */
 export function planWith(
   plan: FaultPlan,
-  own: readonly Fault[],
+  fromScenario: readonly Fault[],
   at: number,
   fault: Fault | null,
 ): FaultPlan {
-  const all = plannedFaults(plan, own)
+  const all = plannedFaults(plan, fromScenario)
   const touched = all[at]
-  const faults = all.flatMap((one, index) =>
-    index !== at ? [one.fault] : fault === null ? [] : [fault],
+  const faults = all.flatMap((planned, index) =>
+    index !== at ? [planned.fault] : fault === null ? [] : [fault],
   )
   if (touched?.isScenarios) return { faults, withoutScenarioFaults: true }
-  const kept = plan.withoutScenarioFaults ? 0 : own.length
-  return { ...plan, faults: faults.slice(kept) }
+  const implicitCount = plan.withoutScenarioFaults ? 0 : fromScenario.length
+  return { ...plan, faults: faults.slice(implicitCount) }
 }
 
-/** Changes the plan. Changes of one `gesture` (a drag) are undone as one. */
+/** Changes the plan. Changes with the same `gesture`, such as a drag, are undone together. */
 export function changePlan(plan: FaultPlan, gesture = ''): void {
-  const before = present()
+  const before = getCurrentPlan()
   settingsStore.set({ ...plan })
   faultHistory.set(changed(faultHistory.get(), before, gesture))
 }
 
-/** Adds a fault to the next run. */
 export function addFault(fault: Fault): void {
-  const plan = present()
+  const plan = getCurrentPlan()
   changePlan({ ...plan, faults: [...plan.faults, fault] })
 }
 
-/** Puts another in place of the fault at a place in {@link plannedFaults}. */
+/** Replaces the fault at index `at` of the planned faults. */
 export function replaceFault(at: number, fault: Fault, gesture = ''): void {
-  changePlan(planWith(present(), scenarioFaults(), at, fault), gesture)
+  changePlan(planWith(getCurrentPlan(), scenarioFaults(), at, fault), gesture)
 }
 
-/** Takes the fault at a place away. */
 export function removeFault(at: number): void {
-  changePlan(planWith(present(), scenarioFaults(), at, null))
+  changePlan(planWith(getCurrentPlan(), scenarioFaults(), at, null))
 }
 
-/** None but the scenario's, as the lab has them. */
+/** Restores the scenario's faults and removes all others. */
 export function resetFaults(): void {
   changePlan({ faults: [], withoutScenarioFaults: false })
 }
 
-/** None at all. */
+/** Removes all faults, including the scenario's. */
 export function clearFaults(): void {
   changePlan({ faults: [], withoutScenarioFaults: true })
 }
 
-/** Takes back the last change. */
 export function undoFaults(): void {
-  step(undone(faultHistory.get(), present()))
+  applyHistoryStep(undone(faultHistory.get(), getCurrentPlan()))
 }
 
-/** Makes it again. */
 export function redoFaults(): void {
-  step(redone(faultHistory.get(), present()))
+  applyHistoryStep(redone(faultHistory.get(), getCurrentPlan()))
 }
 
-function step(made: { history: History<FaultPlan>; present: FaultPlan } | null): void {
-  if (made === null) return
-  settingsStore.set({ ...made.present })
-  faultHistory.set(made.history)
+function applyHistoryStep(
+  result: { history: History<FaultPlan>; present: FaultPlan } | null,
+): void {
+  if (result === null) return
+  settingsStore.set({ ...result.present })
+  faultHistory.set(result.history)
 }
 
-/** Another lab, scenario or run: what was planned for the last one is no step back from here. */
+/** Clears the undo history, which does not carry over to another lab, scenario, or run. */
 export function forgetPlans(): void {
   faultHistory.set(emptyHistory())
 }

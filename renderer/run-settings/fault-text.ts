@@ -1,30 +1,29 @@
-/** Faults as sentences. */
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import { t } from '../i18n/translate.ts'
 
-// A number and its unit stay on one line.
-/** How long something lasts: `300 ms`, `1.5 s`. */
-export const lasting = (ms: number): string => (ms < 1_000 ? `${ms}\u00a0ms` : seconds(ms))
-const seconds = (ms: number) => `${Number((ms / 1_000).toFixed(3))}\u00a0s`
-const during = ({ fromMs, untilMs }: { fromMs: number; untilMs: number }) =>
-  t('faults.during', { from: seconds(fromMs), until: seconds(untilMs) })
-const message = ({ nth, from, to }: { nth: number; from: string; to: string }) =>
+// A no-break space keeps a number and its unit on one line.
+/** Formats a duration, such as `300 ms` or `1.5 s`. */
+export const lasting = (ms: number): string => (ms < 1_000 ? `${ms}\u00a0ms` : formatSeconds(ms))
+const formatSeconds = (ms: number) => `${Number((ms / 1_000).toFixed(3))}\u00a0s`
+const formatInterval = ({ fromMs, untilMs }: { fromMs: number; untilMs: number }) =>
+  t('faults.during', { from: formatSeconds(fromMs), until: formatSeconds(untilMs) })
+const formatMessage = ({ nth, from, to }: { nth: number; from: string; to: string }) =>
   t('faults.message', { nth, from, to })
-const another = ({ service, version, place }: Extract<Fault, { kind: 'start' }>) => {
+const formatNewInstance = ({ service, version, place }: Extract<Fault, { kind: 'start' }>) => {
   const name = [service, version].filter(Boolean).join(' ')
   return place ? t('faults.anotherIn', { name, place }) : t('faults.another', { name })
 }
 
-/** What crashes when: `order crashes before its 5th publish`. */
-function crashText({ target, when }: Extract<Fault, { kind: 'crash' }>): string {
-  if ('atMs' in when) return t('faults.crashAt', { target, at: seconds(when.atMs) })
+/** Describes the target and trigger of a crash. */
+function formatCrash({ target, when }: Extract<Fault, { kind: 'crash' }>): string {
+  if ('atMs' in when) return t('faults.crashAt', { target, at: formatSeconds(when.atMs) })
   if ('event' in when) return t('faults.crashAfterEvent', { target, event: when.event })
   const { side } = when
   if ('call' in when) return t('faults.crashAtCall', { target, side, nth: when.call })
   return t('faults.crashAtPoint', { target, side, nth: when.nth, point: when.point })
 }
 
-/** A fault in words: `order crashes before its 5th publish, back after 0.3 s`. */
+/** Describes a fault in the user's language, such as `order crashes before its 5th publish`. */
 export function faultText(fault: Fault): string {
   switch (fault.kind) {
     case 'crash': {
@@ -34,30 +33,30 @@ export function faultText(fault: Fault): string {
         restartAfterMs === undefined
           ? ''
           : t('faults.backAfter', { after: lasting(restartAfterMs) })
-      return crashText(fault) + disk + back
+      return formatCrash(fault) + disk + back
     }
     case 'restart':
-      return t('faults.restart', { target: fault.target, at: seconds(fault.atMs) })
+      return t('faults.restart', { target: fault.target, at: formatSeconds(fault.atMs) })
     case 'start':
-      return t('faults.start', { another: another(fault), at: seconds(fault.atMs) })
+      return t('faults.start', { another: formatNewInstance(fault), at: formatSeconds(fault.atMs) })
     case 'stop':
-      return t('faults.stop', { target: fault.target, at: seconds(fault.atMs) })
+      return t('faults.stop', { target: fault.target, at: formatSeconds(fault.atMs) })
     case 'pause':
-      return t('faults.pause', { target: fault.target, during: during(fault) })
+      return t('faults.pause', { target: fault.target, during: formatInterval(fault) })
     case 'slow': {
       const { target, factor } = fault
-      return t('faults.slow', { target, factor, during: during(fault) })
+      return t('faults.slow', { target, factor, during: formatInterval(fault) })
     }
     case 'partition':
-      return t('faults.partition', { a: fault.a, b: fault.b, during: during(fault) })
+      return t('faults.partition', { a: fault.a, b: fault.b, during: formatInterval(fault) })
     case 'drop':
-      return t('faults.drop', { message: message(fault) })
+      return t('faults.drop', { message: formatMessage(fault) })
     case 'duplicate':
-      return t('faults.duplicate', { message: message(fault) })
+      return t('faults.duplicate', { message: formatMessage(fault) })
     case 'deliver':
-      return t('faults.deliver', { message: message(fault) })
+      return t('faults.deliver', { message: formatMessage(fault) })
     case 'delay':
-      return t('faults.delay', { message: message(fault), by: lasting(fault.byMs) })
+      return t('faults.delay', { message: formatMessage(fault), by: lasting(fault.byMs) })
     case 'overtake':
       return t('faults.overtake', { nth: fault.nth, to: fault.to, by: fault.by })
   }

@@ -14,26 +14,26 @@ beforeEach(() => {
   settingsStore.set({ scenario: 'calm', seed: 1, knobs: { rate: 7 } })
   noticeStore.set({ notices: [] })
 })
-const shown = () => [labStore.get().variant, settingsStore.get().scenario]
-const said = () => noticeStore.get().notices.at(-1)
+const getSelection = () => [labStore.get().variant, settingsStore.get().scenario]
+const getLastNotice = () => noticeStore.get().notices.at(-1)
 
-test('scenario: brings the code it is meant to be seen with, and the way back', () => {
+test("switches to the scenario's variant and offers to switch back", () => {
   chooseScenario('crash')
-  expect(shown()).toEqual(['naive', 'crash'])
-  expect(said()?.action?.label).toBe('Back to pattern')
-  said()?.action?.run()
-  expect(shown()).toEqual(['pattern', 'crash'])
+  expect(getSelection()).toEqual(['naive', 'crash'])
+  expect(getLastNotice()?.action?.label).toBe('Back to pattern')
+  getLastNotice()?.action?.run()
+  expect(getSelection()).toEqual(['pattern', 'crash'])
 })
 
-test('scenario: never takes the reader’s own code away, but offers to', () => {
+test("leaves the user's code open and offers the scenario's variant", () => {
   labStore.set({ variant: 'mine', edits: { 'order.ts': '' } })
   chooseScenario('crash')
-  expect(shown()).toEqual(['mine', 'crash'])
-  said()?.action?.run()
-  expect(shown()).toEqual(['naive', 'crash'])
+  expect(getSelection()).toEqual(['mine', 'crash'])
+  getLastNotice()?.action?.run()
+  expect(getSelection()).toEqual(['naive', 'crash'])
 })
 
-test('scenario: has its seed, until the reader chooses another', () => {
+test("uses the scenario's seed until the user chooses another", () => {
   chooseScenario('crash')
   expect(settingsStore.get()).toMatchObject({ seed: 5, knobs: { rate: 7 } })
   settingsStore.set({ seed: 42 })
@@ -41,7 +41,7 @@ test('scenario: has its seed, until the reader chooses another', () => {
   expect(settingsStore.get().seed).toBe(42)
 })
 
-test('scenario: one that the lab does not have changes nothing', () => {
+test('ignores an unknown scenario', () => {
   chooseScenario('gone')
-  expect(shown()).toEqual(['pattern', 'calm'])
+  expect(getSelection()).toEqual(['pattern', 'calm'])
 })

@@ -1,5 +1,3 @@
-/** Choosing a scenario, and with it the code it is meant to be seen with. */
-
 import { t } from '../i18n/translate.ts'
 import { hush, showNotice } from '../store/client.ts'
 import { labStore, labTopic, scenarioNamed, showVariant } from '../store/lab.ts'
@@ -7,27 +5,34 @@ import { replayed } from '../store/replayed-code.ts'
 import { setScenario, settingsStore } from '../store/settings.ts'
 import { userVariant } from '../store/variant-files.ts'
 
-/** Chooses a scenario of the open lab. Shipped code follows it; the reader's own stays. */
+/**
+ * Selects a scenario and switches to its variant, unless the user's code or a replay's code is
+ * displayed.
+ */
 export function chooseScenario(id: string): void {
   const scenario = scenarioNamed(id)
   if (scenario === undefined) return
   hush(labTopic)
   setScenario(scenario, scenarioNamed(settingsStore.get().scenario))
-  const { variant: meant } = scenario
+  const { variant: scenarioVariant } = scenario
   const { variant, edits } = labStore.get()
-  if (variant === meant) return
-  const isOwn = variant === replayed || (variant === userVariant && Object.keys(edits).length > 0)
-  if (isOwn) {
-    const whose = variant === userVariant ? t('run.yourCode') : t('run.theCodeOfThe')
-    showNotice(t('run.staysOpenThisScenario', { whose, meant }), {
+  if (variant === scenarioVariant) return
+  const isCustomCode =
+    variant === replayed || (variant === userVariant && Object.keys(edits).length > 0)
+  if (isCustomCode) {
+    const codeLabel = variant === userVariant ? t('run.yourCode') : t('run.theCodeOfThe')
+    showNotice(t('run.staysOpenThisScenario', { whose: codeLabel, meant: scenarioVariant }), {
       stays: false,
       topic: labTopic,
-      action: { label: t('run.show', { meant }), run: () => showVariant(meant) },
+      action: {
+        label: t('run.show', { meant: scenarioVariant }),
+        run: () => showVariant(scenarioVariant),
+      },
     })
     return
   }
-  showVariant(meant)
-  showNotice(t('run.thisIsTheCode', { meant }), {
+  showVariant(scenarioVariant)
+  showNotice(t('run.thisIsTheCode', { meant: scenarioVariant }), {
     stays: false,
     topic: labTopic,
     action: { label: t('run.backTo', { variant }), run: () => showVariant(variant) },

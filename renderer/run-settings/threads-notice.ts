@@ -1,4 +1,4 @@
 import { t } from '../i18n/translate.ts'
 
-/** Why something that takes a run's repetition is not to be had of a measured one. */
+/** Explains that a feature needs a reproducible run, which a run on real threads is not. */
 export const measuredReason = () => t('run.thisRunWasMeasured')

@@ -1,34 +1,33 @@
-/** Steps back and forward through the states of something; the present one lives elsewhere. */
+/** An immutable undo and redo history. The caller holds the current state. */
 
-/** What was, and what was taken back. */
 export interface History<State> {
-  /** Oldest first. */
+  /** Earlier states, oldest first. */
   readonly past: readonly State[]
-  /** The next to be made again first. */
+  /** Undone states, starting with the next one to redo. */
   readonly future: readonly State[]
-  /** Changes with this name are one with the last; '' is none. */
+  /**
+   * A change with this gesture name merges with the previous change. An empty name never merges.
+   */
   readonly gesture: string
 }
 
-/** So many steps are remembered. */
-const most = 200
+const maxUndoSteps = 200
 
-/** Nothing was done yet. */
 export function emptyHistory<State>(): History<State> {
   return { past: [], future: [], gesture: '' }
 }
 
-/** After a change from the state `before`. */
+/** Records a change from the state `before`. */
 export function changed<State>(
   { past, gesture: last }: History<State>,
   before: State,
   gesture: string,
 ): History<State> {
   if (gesture !== '' && gesture === last) return { past, future: [], gesture }
-  return { past: [...past, before].slice(-most), future: [], gesture }
+  return { past: [...past, before].slice(-maxUndoSteps), future: [], gesture }
 }
 
-/** One step back from `present`; null where there is none. */
+/** Returns null if there is nothing to undo. */
 export function undone<State>(
   { past, future }: History<State>,
   present: State,
@@ -39,7 +38,7 @@ export function undone<State>(
   return { history, present: before }
 }
 
-/** One step forward from `present`; null where there is none. */
+/** Returns null if there is nothing to redo. */
 export function redone<State>(
   { past, future }: History<State>,
   present: State,

@@ -1,4 +1,4 @@
-/** Faults that the shown run was asked for and that met nothing in it. */
+/** Reports faults that were requested but never triggered in the current run. */
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { useRun } from '../current-run/use-run.ts'
@@ -7,25 +7,30 @@ import { showNotice } from '../store/client.ts'
 import { faultText } from './fault-text.ts'
 
 const none: readonly Fault[] = []
-const isAmong = (faults: readonly Fault[], fault: Fault) => {
+const includesFault = (faults: readonly Fault[], fault: Fault) => {
   const text = JSON.stringify(fault)
-  return faults.some((one) => JSON.stringify(one) === text)
+  return faults.some((other) => JSON.stringify(other) === text)
 }
 
-/** Says of a fault whether there was no occasion for it in the shown run. */
+/** Returns a predicate that tests whether a fault was not triggered in the current run. */
 export function useIsIdle(): (fault: Fault) => boolean {
-  const idle = useRun((run) => run.result?.idleFaults ?? none)
-  return (fault) => isAmong(idle, fault)
+  const untriggered = useRun((run) => run.result?.idleFaults ?? none)
+  return (fault) => includesFault(untriggered, fault)
 }
 
-/** Tells the reader once a run that faults of theirs had no effect: else they would look for it. */
+/**
+ * Notifies the user once per run if their faults were not triggered, so that they do not search for
+ * the effects.
+ */
 export function watchIdleFaults(): void {
-  const judged = new Set<number>()
+  const checkedRuns = new Set<number>()
   runStore.subscribe(() => {
     const { phase, run, spec, result } = runStore.state
-    if (phase !== 'done' || run === null || !spec || !result || judged.has(run)) return
-    judged.add(run)
-    const [first, ...others] = result.idleFaults.filter((fault) => isAmong(spec.faults, fault))
+    if (phase !== 'done' || run === null || !spec || !result || checkedRuns.has(run)) return
+    checkedRuns.add(run)
+    const [first, ...others] = result.idleFaults.filter((fault) =>
+      includesFault(spec.faults, fault),
+    )
     if (first === undefined) return
     showNotice(t('run.thereWasNoOccasion', { fault: faultText(first), others: others.length }))
   })

@@ -17,7 +17,7 @@ export function About(props: { open: boolean; onClose: () => void }) {
   )
 }
 
-/** Version, host and where the reader's files are. */
+/** Shows the version, the host, and the location of the user's files. */
 function AboutDialog({ open, onClose }: { open: boolean; onClose: () => void }) {
   const [about, setAbout] = useState<Result<'about'> | null>(null)
   useEffect(() => {
@@ -44,13 +44,13 @@ function AboutDialog({ open, onClose }: { open: boolean; onClose: () => void }) 
         <Button onClick={() => void saveBelongings()}>{t('app.saveAllMyData')}</Button>
         <Button onClick={restoreBelongings}>{t('app.bringItBack')}</Button>
       </p>
-      <Licences />
+      <Licenses />
     </Dialog>
   )
 }
 
-/** The licences of everything Orrery is made of, read when they are asked for. */
-function Licences() {
+/** Shows the third-party licenses, which load when the section is expanded. */
+function Licenses() {
   const [text, setText] = useState<string | null>(null)
   const read = async () => setText(await (await fetch('licences.md')).text())
   return (

@@ -24,10 +24,10 @@ import { Cards } from '../study/Cards.tsx'
 import '../note/note.css'
 import '../note/moments.css'
 
-/** The text of the open lab: lesson, exercises, cards, the reader's own note, and its sources. */
+/** The tabs for the open lab's lesson, exercises, cards, user note, and sources. */
 export function Note() {
   const { contents, problem } = useStore(labStore, (state) => state)
-  if (contents) return <Parts key={contents.summary.id} contents={contents} />
+  if (contents) return <LabTabs key={contents.summary.id} contents={contents} />
   return (
     <section className="note" aria-label={t('note.note')} data-pane="note">
       <Empty>
@@ -42,25 +42,25 @@ export function Note() {
   )
 }
 
-function Parts({ contents }: { contents: LabContents }) {
+function LabTabs({ contents }: { contents: LabContents }) {
   const part = useStore(notePlaceStore, (state) => state.part)
   const box = useRef<HTMLElement>(null)
-  useWantedPlace(box)
-  // A lab is opened at its lesson, unless something in another part was asked for.
+  useScrollToTarget(box)
+  // The next lab opens on its lesson tab unless another tab is requested.
   useEffect(() => () => notePlaceStore.set({ part: 'lesson', wanted: null }), [])
   const exercises = contents.summary.description?.exercises.length ?? 0
-  const counted = { lesson: 0, exercises, cards: contents.cards.length, own: 0, sources: 0 }
+  const counts = { lesson: 0, exercises, cards: contents.cards.length, own: 0, sources: 0 }
   const items = noteParts
-    .filter((id) => (id !== 'exercises' && id !== 'cards') || counted[id] > 0)
+    .filter((id) => (id !== 'exercises' && id !== 'cards') || counts[id] > 0)
     .map((id) => ({
       id,
       label: (
         <>
-          {titles()[id]}
-          {counted[id] > 0 && <small className="num">{counted[id]}</small>}
+          {getTabTitles()[id]}
+          {counts[id] > 0 && <small className="num">{counts[id]}</small>}
         </>
       ),
-      // It stays where one was reading.
+      // The lesson stays mounted to preserve its scroll position.
       keep: id === 'lesson',
     }))
   return (
@@ -72,13 +72,13 @@ function Parts({ contents }: { contents: LabContents }) {
         onChange={(id) => notePlaceStore.set({ part: id as NotePart, wanted: null })}
         tools={<FollowButton />}
       >
-        {(id) => <Part part={id as NotePart} contents={contents} />}
+        {(id) => <TabContent part={id as NotePart} contents={contents} />}
       </Tabs>
     </section>
   )
 }
 
-const titles = (): Readonly<Record<NotePart, string>> => ({
+const getTabTitles = (): Readonly<Record<NotePart, string>> => ({
   lesson: t('note.lesson'),
   exercises: t('note.exercises'),
   cards: t('note.cards'),
@@ -86,7 +86,7 @@ const titles = (): Readonly<Record<NotePart, string>> => ({
   sources: t('note.sources'),
 })
 
-/** While the reader has the stage: the way to give it back to the text. */
+/** Appears outside follow mode and turns it back on. */
 function FollowButton() {
   const isLeading = useStore(followingStore, (state) => state.isLeading)
   if (isLeading) return null
@@ -97,7 +97,7 @@ function FollowButton() {
   )
 }
 
-function Part({ part, contents }: { part: NotePart; contents: LabContents }) {
+function TabContent({ part, contents }: { part: NotePart; contents: LabContents }) {
   const { summary } = contents
   const world = useWorld(contents)
   const [lesson, tasks] = useLesson(contents)
@@ -157,7 +157,7 @@ function Lesson(props: { blocks: readonly Block[]; contents: LabContents; world:
   return (
     <div className="railed">
       {summary.description && <Rail blocks={blocks} lab={summary.description} />}
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, also by keyboard */}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the lesson must be scrollable by keyboard */}
       <article ref={area} className="scroll lesson" tabIndex={0} aria-label={t('note.lesson')}>
         <div className="prose" lang="en">
           <Eyebrow contents={contents} />
@@ -174,7 +174,7 @@ function Lesson(props: { blocks: readonly Block[]; contents: LabContents; world:
   )
 }
 
-/** Above the title: the chapter, and the labs this one builds on. */
+/** Shows the chapter and the prerequisite labs above the title. */
 function Eyebrow({ contents }: { contents: LabContents }) {
   const catalogue = useStore(catalogueStore, (state) => state.catalogue)
   const { summary } = contents
@@ -192,21 +192,21 @@ function Eyebrow({ contents }: { contents: LabContents }) {
   )
 }
 
-/** Shows for a moment what was meant. */
-function flash(place: HTMLElement): void {
-  place.classList.add('found')
-  setTimeout(() => place.classList.remove('found'), 2_000)
+/** Briefly highlights an element. */
+function flash(element: HTMLElement): void {
+  element.classList.add('found')
+  setTimeout(() => element.classList.remove('found'), 2_000)
 }
 
-/** Brings what was asked for into sight, and gives it the focus. */
-function useWantedPlace(box: React.RefObject<HTMLElement | null>): void {
-  const wanted = useStore(notePlaceStore, (state) => state.wanted)
+/** Scrolls to the requested element and focuses or highlights it. */
+function useScrollToTarget(box: React.RefObject<HTMLElement | null>): void {
+  const target = useStore(notePlaceStore, (state) => state.wanted)
   useEffect(() => {
-    const place = wanted && box.current && findWanted(box.current, wanted)
-    if (!place) return
-    if (place.closest('[hidden]')) readPast(place)
-    place.scrollIntoView({ block: 'center' })
-    if ('selector' in wanted && wanted.focus) place.focus()
-    if ('text' in wanted) flash(place)
-  }, [wanted, box])
+    const element = target && box.current && findWanted(box.current, target)
+    if (!element) return
+    if (element.closest('[hidden]')) readPast(element)
+    element.scrollIntoView({ block: 'center' })
+    if ('selector' in target && target.focus) element.focus()
+    if ('text' in target) flash(element)
+  }, [target, box])
 }

@@ -2,29 +2,29 @@ import { useEffect, useState } from 'react'
 import { Button, IconButton } from '../controls/Button.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { closeNotice, noticeStore, type Notice as Sentence } from '../store/client.ts'
+import { closeNotice, noticeStore, type Notice as NoticeData } from '../store/client.ts'
 
-/** Twice what a slow reader takes for two lines, ms. */
+/** Twice the time that a slow reader needs for two lines. */
 const readMs = 8_000
-/** Long enough to think better of it, ms: what has an Undo beside it. */
+/** How long a notice with an Undo button stays visible. */
 const undoMs = 30_000
 
-/** The window's latest words to the reader, each until it is read, closed, or gives way. */
+/** Shows each notice until it times out, is closed, or is replaced. */
 export function Notice() {
   const notices = useStore(noticeStore, (state) => state.notices)
   return (
     <div className="notice-place" role="status">
       {notices.map((notice) => (
-        <Said key={notice.message} notice={notice} />
+        <NoticeItem key={notice.message} notice={notice} />
       ))}
     </div>
   )
 }
 
-function Said({ notice }: { notice: Sentence }) {
+function NoticeItem({ notice }: { notice: NoticeData }) {
   const { message, detail, action, stays } = notice
-  const [held, setHeld] = useState(false)
-  const remains = held || stays === true
+  const [isPaused, setPaused] = useState(false)
+  const remains = isPaused || stays === true
   const shownMs = action !== undefined && stays === undefined ? undoMs : readMs
   const close = () => closeNotice(notice)
   useEffect(() => {
@@ -33,13 +33,13 @@ function Said({ notice }: { notice: Sentence }) {
     return () => clearTimeout(timer)
   }, [notice, remains, shownMs])
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: whoever is at its button is not hurried
+    // biome-ignore lint/a11y/noStaticElementInteractions: hover and focus only pause the timeout
     <div
       className="notice"
-      onPointerEnter={() => setHeld(true)}
-      onPointerLeave={() => setHeld(false)}
-      onFocus={() => setHeld(true)}
-      onBlur={() => setHeld(false)}
+      onPointerEnter={() => setPaused(true)}
+      onPointerLeave={() => setPaused(false)}
+      onFocus={() => setPaused(true)}
+      onBlur={() => setPaused(false)}
     >
       <p>
         {message}

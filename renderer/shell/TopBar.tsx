@@ -11,19 +11,19 @@ import { catalogueStore, labStore } from '../store/lab.ts'
 import { type Theme, updatePreferences, usePreference } from '../store/preferences.ts'
 import { connectionStore } from './connection.ts'
 
-/** The window's head: the way home, the open lab, search, appearance and help. */
+/** Contains the home link, the breadcrumb, search, and the appearance and help menu. */
 export function TopBar() {
   return (
     <header className="top">
       <h1 className="mark">
         <a href="#/" title={t('app.theFirstPageWith')}>
-          <Mark />
+          <Logo />
           Orrery
         </a>
       </h1>
       <Breadcrumb />
       <span className="grow" />
-      <Connection />
+      <ConnectionStatus />
       <button type="button" className="find" onClick={() => runCommand('palette')} data-tour="find">
         <Icon name="search" size={14} />
         <span className="cut">{t('app.findALabA')}</span>
@@ -35,12 +35,12 @@ export function TopBar() {
         keys={formatShortcut('keys')}
         onClick={() => runCommand('keys')}
       />
-      <Appearance />
+      <AppearanceMenu />
     </header>
   )
 }
 
-function Connection() {
+function ConnectionStatus() {
   const lost = useStore(connectionStore, (state) => state.lost)
   return (
     <span role="status" className="lost">
@@ -49,8 +49,8 @@ function Connection() {
   )
 }
 
-/** A sun, a planet's way, and the planet on it. */
-function Mark() {
+/** The logo: a sun, an orbit, and a planet. */
+function Logo() {
   return (
     <svg width="18" height="18" viewBox="0 0 18 18" aria-hidden="true">
       <circle cx="9" cy="9" r="7" fill="none" stroke="currentColor" strokeWidth="1.4" />
@@ -60,12 +60,12 @@ function Mark() {
   )
 }
 
-/** Chapter and lab; the lab's name opens the others. */
+/** Shows the chapter and the lab. Clicking the lab opens the catalogue. */
 function Breadcrumb() {
   const catalogue = useStore(catalogueStore, (state) => state.catalogue)
   const id = useStore(labStore, (state) => state.id)
   const title = id === null ? null : titleOf(catalogue, id)
-  // Tabs, bookmarks and the way back are told apart by it.
+  // The title distinguishes browser tabs, bookmarks, and history entries.
   useEffect(() => {
     document.title = [title, 'Orrery'].filter(Boolean).join(' · ')
   }, [title])
@@ -93,20 +93,20 @@ function Breadcrumb() {
   )
 }
 
-const themes = (): readonly { value: Theme; label: string }[] => [
+const getThemeOptions = (): readonly { value: Theme; label: string }[] => [
   { value: 'system', label: t('app.asTheSystem') },
   { value: 'dark', label: t('app.dark') },
   { value: 'light', label: t('app.light') },
 ]
 
-/** Each language by its own name: whoever reads only that one finds it. */
-const spoken = (): readonly { value: string; label: string }[] => [
+/** Each language is listed under its native name, so that its speakers can find it. */
+const getLanguageOptions = (): readonly { value: string; label: string }[] => [
   { value: system, label: t('app.asTheSystem') },
   ...languages.map((language) => ({ value: language, label: nameOf(language) })),
 ]
 const system = 'system'
 
-function Appearance() {
+function AppearanceMenu() {
   const theme = usePreference('theme')
   const language = usePreference('language')
   const density = usePreference('density')
@@ -116,14 +116,14 @@ function Appearance() {
       <MenuChoice
         value={theme}
         onChange={(value) => updatePreferences({ theme: value })}
-        options={themes()}
+        options={getThemeOptions()}
       />
       <MenuLine />
       <MenuHead>{t('app.language')}</MenuHead>
       <MenuChoice
         value={language ?? system}
         onChange={(value) => updatePreferences({ language: value === system ? null : value })}
-        options={spoken()}
+        options={getLanguageOptions()}
       />
       <MenuLine />
       <MenuSwitch

@@ -4,17 +4,17 @@ import { Button } from '../controls/Button.tsx'
 import { t } from '../i18n/translate.ts'
 import { updatePreferences } from '../store/preferences.ts'
 
-interface Stop {
-  /** The part of the window it points at; where that is not drawn, the head of the window. */
+interface TourStep {
+  /** The selector of the anchor element. The top bar is used if that element is not rendered. */
   readonly at: string
-  /** Beside it there, it covers nothing of what it speaks of. */
+  /** The side on which the popover does not cover what it describes. */
   readonly side: 'left' | 'top'
   readonly align: 'start' | 'end'
   readonly title: string
   readonly text: string
 }
 
-const stops = (): readonly Stop[] => [
+const getTourSteps = (): readonly TourStep[] => [
   {
     at: '.time',
     side: 'left',
@@ -38,37 +38,40 @@ const stops = (): readonly Stop[] => [
   },
 ]
 
-/** The element, as soon as it is there: the stage may come after the tour has begun. */
-function useDrawn(selector: string | undefined): Element | null {
-  const follow = useCallback(
-    (changed: () => void) => {
-      const observer = new MutationObserver(changed)
+/**
+ * Returns the element as soon as it exists. The simulation view can load after the tour has
+ * started.
+ */
+function useElement(selector: string | undefined): Element | null {
+  const subscribe = useCallback(
+    (onChange: () => void) => {
+      const observer = new MutationObserver(onChange)
       if (selector) observer.observe(document.body, { childList: true, subtree: true })
       return () => observer.disconnect()
     },
     [selector],
   )
-  return useSyncExternalStore(follow, () => (selector ? document.querySelector(selector) : null))
+  return useSyncExternalStore(subscribe, () => (selector ? document.querySelector(selector) : null))
 }
 
-/** After the tour one reads. */
-const lesson = () => document.querySelector<HTMLElement>('.lesson')
+/** The lesson receives the focus when the tour ends. */
+const findLesson = () => document.querySelector<HTMLElement>('.lesson')
 
-/** Three steps through the window, for a first start. */
+/** A three-step introduction for the first launch. */
 export function Tour({ open, onClose }: { open: boolean; onClose: () => void }) {
   const [step, setStep] = useState(0)
   const next = useRef<HTMLButtonElement>(null)
   useEffect(() => {
     if (open) setStep(0)
   }, [open])
-  const stop = stops()[step]
-  const anchor = useDrawn(open ? stop?.at : undefined)
+  const stop = getTourSteps()[step]
+  const anchor = useElement(open ? stop?.at : undefined)
   if (!open || !stop) return null
   const end = () => {
     updatePreferences({ tourDone: true })
     onClose()
   }
-  const last = step === stops().length - 1
+  const last = step === getTourSteps().length - 1
   return (
     <Popover.Root open onOpenChange={(isOpen) => !isOpen && end()} key={step}>
       <Popover.Portal>
@@ -80,12 +83,12 @@ export function Tour({ open, onClose }: { open: boolean; onClose: () => void }) 
           collisionPadding={16}
           className="above"
         >
-          <Popover.Popup className="popover tour" initialFocus={next} finalFocus={lesson}>
+          <Popover.Popup className="popover tour" initialFocus={next} finalFocus={findLesson}>
             <Popover.Title>{stop.title}</Popover.Title>
             <Popover.Description>{stop.text}</Popover.Description>
             <footer>
               <span className="num dim">
-                {t('app.of', { step: step + 1, count: stops().length })}
+                {t('app.of', { step: step + 1, count: getTourSteps().length })}
               </span>
               <span className="grow" />
               {!last && (

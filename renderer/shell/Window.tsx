@@ -28,7 +28,7 @@ import { Tour } from './Tour.tsx'
 import { useWindowActions } from './window-actions.ts'
 import './app.css'
 
-// Panes of the run are half of the window's code: the text is there before them.
+// The run panes are half of the bundle, so they load lazily and the lesson appears first.
 const Stage = later(async () => (await import('../stage/Stage.tsx')).Stage)
 const ShortStage = later(async () => (await import('../stage/ShortStage.tsx')).ShortStage)
 const TabbedStage = later(async () => (await import('../stage/ShortStage.tsx')).TabbedStage)
@@ -37,10 +37,10 @@ const Palette = later(async () => (await import('../palette/Palette.tsx')).Palet
 
 const topPx = 40
 
-/** Asks for the code of the stage before the window is drawn. */
+/** Starts loading the simulation view before the first render. */
 export const fetchStage = Stage.fetch
 
-/** The whole window. */
+/** The root component. */
 export function Window() {
   const { width, height } = useWindowSize()
   const layout = layoutFor(width, height)
@@ -58,7 +58,7 @@ export function Window() {
               <FrontPage />
             </Boundary>
           ) : (
-            <Lab layout={layout} heightPx={height - topPx} />
+            <LabLayout layout={layout} heightPx={height - topPx} />
           )}
         </main>
       </div>
@@ -86,15 +86,19 @@ function NotePane() {
   )
 }
 const note = <NotePane />
-const staged = (stage: ReactNode) => <Boundary name={t('app.theViewOfThe')}>{stage}</Boundary>
+const withErrorBoundary = (stage: ReactNode) => (
+  <Boundary name={t('app.theViewOfThe')}>{stage}</Boundary>
+)
 
-/** The text and the stage, or the stage alone. */
-function Lab({ layout, heightPx }: { layout: Layout; heightPx: number }) {
+/** Lays out the lesson and the simulation view, or only the simulation view. */
+function LabLayout({ layout, heightPx }: { layout: Layout; heightPx: number }) {
   const isWhole = useStore(panesStore, (state) => state.isWhole)
   const { columns, noteWidth, panes } = layout
-  if (columns === 'one') return <Single />
+  if (columns === 'one') return <SingleViewLayout />
   if (isWhole) {
-    return staged(<Stage panes={columns === 'beside' ? 'all' : 'one'} heightPx={heightPx} />)
+    return withErrorBoundary(
+      <Stage panes={columns === 'beside' ? 'all' : 'one'} heightPx={heightPx} />,
+    )
   }
   if (columns === 'above') {
     return (
@@ -107,7 +111,7 @@ function Lab({ layout, heightPx }: { layout: Layout; heightPx: number }) {
             label: t('app.heightOfTheStage'),
             size: Math.round(heightPx / 2),
             min: 200,
-            content: staged(<ShortStage />),
+            content: withErrorBoundary(<ShortStage />),
           },
           { id: 'note', label: t('app.heightOfTheNote'), min: 160, content: note },
         ]}
@@ -124,33 +128,33 @@ function Lab({ layout, heightPx }: { layout: Layout; heightPx: number }) {
           id: 'stage',
           label: t('app.stageWidth'),
           min: 560,
-          content: staged(<Stage panes={panes} heightPx={heightPx} />),
+          content: withErrorBoundary(<Stage panes={panes} heightPx={heightPx} />),
         },
       ]}
     />
   )
 }
 
-const tabs = (): readonly { id: View; label: string }[] => [
+const getTabs = (): readonly { id: View; label: string }[] => [
   { id: 'note', label: t('app.note') },
   { id: 'code', label: t('app.code') },
   { id: 'run', label: t('app.run') },
 ]
 
-/** One view at a time: for a small window, or any window at 200 %. */
-function Single() {
+/** Shows one view at a time, for a small window or at 200% zoom. */
+function SingleViewLayout() {
   const view = useStore(viewStore, (state) => state.view)
   return (
     <div className="single">
       <Tabs
         label={t('app.views')}
-        items={tabs()}
+        items={getTabs()}
         value={view}
         onChange={(id) => showView(id as View)}
       >
         {(id) => {
           if (id === 'note') return note
-          return staged(id === 'code' ? <Code /> : <TabbedStage />)
+          return withErrorBoundary(id === 'code' ? <Code /> : <TabbedStage />)
         }}
       </Tabs>
     </div>

@@ -1,17 +1,16 @@
-/** What main says beside answering: that it is there, and notices. */
+/** Handles connection changes and notices from the main process. */
 
 import { createStore } from '../create-store.ts'
 import { client, showNotice } from '../store/client.ts'
 import { findOrrery, rememberOrrery } from './reconnect.ts'
 
-/** Whether main can be reached. */
+/** Tracks whether the main process is reachable. */
 export const connectionStore = createStore<{ lost: boolean }>({ lost: false })
 
-/** Follows the connection and passes notices on. */
 export function followConnection(): void {
   client().on('connection', ({ state }) => {
     connectionStore.set({ lost: state === 'lost' })
-    // A window of its own goes with its Orrery.
+    // Only a browser tab can outlive its server. An Electron window closes with the main process.
     if (window.orrery === undefined) void (state === 'lost' ? findOrrery() : rememberOrrery())
   })
   client().on('notice', ({ message, detail }) => showNotice(message, { detail, stays: true }))

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { layoutFor } from './layout.ts'
 
-test('layout: the text is a column beside the stage, and grows with the window', () => {
+test('places the lesson next to the simulation view and widens it with the window', () => {
   expect([1_240, 1_440, 1_920, 2_560].map((width) => layoutFor(width, 900))).toEqual([
     { columns: 'beside', noteWidth: 488, panes: 'one' },
     { columns: 'beside', noteWidth: 560, panes: 'one' },
@@ -10,9 +10,9 @@ test('layout: the text is a column beside the stage, and grows with the window',
   ])
 })
 
-test('layout: a narrow window has the stage above, a small one a view at a time', () => {
+test('stacks the views in a narrow window and shows one at a time in a small window', () => {
   expect(layoutFor(1_000, 800).columns).toBe('above')
-  // A wide window at 200 %.
+  // A wide window at 200% zoom.
   expect(layoutFor(720, 450).columns).toBe('one')
   expect(layoutFor(1_440, 500).columns).toBe('one')
 })

@@ -1,6 +1,6 @@
 /**
- * A browser's tab outlives the Orrery that it is of. When another is started in its place, the tab
- * finds it, gives it what was not saved, and goes there.
+ * A browser tab can outlive its server. When a new server starts on the same port, the tab finds
+ * it, sends it any unsaved changes, and navigates to it.
  */
 import { giveClient } from '../store/client.ts'
 import { saveAll } from '../store/flush-on-leave.ts'
@@ -8,34 +8,37 @@ import { labStore } from '../store/lab.ts'
 import { connect } from '../transport.ts'
 import { unseal } from './decrypt-message.ts'
 
-/** By which this page knows the next Orrery; whoever answers in its place does not have it. */
+/**
+ * The key that authenticates the next server. An unrelated process on the same port does not have
+ * it.
+ */
 let key = ''
-let isAsking = false
+let isProbing = false
 
-/** Keeps what the next one is known by. */
+/** Fetches the key while the server is still reachable. */
 export async function rememberOrrery(): Promise<void> {
-  if (key === '') key = await textAt(new URL('key', document.baseURI))
+  if (key === '') key = await fetchText(new URL('key', document.baseURI))
 }
 
-/** Asks once whether another Orrery has taken the place of this page's, and goes there. */
+/** Checks once whether a new server has replaced this page's server, and navigates to it if so. */
 export async function findOrrery(): Promise<void> {
-  if (key === '' || isAsking) return
-  isAsking = true
-  const question = crypto.randomUUID().replaceAll('-', '')
-  const letter = await textAt(new URL(`/where/${question}`, location.origin))
-  const url = letter === '' ? null : await unseal(letter, key, question)
-  isAsking = false
-  // The same one, which only lost the connection, is found by its socket.
+  if (key === '' || isProbing) return
+  isProbing = true
+  const challenge = crypto.randomUUID().replaceAll('-', '')
+  const ciphertext = await fetchText(new URL(`/where/${challenge}`, location.origin))
+  const url = ciphertext === '' ? null : await unseal(ciphertext, key, challenge)
+  isProbing = false
+  // If the server is the same one, the socket reconnects by itself.
   if (url === null || document.baseURI.startsWith(url) || !url.startsWith(`${location.origin}/`)) {
     return
   }
   giveClient(connect(url))
   await saveAll()
-  // What the disk refuses is safe only here.
+  // Edits that could not be saved exist only in this page, so it must not navigate away.
   if (labStore.get().saving !== 'failed') location.replace(url + location.hash)
 }
 
-async function textAt(url: URL): Promise<string> {
-  const answer = await fetch(url).catch(() => null)
-  return answer?.ok ? answer.text() : ''
+async function fetchText(url: URL): Promise<string> {
+  const response = await fetch(url).catch(() => null)
+  return response?.ok ? response.text() : ''
 }

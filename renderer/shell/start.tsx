@@ -1,4 +1,7 @@
-/** Starts the window: preferences, catalogue, the lab of the address, then the panes. */
+/**
+ * Starts the UI. It loads the preferences, the catalogue, and the lab in the URL, and renders the
+ * panes.
+ */
 import { StrictMode } from 'react'
 import { createRoot } from 'react-dom/client'
 import type { Params } from '../../app/contract/api.ts'
@@ -36,27 +39,33 @@ import '../theme/base.css'
 import '../controls/controls.css'
 import '../theme/forced.css'
 
-/** The panes wait so long for the preferences, which say how large each is, and for their words. */
-const patienceMs = 250
+/**
+ * How long the first render waits for the preferences, which contain the pane sizes, and for the UI
+ * strings.
+ */
+const maxStartupWaitMs = 250
 
-/** Starts the window over a client. */
 export async function startWindow(client: Client): Promise<void> {
   giveClient(client)
   followConnection()
-  preferencesStore.subscribe(() => void dress())
+  preferencesStore.subscribe(() => void applyAppearance())
   const preferences = loadPreferences().catch(showError)
   void loadCatalogue()
   const { lab } = parseAddress(location.hash)
   if (lab !== null) {
-    // Most of the window's code is the stage and its editor: on their way before the lab is.
+    // The simulation view and the editor are most of the bundle, so they start loading before the
+    // lab does.
     fetchStage()
     import('../editor/Editor.tsx').catch(() => {})
   }
-  const dressed = preferences.then(dress)
-  await Promise.race([dressed, new Promise((resolve) => setTimeout(resolve, patienceMs))])
+  const appearanceReady = preferences.then(applyAppearance)
+  await Promise.race([
+    appearanceReady,
+    new Promise((resolve) => setTimeout(resolve, maxStartupWaitMs)),
+  ])
   createRoot(document.getElementById('root')!).render(
     <StrictMode>
-      <Spoken />
+      <LocalizedWindow />
     </StrictMode>,
   )
   listenToKeys()
@@ -68,23 +77,23 @@ export async function startWindow(client: Client): Promise<void> {
   watchPlace()
   watchIdleFaults()
   listenToDrops()
-  // Before anything is drawn: the first page would flash by, and begin a run of its own.
+  // This must precede the first paint. Otherwise, the home page would flash and start its demo run.
   labStore.set({ id: lab })
   await preferences
-  // A replay from outside comes after the lab of the address, and in its place.
-  void followAddress().then(takeReplays)
+  // A replay that was opened externally loads after the lab in the URL and replaces it.
+  void syncWithUrl().then(openPendingReplays)
   savedOnLeaving(flushEdits)
   window.addEventListener('pagehide', () => void saveAll())
   if (!preferencesStore.get().tourDone) offerTour()
 }
 
-/** The window, drawn anew in another language. */
-function Spoken() {
+/** Remounts the window when the language changes. */
+function LocalizedWindow() {
   return <Window key={useStore(languageStore, ({ language }) => language)} />
 }
 
-/** Replays that are opened outside the window, from its start on. */
-function takeReplays(): void {
+/** Opens replay files that the operating system passes to the app, now and later. */
+function openPendingReplays(): void {
   const take = async () => {
     const { replay } = await client().takeReplay()
     if (replay) await openReplay({ text: replay.text }, replay.name)
@@ -93,35 +102,35 @@ function takeReplays(): void {
   void take().catch(showError)
 }
 
-/** Resolves when the words are there too. */
-function dress(): Promise<void> {
+/** Applies the theme, density, and language. Resolves when the UI strings have loaded. */
+function applyAppearance(): Promise<void> {
   const { theme, density, language } = preferencesStore.get()
   applyScheme(theme, density)
   return speak(language).catch(showError)
 }
 
-/** A first start shows the tour, once there is a lab it can point into. */
+/** Shows the tour once a lab is open, because the tour points at its panes. */
 function offerTour(): void {
   whenLabIsOpen(() => requestAnimationFrame(() => viewStore.set({ dialog: 'tour' })))
 }
 
-function whenLabIsOpen(then: () => void): void {
+function whenLabIsOpen(callback: () => void): void {
   if (labStore.get().contents) {
-    then()
+    callback()
     return
   }
-  const stop = labStore.subscribe(() => {
+  const unsubscribe = labStore.subscribe(() => {
     if (!labStore.get().contents) return
-    stop()
-    then()
+    unsubscribe()
+    callback()
   })
 }
 
 /**
- * The lab, the code, the scenario and the event lie in the address; either may lead. Resolves when
- * its lab is open.
+ * Synchronizes the lab, variant, scenario, and event with the URL in both directions. Resolves when
+ * the initial lab is open.
  */
-function followAddress(): Promise<void> {
+function syncWithUrl(): Promise<void> {
   let written = ''
   const read = async () => {
     if (location.hash === written) return
@@ -129,13 +138,13 @@ function followAddress(): Promise<void> {
     const address = parseAddress(location.hash)
     await openLab(address)
     if (address.lab !== labStore.get().id) return
-    // Who asks for a run, or has code of their own, wants to see that.
+    // Leaves follow mode if the URL specifies a run or the user has edited the code.
     if (address.scenario || address.variant || labStore.get().variant === userVariant) takeStage()
-    if (address.event) seekAgain(address.event)
+    if (address.event) rerunAndSeek(address.event)
     else if (!wasLed(address.lab)) showLeft(address)
   }
-  const write = addressWriter(currentAddress, (hash) => {
-    // Else a link was just followed, and is still to be read.
+  const write = addressWriter(getUrlState, (hash) => {
+    // If the hash differs from `written`, a link was just followed and has not been read yet.
     if (hash === location.hash || location.hash !== written) return
     written = hash
     history.replaceState(null, '', hash)
@@ -147,28 +156,28 @@ function followAddress(): Promise<void> {
   return read()
 }
 
-/** Null while there is no lab, or none that has come. */
-function currentAddress(): Address | null {
+/** Returns null if no lab has loaded. */
+function getUrlState(): Address | null {
   const { id, contents, variant } = labStore.get()
   if (!contents) return null
-  // What the text shows is found again by reading.
+  // In follow mode, the reading position determines the view.
   if (followingStore.get().isLeading) return { lab: id }
   const { scenario, seed } = settingsStore.get()
   const { cursorRow, spec, phase } = runStore.state
-  // The event is one of this run: of any other that the address could lead to it would be another.
+  // The event is included only if the URL reproduces exactly this run.
   const same = spec?.lab === id && spec.variant === variant && spec.scenario === scenario
-  const shown = same && spec.seed === seed && phase === 'done' && isPlain(spec)
+  const shown = same && spec.seed === seed && phase === 'done' && fitsInUrl(spec)
   return { lab: id, variant, scenario, seed, ...(shown ? { event: cursorRow } : {}) }
 }
 
-/** Whether an address says all there is to say of a run. */
-function isPlain({ knobs, faults, withoutScenarioFaults, host }: Params<'startRun'>): boolean {
-  const isOwn = faults.length > 0 || withoutScenarioFaults === true || host === 'threads'
-  return !isOwn && Object.keys(knobs).length === 0
+/** Returns true if a URL can fully describe the run. */
+function fitsInUrl({ knobs, faults, withoutScenarioFaults, host }: Params<'startRun'>): boolean {
+  const isCustomized = faults.length > 0 || withoutScenarioFaults === true || host === 'threads'
+  return !isCustomized && Object.keys(knobs).length === 0
 }
 
-/** A link to an event is a run too: it is made again, which is quick, and wound to the event. */
-function seekAgain(event: number): void {
+/** Repeats the run in the URL, which is fast, and seeks to its event. */
+function rerunAndSeek(event: number): void {
   const params = nextRun()
   if (params) void runStore.start(params).then(() => runStore.seek(event))
 }

@@ -5,8 +5,8 @@ import { addressWriter } from './url-sync.ts'
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
 
-/** A writer, what it has written, and a way to show something else. */
-function written(first: Address | null) {
+/** Creates a writer. Returns the hashes that it writes and a function that changes the state. */
+function createWriter(first: Address | null) {
   const hashes: string[] = []
   let address = first
   const changed = addressWriter(
@@ -21,8 +21,8 @@ function written(first: Address | null) {
   return { hashes, show }
 }
 
-test('other code is in the address at once, also while the run plays on', () => {
-  const { hashes, show } = written({ lab: 'retry', variant: 'once', event: 1 })
+test('writes a variant change immediately, even during playback', () => {
+  const { hashes, show } = createWriter({ lab: 'retry', variant: 'once', event: 1 })
   for (let event = 2; event < 10; event++) {
     vi.advanceTimersByTime(16)
     show({ lab: 'retry', variant: 'once', event })
@@ -31,8 +31,8 @@ test('other code is in the address at once, also while the run plays on', () => 
   expect(hashes).toEqual(['#retry?variant=once&event=1', '#retry?variant=mine&event=10'])
 })
 
-test('an event is written when it has come to rest', () => {
-  const { hashes, show } = written({ lab: 'retry' })
+test('writes the event only after it stops changing', () => {
+  const { hashes, show } = createWriter({ lab: 'retry' })
   show({ lab: 'retry', event: 5 })
   vi.advanceTimersByTime(100)
   show({ lab: 'retry', event: 6 })
@@ -42,8 +42,8 @@ test('an event is written when it has come to rest', () => {
   expect(hashes).toEqual(['#retry', '#retry?event=6'])
 })
 
-test('a lab on its way leaves the address that led to it', () => {
-  const { hashes, show } = written(null)
+test('leaves the URL unchanged while a lab is loading', () => {
+  const { hashes, show } = createWriter(null)
   vi.advanceTimersByTime(1_000)
   expect(hashes).toEqual([])
   show({ lab: null })

@@ -1,19 +1,19 @@
-/** Keeps the address up to date: a reload and a copied link lead to what is seen. */
+/** Keeps the URL up to date, so that a reload or a copied link restores the view. */
 import { type Address, printAddress } from '../store/url-state.ts'
 
-/** How long the shown event rests before it is written, ms: scrubbing changes it at every frame. */
-const restMs = 200
+/** The event is debounced because scrubbing changes it on every frame. */
+const debounceMs = 200
 
 /**
- * Answers what is to be called after every change. Which lab, code, scenario and seed are shown is
- * written at once, since a reload may come at any time; the event when it has come to rest.
+ * Returns a function to call after every change. The lab, variant, scenario, and seed are written
+ * immediately, because a reload can happen at any time. The event is debounced.
  */
 export function addressWriter(
   current: () => Address | null,
   replace: (hash: string) => void,
 ): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined
-  let place = ''
+  let lastBase = ''
   const write = () => {
     clearTimeout(timer)
     const address = current()
@@ -23,12 +23,12 @@ export function addressWriter(
   return () => {
     clearTimeout(timer)
     const address = current()
-    // A lab on its way has no place yet: until it has come, the address says more than is known.
+    // While a lab is loading, the URL contains more information than the stores do.
     if (address === null) return
-    const now = printAddress({ ...address, event: undefined })
-    if (now === place) timer = setTimeout(write, restMs)
+    const base = printAddress({ ...address, event: undefined })
+    if (base === lastBase) timer = setTimeout(write, debounceMs)
     else {
-      place = now
+      lastBase = base
       write()
     }
   }

@@ -1,5 +1,3 @@
-/** What the window itself does when a key or the palette asks for it. */
-
 import { useActions } from '../commands/command-registry.ts'
 import { nextSpeed } from '../current-run/playback.ts'
 import { runStore } from '../current-run/run-store.ts'
@@ -14,7 +12,7 @@ import { saveForAnki } from '../study/save-cards.ts'
 import { startRound } from '../study/study.ts'
 import type { Layout } from './layout.ts'
 
-/** Registers the window's actions, and those of its run's cursor. */
+/** Registers the global commands and the playback commands. */
 export function useWindowActions(layout: Layout): void {
   const open = (dialog: DialogId) => () => viewStore.set({ dialog })
   useActions({
@@ -29,8 +27,8 @@ export function useWindowActions(layout: Layout): void {
     'save-anki': () => void saveForAnki(),
     'save-data': () => void saveBelongings(),
     'restore-data': restoreBelongings,
-    'next-pane': () => movePane(1, layout),
-    'previous-pane': () => movePane(-1, layout),
+    'next-pane': () => focusAdjacentPane(1, layout),
+    'previous-pane': () => focusAdjacentPane(-1, layout),
     'theme-dark': () => updatePreferences({ theme: 'dark' }),
     'theme-light': () => updatePreferences({ theme: 'light' }),
     'theme-system': () => updatePreferences({ theme: 'system' }),
@@ -57,7 +55,7 @@ export function useWindowActions(layout: Layout): void {
   })
 }
 
-/** Puts panes back where they began; what was can be had again. */
+/** Restores the default pane sizes and offers to undo that. */
 function resetLayout(): void {
   const { sizes } = preferencesStore.get()
   updatePreferences({ sizes: {} })
@@ -66,22 +64,24 @@ function resetLayout(): void {
   })
 }
 
-/** Moves the focus to the next pane; where one view is seen, to the next view. */
-function movePane(by: 1 | -1, layout: Layout): void {
+/**
+ * Moves the focus to the next or previous pane. In the single-view layout, switches views instead.
+ */
+function focusAdjacentPane(by: 1 | -1, layout: Layout): void {
   if (layout.columns === 'one') {
     const at = views.indexOf(viewStore.get().view)
     showView(views[(at + by + views.length) % views.length] as View)
     return
   }
-  const goals = [...document.querySelectorAll<HTMLElement>('[data-pane]')].flatMap((pane) => {
+  const targets = [...document.querySelectorAll<HTMLElement>('[data-pane]')].flatMap((pane) => {
     const inside = [...pane.querySelectorAll<HTMLElement>(focusable)]
-    const goal = pane.tabIndex >= 0 ? pane : inside.find((one) => one.checkVisibility())
-    return goal ? [{ pane, goal }] : []
+    const target = pane.tabIndex >= 0 ? pane : inside.find((element) => element.checkVisibility())
+    return target ? [{ pane, goal: target }] : []
   })
-  if (goals.length === 0) return
-  // The code is a pane within the stage: the innermost counts.
-  const at = goals.findLastIndex(({ pane }) => pane.contains(document.activeElement))
-  goals[(at + by + goals.length) % goals.length]!.goal.focus()
+  if (targets.length === 0) return
+  // The code pane is nested in the simulation view, so the innermost pane is the current one.
+  const at = targets.findLastIndex(({ pane }) => pane.contains(document.activeElement))
+  targets[(at + by + targets.length) % targets.length]!.goal.focus()
 }
 
 const focusable = '.native-edit-context, textarea, [tabindex="0"], button:not(:disabled)'

@@ -4,7 +4,7 @@ import { Empty } from '../controls/Empty.tsx'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
 
-/** In place of what would answer the question of the text. */
+/** Replaces content that would reveal the answer to the lesson's question. */
 export function Covered() {
   const isLifting = useRun(({ cover }) => cover?.isLifting === true)
   if (isLifting) {

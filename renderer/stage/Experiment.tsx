@@ -15,28 +15,30 @@ import { type Scenario, settingsStore } from '../store/settings.ts'
 import { SearchButton } from '../sweep/SweepButton.tsx'
 import '../run-settings/run.css'
 
-type Part = 'scenario' | 'faults' | 'knobs'
+type SectionId = 'scenario' | 'faults' | 'knobs'
 
-/** The part that was asked for by key; another object asks again. */
-const wantedStore = createStore<{ wanted: { readonly part: Part } | null }>({ wanted: null })
+/** The section to focus. Setting a new object repeats the request. */
+const focusRequestStore = createStore<{ wanted: { readonly part: SectionId } | null }>({
+  wanted: null,
+})
 
-/** Opens the experiment at one of its parts. */
-export function openExperiment(part: Part): void {
+/** Opens the experiment panel and focuses one of its sections. */
+export function openExperiment(part: SectionId): void {
   panesStore.set({ tool: 'experiment' })
-  wantedStore.set({ wanted: { part } })
+  focusRequestStore.set({ wanted: { part } })
 }
 
-/** Plans the next run: what happens in it, what breaks, how much of everything. */
+/** Edits the scenario, faults, and knobs of the next run. */
 export function Experiment() {
   const contents = useStore(labStore, (state) => state.contents)
   const settings = useStore(settingsStore, (state) => state)
   const box = useRef<HTMLElement>(null)
-  useWantedPart(box)
+  useFocusRequest(box)
   const { scenarios = [], knobs = [] } = contents?.summary.description ?? {}
   const scenario = scenarios.find(({ id }) => id === settings.scenario)
   if (scenario === undefined) return null
   const { faults, withoutScenarioFaults, seed } = settings
-  const isAsGiven =
+  const isDefault =
     Object.keys(settings.knobs).length === 0 &&
     faults.length === 0 &&
     !withoutScenarioFaults &&
@@ -46,12 +48,12 @@ export function Experiment() {
   return (
     <section ref={box} className="tool col" aria-label={t('stage.experiment')}>
       <ToolHead title={t('stage.experiment')} about={t('stage.yourNextRun')} />
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, also by keyboard */}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the panel must be scrollable by keyboard */}
       <div className="rest scroll experiment" tabIndex={0}>
-        <PartOf part="scenario" title={t('stage.whatHappens')}>
+        <Section part="scenario" title={t('stage.whatHappens')}>
           <Scenarios scenarios={scenarios} chosen={scenario.id} />
-        </PartOf>
-        <PartOf part="faults" title={t('stage.faults')} tools={<FaultTools />}>
+        </Section>
+        <Section part="faults" title={t('stage.faults')} tools={<FaultTools />}>
           <Faults />
           <Button
             weight="quiet"
@@ -61,15 +63,15 @@ export function Experiment() {
           >
             {t('stage.whatIfFromThe')}
           </Button>
-        </PartOf>
-        <PartOf part="knobs" title={knobs.length > 0 ? t('stage.knobs') : t('stage.chance')}>
+        </Section>
+        <Section part="knobs" title={knobs.length > 0 ? t('stage.knobs') : t('stage.chance')}>
           <Knobs knobs={knobs} scenario={scenario} set={settings.knobs} />
           <div className="row">
             <SeedField seed={seed} scenario={scenario} />
             <span className="grow" />
             <HostMenu scenario={scenario} />
           </div>
-        </PartOf>
+        </Section>
       </div>
       <footer className="tool-foot">
         <Button
@@ -83,7 +85,7 @@ export function Experiment() {
         </Button>
         <SearchButton />
         <span className="grow" />
-        <Button weight="quiet" disabled={isAsGiven} onClick={reset}>
+        <Button weight="quiet" disabled={isDefault} onClick={reset}>
           {t('stage.asInTheScenario')}
         </Button>
       </footer>
@@ -91,9 +93,9 @@ export function Experiment() {
   )
 }
 
-/** The head of what stands in place of the views. */
+/** The header of a panel that replaces the run views. */
 export function ToolHead({ title, about }: { title: string; about: string }) {
-  useFocusBack()
+  useRestoreFocus()
   return (
     <div className="tabbar">
       <h2 className="pane-title">{title}</h2>
@@ -109,11 +111,14 @@ export function ToolHead({ title, about }: { title: string; about: string }) {
   )
 }
 
-/** What had the focus before a tool took it; one tool may follow another. */
+/**
+ * The element that had the focus before a panel opened. It persists when one panel replaces
+ * another.
+ */
 let focusedBefore: Element | null = null
 
-/** When a tool closes with the focus in it, the keyboard goes on where it was before. */
-function useFocusBack(): void {
+/** Restores the previous focus when a panel closes while it contains the focus. */
+function useRestoreFocus(): void {
   useEffect(() => {
     const isLost = () => document.activeElement === document.body
     if (!isLost()) focusedBefore = document.activeElement
@@ -127,7 +132,12 @@ function useFocusBack(): void {
   }, [])
 }
 
-function PartOf(props: { part: Part; title: string; tools?: ReactNode; children: ReactNode }) {
+function Section(props: {
+  part: SectionId
+  title: string
+  tools?: ReactNode
+  children: ReactNode
+}) {
   const { part, title, tools, children } = props
   return (
     <section aria-label={title} data-part={part}>
@@ -161,15 +171,15 @@ function Scenarios({ scenarios, chosen }: { scenarios: readonly Scenario[]; chos
   )
 }
 
-/** The keyboard goes to the part that was asked for. */
-function useWantedPart(box: React.RefObject<HTMLElement | null>): void {
-  const wanted = useStore(wantedStore, (state) => state.wanted)
+/** Scrolls to the requested section and focuses its first control. */
+function useFocusRequest(box: React.RefObject<HTMLElement | null>): void {
+  const request = useStore(focusRequestStore, (state) => state.wanted)
   useEffect(() => {
-    if (wanted === null) return
-    const part = box.current?.querySelector(`[data-part=${wanted.part}]`)
-    const goal = part?.querySelector<HTMLElement>('input, button:not(:disabled), select')
+    if (request === null) return
+    const part = box.current?.querySelector(`[data-part=${request.part}]`)
+    const control = part?.querySelector<HTMLElement>('input, button:not(:disabled), select')
     part?.scrollIntoView({ block: 'nearest' })
-    goal?.focus()
-    wantedStore.set({ wanted: null })
-  }, [wanted, box])
+    control?.focus()
+    focusRequestStore.set({ wanted: null })
+  }, [request, box])
 }

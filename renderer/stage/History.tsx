@@ -9,20 +9,20 @@ import { EarlierRuns } from '../run-history/PastRuns.tsx'
 import { Covered } from './Covered.tsx'
 import { ToolHead } from './Experiment.tsx'
 
-/** The runs of this lab, branches under the runs they were made from, and what is kept of them. */
+/** Lists the lab's runs and their branches, with buttons to compare, verify, and save them. */
 export function History() {
   const isDone = useRun(({ result }) => result !== null)
   const isCovered = useRun(({ cover }) => cover !== null)
   const list = useRef<HTMLDivElement>(null)
-  // It takes the place of what may have had the focus.
+  // The panel takes the focus because it may have replaced the focused element.
   useEffect(() => {
-    const goal = list.current?.querySelector<HTMLElement>('[aria-current]') ?? list.current
-    goal?.focus()
+    const target = list.current?.querySelector<HTMLElement>('[aria-current]') ?? list.current
+    target?.focus()
   }, [])
   return (
     <section className="tool col" aria-label={t('stage.history')}>
       <ToolHead title={t('stage.history')} about={t('stage.theRunsOfThis')} />
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, also by keyboard */}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the list must be scrollable by keyboard */}
       <div ref={list} className="rest scroll" tabIndex={0}>
         {isCovered ? (
           <Covered />
@@ -57,7 +57,7 @@ export function History() {
         >
           {t('stage.saveAsAFile')}
         </Button>
-        <Cost />
+        <RunStats />
         <span className="grow" />
         <Button weight="quiet" onClick={() => runCommand('open-replay')}>
           {t('stage.openAFile')}
@@ -70,8 +70,8 @@ export function History() {
   )
 }
 
-/** What the shown run was, for whoever wants to have it again. */
-function Cost() {
+/** Shows the current run's fingerprint, event count, and wall-clock time. */
+function RunStats() {
   const result = useRun((state) => state.result)
   if (result === null || result.host === 'threads') return null
   return (

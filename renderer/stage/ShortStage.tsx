@@ -19,7 +19,7 @@ import { useStageActions } from './stage-actions.ts'
 import { Views } from './Views.tsx'
 import './stage.css'
 
-/** The stage above the text: the map, and what winds it. The rest comes with all panes. */
+/** The simulation view for the stacked layout. It shows only the map and the playback controls. */
 export function ShortStage() {
   const tool = useStore(panesStore, (state) => state.tool)
   useStageActions()
@@ -45,7 +45,7 @@ const views: readonly RunView[] = [
   'compare',
 ]
 
-/** The stage of a small window: a view at a time. */
+/** The simulation view for a small window. It shows one view at a time. */
 export function TabbedStage() {
   const tool = useStore(panesStore, (state) => state.tool)
   useStageActions()
@@ -69,7 +69,7 @@ function Tool({ tool }: { tool: 'experiment' | 'history' }) {
   return tool === 'experiment' ? <Experiment /> : <History />
 }
 
-/** The code of a small window, with its tools above it. */
+/** The code view for a small window, with its toolbar. */
 export function CodeAlone() {
   return (
     <div className="col">

@@ -24,38 +24,39 @@ import { useStageActions } from './stage-actions.ts'
 import { Titled, Views } from './Views.tsx'
 import './stage.css'
 
-/** How many panes there are below the map. */
+/** The number of panes below the map. */
 export type Panes = 'one' | 'two' | 'all'
 
-/** From here on there is room for the map beside a hundred columns of code. */
+/** From this width on, the map fits next to 100 columns of code. */
 const widePx = 2_500
 
-const side: readonly RunView[] = ['tables', 'checks']
-const shared = {
+const sideViews: readonly RunView[] = ['tables', 'checks']
+const tabbedViews = {
   one: ['code', 'sequence', 'tables', 'charts', 'checks', 'trace', 'log', 'compare'],
   two: ['code', 'sequence', 'charts', 'trace', 'log', 'compare'],
   all: ['sequence', 'charts', 'trace', 'log', 'compare'],
 } as const satisfies Record<Panes, readonly RunView[]>
 
 /**
- * The system at one instant: its map, its code, its time. `heightPx` is what it has of the window.
+ * Shows the map, code, and timeline of a run at one point in time. `heightPx` is the available
+ * height.
  */
 export function Stage({ panes, heightPx }: { panes: Panes; heightPx: number }) {
   useSqlAction(() => showRunView('tables'))
   useStageActions()
   useSaveActions()
   const isWhole = useStore(panesStore, (state) => state.isWhole)
-  // Of what the bars and the time leave the map takes half.
+  // The map gets about half of the height that the toolbars and the timeline leave.
   const mapPx = Math.round((heightPx - 2 * 40 - 130) * 0.49)
-  const time = <Time />
-  // Two runs, with their code or their events, need the room of the map.
+  const time = <TimeSection />
+  // A comparison of code or runs also uses the map's space.
   const isComparing = useIsComparing(panes)
   const map: Pane = {
     id: 'map',
     label: t('stage.heightOfTheMap'),
     size: mapPx,
     min: 140,
-    content: <MapPlace />,
+    content: <MapPane />,
   }
   return (
     <section className="stage col" aria-label={t('stage.run')} data-pane="run">
@@ -76,7 +77,9 @@ export function Stage({ panes, heightPx }: { panes: Panes; heightPx: number }) {
                 label: t('stage.heightOfThePanes'),
                 min: 120,
                 content: (
-                  <Below>{panes === 'two' ? <TwoPanes /> : <Views ids={shared.one} />}</Below>
+                  <LowerArea>
+                    {panes === 'two' ? <TwoPanes /> : <Views ids={tabbedViews.one} />}
+                  </LowerArea>
                 ),
               },
             ]}
@@ -89,18 +92,18 @@ export function Stage({ panes, heightPx }: { panes: Panes; heightPx: number }) {
   )
 }
 
-/** Whether the view in front shows two of a kind: variants' code, or runs. */
+/** Returns true if the active view compares two variants or two runs. */
 function useIsComparing(panes: Panes): boolean {
-  const front = useStore(panesStore, ({ recent, tool }) =>
-    tool === null ? frontOf(recent, shared[panes]) : null,
+  const activeView = useStore(panesStore, ({ recent, tool }) =>
+    tool === null ? frontOf(recent, tabbedViews[panes]) : null,
   )
   const hasTwoTexts = useStore(labStore, isCompared)
   const hasTwoRuns = useCompared() !== null
-  return front === 'code' ? hasTwoTexts : front === 'compare' && hasTwoRuns
+  return activeView === 'code' ? hasTwoTexts : activeView === 'compare' && hasTwoRuns
 }
 
-/** What came of the run's branches, its time, and what winds it. */
-function Time() {
+/** Shows the branches, the replay status, the timeline, and the playback controls. */
+function TimeSection() {
   return (
     <div className="time">
       <div className="over-time">
@@ -113,7 +116,7 @@ function Time() {
   )
 }
 
-function MapPlace() {
+function MapPane() {
   return (
     <div className="map-place" data-pictured="map">
       <SystemMap />
@@ -124,12 +127,12 @@ function MapPlace() {
   )
 }
 
-/** Planning the next run and the runs there were stand where the views are, in sight of the map. */
-function Below({ children }: { children: ReactNode }) {
+/** The experiment and history panels replace the views, so that the map stays visible. */
+function LowerArea({ children }: { children: ReactNode }) {
   const tool = useStore(panesStore, (state) => state.tool)
   return (
     <>
-      {/* Out of sight the editor keeps its place and what can be undone. */}
+      {/* The views stay mounted, so that the editor keeps its position and undo history. */}
       <div className="col" hidden={tool !== null}>
         {children}
       </div>
@@ -149,21 +152,23 @@ function TwoPanes() {
           id: 'views',
           label: t('stage.viewsWidth'),
           min: 420,
-          content: <Views ids={shared.two} />,
+          content: <Views ids={tabbedViews.two} />,
         },
         {
           id: 'side',
           label: t('stage.stateWidth'),
           size: 390,
           min: 240,
-          content: <Views ids={side} />,
+          content: <Views ids={sideViews} />,
         },
       ]}
     />
   )
 }
 
-/** Every view has its place: the map and the code, the time, then the run in detail. */
+/**
+ * Shows all views: the map and code on top, followed by the timeline and the run details.
+ */
 function AllPanes({ heightPx, time }: { heightPx: number; time: ReactNode }) {
   return (
     <Split
@@ -173,7 +178,7 @@ function AllPanes({ heightPx, time }: { heightPx: number; time: ReactNode }) {
         {
           id: 'upper',
           label: t('stage.heightOfMapAnd'),
-          // In a low window the run in detail would have four lines left.
+          // In a short window, the run details would otherwise get only four lines.
           size: Math.round(heightPx * (heightPx < 1_000 ? 0.39 : 0.46)),
           min: 160,
           content: (
@@ -181,7 +186,7 @@ function AllPanes({ heightPx, time }: { heightPx: number; time: ReactNode }) {
               id="upper"
               orientation="horizontal"
               panes={[
-                { id: 'map', label: t('stage.mapWidth'), min: 380, content: <MapPlace /> },
+                { id: 'map', label: t('stage.mapWidth'), min: 380, content: <MapPane /> },
                 {
                   id: 'code',
                   label: t('stage.codeWidth'),
@@ -201,9 +206,9 @@ function AllPanes({ heightPx, time }: { heightPx: number; time: ReactNode }) {
             <div className="col">
               {time}
               <div className="rest">
-                <Below>
+                <LowerArea>
                   <ThreePanes />
-                </Below>
+                </LowerArea>
               </div>
             </div>
           ),
@@ -223,7 +228,7 @@ function ThreePanes() {
           id: 'views',
           label: t('stage.viewsWidth'),
           min: 360,
-          content: <Views ids={shared.all} />,
+          content: <Views ids={tabbedViews.all} />,
         },
         {
           id: 'tables',

@@ -15,22 +15,22 @@ import { labStore } from '../store/lab.ts'
 import { panesStore, toggleTool } from '../store/panes.ts'
 import { runCacheKey, type Scenario, settingsStore } from '../store/settings.ts'
 
-/** What is run: the button, what happens in it, and where more can be changed. */
+/** The toolbar with the Run button, the scenario menu, and the panel toggles. */
 export function StageHead() {
   const contents = useStore(labStore, (state) => state.contents)
   const scenarios = contents?.summary.description?.scenarios ?? []
   const chosen = useStore(settingsStore, (state) => state.scenario)
   const scenario = scenarios.find(({ id }) => id === chosen)
   const { tool, isWhole } = useStore(panesStore, (state) => state)
-  const kept = useStore(finishedRuns.store, ({ runs }) => runs.length)
-  const toggleWhole = () => panesStore.set((state) => ({ isWhole: !state.isWhole }))
-  useActions({ whole: toggleWhole })
+  const runCount = useStore(finishedRuns.store, ({ runs }) => runs.length)
+  const toggleAllPanes = () => panesStore.set((state) => ({ isWhole: !state.isWhole }))
+  useActions({ whole: toggleAllPanes })
   return (
     <Bar label={t('stage.run')} className="stage-head">
       <RunButton ready={scenario !== undefined} />
       {scenario && <ScenarioMenu scenario={scenario} scenarios={scenarios} />}
       {scenario && <ExperimentButton isOpen={tool === 'experiment'} />}
-      {(kept > 0 || tool === 'history') && (
+      {(runCount > 0 || tool === 'history') && (
         <Button
           inBar
           weight="quiet"
@@ -40,7 +40,7 @@ export function StageHead() {
           aria-pressed={tool === 'history'}
           onClick={() => toggleTool('history')}
         >
-          <span className="long">{t('stage.history')}</span> <b className="num">{kept}</b>
+          <span className="long">{t('stage.history')}</span> <b className="num">{runCount}</b>
         </Button>
       )}
       <span className="grow" />
@@ -51,7 +51,7 @@ export function StageHead() {
         tip={isWhole ? t('stage.theTextBesideThe') : t('stage.everyPaneInPlace')}
         keys={formatShortcut('whole')}
         aria-pressed={isWhole}
-        onClick={toggleWhole}
+        onClick={toggleAllPanes}
       >
         <span className="long">{isWhole ? t('stage.backToTheText') : t('stage.allPanes')}</span>
       </Button>
@@ -59,12 +59,12 @@ export function StageHead() {
   )
 }
 
-/** Filled while it would make another run than the one that is shown. */
+/** The button is highlighted if the next run would differ from the current one. */
 function RunButton({ ready }: { ready: boolean }) {
   const phase = useRun((state) => state.phase)
   const spec = useRun((state) => state.spec)
   const isLeading = useStore(followingStore, (state) => state.isLeading)
-  // What the next run is made of.
+  // Rerenders when the inputs of the next run change.
   useStore(settingsStore, (state) => state)
   useStore(labStore, (state) => state)
   if (phase === 'starting' || phase === 'running') {
@@ -81,7 +81,8 @@ function RunButton({ ready }: { ready: boolean }) {
     )
   }
   const next = nextRun()
-  // While the text leads it makes its own runs, and asks before it does.
+  // In follow mode, the lesson starts its own runs, so the button is not highlighted before the
+  // first one.
   const isNew =
     next !== null && (spec === null ? !isLeading : runCacheKey(next) !== runCacheKey(spec))
   return (
@@ -134,11 +135,11 @@ function ScenarioMenu(props: { scenario: Scenario; scenarios: readonly Scenario[
   )
 }
 
-/** Says how many things the next run has changed. */
+/** Shows the number of changes to the scenario's settings. */
 function ExperimentButton({ isOpen }: { isOpen: boolean }) {
-  const own = usePlannedFaults().filter(({ isScenarios }) => !isScenarios).length
+  const addedFaults = usePlannedFaults().filter(({ isScenarios }) => !isScenarios).length
   const { knobs, withoutScenarioFaults } = useStore(settingsStore, (state) => state)
-  const changes = own + Object.keys(knobs).length + (withoutScenarioFaults ? 1 : 0)
+  const changes = addedFaults + Object.keys(knobs).length + (withoutScenarioFaults ? 1 : 0)
   return (
     <Button
       inBar

@@ -27,28 +27,29 @@ import { SqlSwitch, TablesPane } from '../viewer/tables/TablesPane.tsx'
 import { Waterfall } from '../viewer/waterfall/Waterfall.tsx'
 import { Covered } from './Covered.tsx'
 
-// Their libraries weigh as much as all the rest: fetched when first looked at.
+// These views depend on libraries as large as the rest of the bundle, so they load on first use.
 const Charts = later(async () => (await import('../viewer/charts/Charts.tsx')).Charts)
 const Compare = later(async () => (await import('../compare/Compare.tsx')).Compare)
 
-/** Views that are wanted now and then: behind More, where tabs are many. */
-const rare: readonly RunView[] = ['trace', 'log', 'compare']
-const mostTabs = 6
+/** Rarely used views, which move to the More menu when there are many tabs. */
+const overflowViews: readonly RunView[] = ['trace', 'log', 'compare']
+const maxTabs = 6
 
-/** Views that share a place: the one that was chosen last is in front. */
+/** Shows several views as tabs. The most recently selected one is active. */
 export function Views({ ids }: { ids: readonly RunView[] }) {
   const view = useStore(panesStore, ({ recent }) => frontOf(recent, ids))
   const failed = useRun((run) => run.result?.checks.filter(isViolated).length ?? 0)
   const isComparing = useStore(labStore, isCompared) && view === 'code'
-  const hidden = ids.length > mostTabs ? ids.filter((id) => rare.includes(id) && id !== view) : []
+  const hidden =
+    ids.length > maxTabs ? ids.filter((id) => overflowViews.includes(id) && id !== view) : []
   const items = ids
-    // What two variants are chosen by needs the room of the other tabs.
+    // The comparison's variant selectors need the space of the other tabs.
     .filter((id) => (isComparing ? id === 'code' : !hidden.includes(id)))
     .map(
       (id): TabItem => ({
         id,
         label: viewName(id),
-        // The editor keeps its place, and what can be undone in it.
+        // The editor stays mounted to preserve its position and undo history.
         keep: id === 'code',
         ...(id === 'checks' && failed > 0 ? { failed } : {}),
       }),
@@ -61,7 +62,7 @@ export function Views({ ids }: { ids: readonly RunView[] }) {
       items={items}
       value={view}
       onChange={(id) => showRunView(id as RunView)}
-      after={hidden.length > 0 && !isComparing && <More ids={hidden} />}
+      after={hidden.length > 0 && !isComparing && <MoreMenu ids={hidden} />}
       tools={<Tools view={view} />}
     >
       {(id) => <View id={id as RunView} />}
@@ -69,7 +70,7 @@ export function Views({ ids }: { ids: readonly RunView[] }) {
   )
 }
 
-function More({ ids }: { ids: readonly RunView[] }) {
+function MoreMenu({ ids }: { ids: readonly RunView[] }) {
   return (
     <Menu
       trigger={
@@ -99,7 +100,7 @@ function Tools({ view }: { view: RunView }) {
   )
 }
 
-/** A view with a place of its own: a heading instead of tabs. */
+/** Shows a single view with a heading instead of tabs. */
 export function Titled({ id, tools }: { id: RunView; tools?: ReactNode }) {
   return (
     <div className="col">
@@ -121,12 +122,12 @@ function View({ id }: { id: RunView }) {
   const isCovered = useRun(({ cover }) => cover !== null)
   return (
     <div className="pictured" data-pictured={id}>
-      {isCovered && (id === 'checks' || id === 'compare') ? <Covered /> : <ViewItself id={id} />}
+      {isCovered && (id === 'checks' || id === 'compare') ? <Covered /> : <ViewContent id={id} />}
     </div>
   )
 }
 
-function ViewItself({ id }: { id: RunView }) {
+function ViewContent({ id }: { id: RunView }) {
   switch (id) {
     case 'code':
       return <CodePane />
@@ -152,7 +153,8 @@ function ViewItself({ id }: { id: RunView }) {
 function SequenceWithDetail() {
   const detail = useStore(panesStore, (panes) => panes.detail)
   const empty = useRun((run) => run.rows === 0)
-  // Always a split: the sequence keeps its place and its focus when the other comes and goes.
+  // The split is always rendered, so that the sequence keeps its position and focus when the detail
+  // pane toggles.
   return (
     <Split
       id="sequence"

@@ -1,4 +1,3 @@
-/** What keys and the palette do on the stage, wherever it stands. */
 import { useActions } from '../commands/command-registry.ts'
 import { followAgain, goOn, readOn } from '../note/reading-position.ts'
 import { useReplayActions } from '../replay/replay-actions.ts'
@@ -9,7 +8,7 @@ import { panesStore, showRunView, toggleTool } from '../store/panes.ts'
 import { draftCard } from '../study/own-cards.ts'
 import { openExperiment } from './Experiment.tsx'
 
-/** Registers them. */
+/** Registers the commands of the simulation view, for all of its layouts. */
 export function useStageActions(): void {
   useReplayActions()
   useRunsActions()

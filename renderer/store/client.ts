@@ -1,4 +1,4 @@
-/** The window's one client, given once at the start. */
+/** Holds the window's RPC client and its notices. */
 import type { Client } from '../../app/contract/client.ts'
 import { OrreryError } from '../../app/contract/errors.ts'
 import { createStore } from '../create-store.ts'
@@ -6,58 +6,55 @@ import { t } from '../i18n/translate.ts'
 
 let current: Client | null = null
 
-/** Gives the panes their client; the window's start does this, and the tests' pages. */
+/** Called once at startup, or by a test page. */
 export function giveClient(client: Client): void {
   current = client
 }
 
-/** The client. Throws before the window has started. */
+/** Throws if the client has not been set. */
 export function client(): Client {
   if (!current) throw new Error('the window has no client yet')
   return current
 }
 
-/** A sentence at the foot of the window. */
+/** A message at the bottom of the window. */
 export interface Notice {
   readonly message: string
   readonly detail: string
   /**
-   * True: something went wrong, and no other notice takes its place before it is closed. False: it
-   * goes once it can be read, also with a button, for which it would otherwise wait a while.
+   * If true, the notice stays until it is closed, and other notices do not replace it. If false, it
+   * uses the short timeout even if it has a button.
    */
   readonly stays?: boolean
-  /** A button beside it, e.g. Undo. */
+  /** A button next to the message, such as Undo. */
   readonly action?: { readonly label: string; readonly run: () => void }
-  /** What it is about, for {@link hush}. */
+  /** Groups notices for `dismissNoticesByTopic`. */
   readonly topic?: string
 }
-/** What the window has to say beside its panes, the last at the end. */
+/** The visible notices, oldest first. */
 export const noticeStore = createStore<{ notices: readonly Notice[] }>({ notices: [] })
 
-/** More would cover the panes. */
-const mostNotices = 3
+/** More notices would cover the panes. */
+const maxNotices = 3
 
-/** Says something to the reader. */
-export function showNotice(message: string, more: Partial<Omit<Notice, 'message'>> = {}): void {
+export function showNotice(message: string, options: Partial<Omit<Notice, 'message'>> = {}): void {
   noticeStore.set(({ notices }) => {
-    const left = notices.filter((one) => one.stays === true && one.message !== message)
-    return { notices: [...left, { message, detail: '', ...more }].slice(-mostNotices) }
+    const persistent = notices.filter((other) => other.stays === true && other.message !== message)
+    return { notices: [...persistent, { message, detail: '', ...options }].slice(-maxNotices) }
   })
 }
 
-/** Tells the reader of a call that failed. */
+/** Shows a persistent notice for a failed call. */
 export function showError(error: unknown, topic = ''): void {
-  const told = { stays: true, topic }
-  if (error instanceof OrreryError) showNotice(error.message, { detail: error.detail, ...told })
-  else showNotice(t('store.somethingInOrreryItself'), { detail: String(error), ...told })
+  const options = { stays: true, topic }
+  if (error instanceof OrreryError) showNotice(error.message, { detail: error.detail, ...options })
+  else showNotice(t('store.somethingInOrreryItself'), { detail: String(error), ...options })
 }
 
-/** Takes a notice away. */
 export function closeNotice(notice: Notice): void {
-  noticeStore.set(({ notices }) => ({ notices: notices.filter((one) => one !== notice) }))
+  noticeStore.set(({ notices }) => ({ notices: notices.filter((other) => other !== notice) }))
 }
 
-/** Takes away what was said about something that is over. */
 export function hush(topic: string): void {
-  noticeStore.set(({ notices }) => ({ notices: notices.filter((one) => one.topic !== topic) }))
+  noticeStore.set(({ notices }) => ({ notices: notices.filter((other) => other.topic !== topic) }))
 }

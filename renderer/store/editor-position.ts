@@ -1,20 +1,18 @@
-/** Where in the code the reader is, and where the window wants to lead them. */
+/** Holds the editor's cursor position and requests to reveal a line. */
 
 import { createStore } from '../create-store.ts'
 import { showFile, showVariant } from './lab.ts'
 import { showView } from './view.ts'
 
-/** State of the editor that other panes read or ask for. */
 export interface PlaceState {
   line: number
   column: number
-  /** The keyboard is in the editor. */
+  /** True while the editor has keyboard focus. */
   focused: boolean
-  /** A line to bring into sight; another object asks again. */
+  /** The line to reveal. Setting a new object repeats the request. */
   wanted: { readonly file: string; readonly line: number; readonly focus: boolean } | null
 }
 
-/** The place. */
 export const placeStore = createStore<PlaceState>({
   line: 1,
   column: 1,
@@ -22,13 +20,13 @@ export const placeStore = createStore<PlaceState>({
   wanted: null,
 })
 
-/** Shows a line of a file, in a variant if one is named. */
+/** Reveals a line of a file, switching to `variant` if it is specified. */
 export function showPlace(
-  place: { variant?: string; file: string; line: number },
+  location: { variant?: string; file: string; line: number },
   focus = false,
 ): void {
-  if (place.variant) showVariant(place.variant)
-  showFile(place.file)
+  if (location.variant) showVariant(location.variant)
+  showFile(location.file)
   showView('code')
-  placeStore.set({ wanted: { file: place.file, line: place.line, focus } })
+  placeStore.set({ wanted: { file: location.file, line: location.line, focus } })
 }

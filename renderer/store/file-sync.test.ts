@@ -42,7 +42,7 @@ beforeEach(async () => {
   await openLab({ lab: 'lab' })
 })
 
-test('a reload takes external changes but keeps unsaved typing and its base', async () => {
+test('applies external changes on reload but preserves unsaved edits and their base', async () => {
   editFile('a.ts', 'typed')
   disk = { 'a.ts': 'external a', 'b.ts': 'external b' }
   await reloadFiles()
@@ -52,7 +52,7 @@ test('a reload takes external changes but keeps unsaved typing and its base', as
   expect(bases).toEqual([hashText('a0'), hashText('external b')])
 })
 
-test('a slow reload does not undo an edit that was saved in the meantime', async () => {
+test('does not let a slow reload undo an edit that was saved in the meantime', async () => {
   let respond = (): void => {}
   response = new Promise((resolve) => {
     respond = resolve
@@ -65,7 +65,7 @@ test('a slow reload does not undo an edit that was saved in the meantime', async
   expect(labStore.get().edits['a.ts']).toBe('typed')
 })
 
-test('a save builds on the one before it, even if that has not been answered', async () => {
+test('bases a save on the previous one, even if that has no response yet', async () => {
   editFile('a.ts', 'a1')
   const first = flushEdits()
   editFile('a.ts', 'a2')
@@ -73,7 +73,7 @@ test('a save builds on the one before it, even if that has not been answered', a
   expect(bases).toEqual([hashText('a0'), hashText('a1')])
 })
 
-test('a retry builds on the failed text only if the main process has kept it', async () => {
+test('bases a retry on the failed text only if the main process retained it', async () => {
   editFile('a.ts', 'a1')
   for (const next of [new Error('connection lost'), createError('storage', 'disk full'), null]) {
     failure = next

@@ -1,28 +1,30 @@
-/** What was typed and is not sent yet: sent at once when its window is left. */
+/** Sends unsaved input immediately when the user leaves the page. */
 import { useEffect, useRef } from 'react'
 
 const savers = new Set<() => Promise<void>>()
 
-/** Calls `save` whenever the window is left, until the returned function is called. */
+/**
+ * Registers `save` to run when the user leaves the page. Returns a function that unregisters it.
+ */
 export function savedOnLeaving(save: () => Promise<void>): () => void {
   savers.add(save)
   return () => savers.delete(save)
 }
 
-/** The same for a pane while it is drawn, and as it goes. */
+/** Registers `save` while a component is mounted, and also calls it on unmount. */
 export function useSavedOnLeaving(save: () => Promise<void>): void {
   const latest = useRef(save)
   latest.current = save
   useEffect(() => {
-    const forget = savedOnLeaving(() => latest.current())
+    const unregister = savedOnLeaving(() => latest.current())
     return () => {
-      forget()
+      unregister()
       void latest.current()
     }
   }, [])
 }
 
-/** Resolves when all of it was sent, or refused: who refuses it tells the reader. */
+/** Resolves when every save has succeeded or failed. Each saver reports its own errors. */
 export async function saveAll(): Promise<void> {
   await Promise.all([...savers].map((save) => save()))
 }

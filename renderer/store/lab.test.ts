@@ -41,15 +41,15 @@ const contents = {
 } as unknown as LabContents
 
 const disk = new Map<string, string>()
-let broken = false
+let isDiskFull = false
 
 beforeEach(async () => {
   vi.useFakeTimers()
-  broken = false
+  isDiskFull = false
   giveClient({
     openLab: async () => ({ ...contents, edits: Object.fromEntries(disk) }),
     saveFile: async ({ lab, file, text }: { lab: string; file: string; text: string }) => {
-      if (broken) throw new Error('disk full')
+      if (isDiskFull) throw new Error('disk full')
       if (lab !== 'outbox') throw new Error(`${lab} has no ${file}`)
       disk.set(file, text)
       return {}
@@ -67,14 +67,14 @@ beforeEach(async () => {
   await openLab({ lab: 'outbox' })
 })
 
-test('code: files lie in the order of services, variants end with the own code', () => {
+test("orders files by service and lists the user's variant last", () => {
   expect(filesOf(contents)).toEqual(['order.ts', 'relay.ts'])
   expect(variantsOf(contents)).toEqual(['naive', 'pattern', 'mine'])
   expect(textOf(contents, { 'order.ts': 'x' }, 'mine', 'order.ts')).toBe('x')
   expect(textOf(contents, {}, 'mine', 'order.ts')).toBe('order')
   expect(differingFiles(contents, {}, 'naive', 'pattern')).toEqual(['order.ts'])
   expect(adopted(contents, 'naive')).toEqual({ 'order.ts': 'naive order' })
-  // Code that was begun there and went on is still told from the pattern's.
+  // Code that started from `naive` is still attributed to it after further edits.
   expect(originOf(contents, { 'order.ts': 'naive order\nand more' })).toBe('naive')
   expect(originOf(contents, {})).toBe('pattern')
   expect([oppositeOf(contents, 'pattern'), oppositeOf(contents, 'mine')]).toEqual([
@@ -83,14 +83,14 @@ test('code: files lie in the order of services, variants end with the own code',
   ])
 })
 
-test('lab: opens in the variant its first scenario is meant for, and in mine when there are edits', async () => {
+test("opens the first scenario's variant, or the user's variant if there are edits", async () => {
   expect(labStore.get()).toMatchObject({ variant: 'naive', file: 'order.ts' })
   disk.set('order.ts', 'mine')
   await openLab({ lab: 'outbox' })
   expect(labStore.get()).toMatchObject({ variant: 'mine', edits: { 'order.ts': 'mine' } })
 })
 
-test('edit: the first key in naive begins my code from naive, and is saved once the keys pause', async () => {
+test('copies a built-in variant on the first edit and saves after typing pauses', async () => {
   editFile('relay.ts', 'relay!')
   expect(labStore.get()).toMatchObject({
     variant: 'mine',
@@ -105,7 +105,7 @@ test('edit: the first key in naive begins my code from naive, and is saved once 
   expect(labStore.get().saving).toBe('saved')
 })
 
-test('edit: a shipped variant is read only once there is code of my own', () => {
+test('makes built-in variants read-only once the user has edits', () => {
   expect(mayEdit(labStore.get())).toBe(true)
   editFile('order.ts', 'x')
   expect(mayEdit(labStore.get())).toBe(true)
@@ -113,27 +113,27 @@ test('edit: a shipped variant is read only once there is code of my own', () => 
   expect(mayEdit({ ...labStore.get(), file: 'lab.ts' })).toBe(false)
 })
 
-test('edit: what the disk refused is kept and tried again', async () => {
-  broken = true
+test('retains and retries an edit that failed to save', async () => {
+  isDiskFull = true
   editFile('order.ts', 'x')
   await vi.advanceTimersByTimeAsync(150)
   expect(labStore.get().saving).toBe('failed')
-  broken = false
+  isDiskFull = false
   await flushEdits()
   expect(disk.get('order.ts')).toBe('x')
   expect(labStore.get().saving).toBe('saved')
 })
 
-test('edit: what the disk refused in one lab is never saved in the next', async () => {
-  broken = true
+test('never saves a failed edit into the next lab', async () => {
+  isDiskFull = true
   editFile('order.ts', 'x')
   await openLab({ lab: 'saga' })
-  broken = false
+  isDiskFull = false
   await flushEdits()
   expect([disk.get('order.ts'), labStore.get().saving]).toEqual(['x', 'saved'])
 })
 
-test('reset: takes one file back and can be undone', async () => {
+test('resets one file and can undo the reset', async () => {
   editFile('order.ts', 'x')
   await flushEdits()
   await reset('order.ts')
@@ -145,12 +145,12 @@ test('reset: takes one file back and can be undone', async () => {
   expect(disk.get('order.ts')).toBe('x')
 })
 
-test('own lab: lab.ts is edited and saved like a service, and runs as it is on the screen', async () => {
-  const parts = new Map<string, string | null>()
+test('edits, saves, and runs lab.ts of a custom lab like a service file', async () => {
+  const savedFiles = new Map<string, string | null>()
   giveClient({
     openLab: async () => ({ ...contents, summary: { ...contents.summary, own: true } }),
     saveLabFile: async ({ file, text }: { file: string; text: string | null }) => {
-      parts.set(file, text)
+      savedFiles.set(file, text)
       return {}
     },
     markProgress: async () => ({ progress: 'opened' }),
@@ -163,11 +163,11 @@ test('own lab: lab.ts is edited and saved like a service, and runs as it is on t
   expect(params.definition).toEqual({ 'lab.ts': 'another lab', 'checks.ts': 'checks' })
   expect(labStore.get()).toMatchObject({ variant: 'naive', edits: {}, saving: 'saving' })
   await flushEdits()
-  expect([[...parts], labStore.get().saving]).toEqual([[['lab.ts', 'another lab']], 'saved'])
+  expect([[...savedFiles], labStore.get().saving]).toEqual([[['lab.ts', 'another lab']], 'saved'])
   expect(runParams('retry', 'naive', {}, settingsStore.get()).definition).toBeUndefined()
 })
 
-test('lab: a file that is taken out is shown no more, and any other stays', () => {
+test('switches files only if the displayed file was removed', () => {
   const without = { ...contents, variants: { pattern: { 'order.ts': 'order' } } }
   showFile('relay.ts')
   showContents(without)

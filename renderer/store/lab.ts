@@ -1,4 +1,4 @@
-/** The open lab: its contents as they came, the reader's files, and what of them is shown. */
+/** Holds the open lab: its contents, the user's edits, and the displayed variant and file. */
 import type { Catalogue, LabContents, LabSummary } from '../../app/contract/api.ts'
 import { hashText } from '../../app/formats/text-hash.ts'
 import { createStore } from '../create-store.ts'
@@ -20,34 +20,36 @@ import {
   variantsOf,
 } from './variant-files.ts'
 
-/** The catalogue, and why there is none. */
+/** The catalogue, or the error that prevented it from loading. */
 export const catalogueStore = createStore<{ catalogue: Catalogue | null; problem: string | null }>({
   catalogue: null,
   problem: null,
 })
 
-/** State of the open lab. */
 export interface LabState {
-  /** The lab that is asked for. */
+  /** The ID of the requested lab. */
   id: string | null
-  /** Null until it has arrived. */
+  /** Null until the lab has loaded. */
   contents: LabContents | null
-  /** Why it can't be shown. */
+  /** The error that prevented the lab from loading. */
   problem: string | null
-  /** A shipped variant, or `mine`. */
+  /** A built-in variant, or `mine`. */
   variant: string
   file: string
-  /** Variant the shown one is compared with. */
+  /** The variant that the displayed one is compared with. */
   against: string | null
   edits: Files
-  /** What the last reset removed, until something else is edited. */
+  /** The files that the last reset removed. The next edit clears this. */
   removed: Files | null
-  /** Counts changes of texts that were not typed here: opening, resetting, adopting. */
+  /**
+   * Changes whenever text is replaced other than by typing, such as by opening, resetting, or
+   * copying a variant.
+   */
   revision: number
   saving: 'saved' | 'saving' | 'failed'
 }
 
-const closed: LabState = {
+const closedState: LabState = {
   id: null,
   contents: null,
   problem: null,
@@ -60,11 +62,10 @@ const closed: LabState = {
   saving: 'saved',
 }
 
-/** What is said of the open lab's code is over with the lab. */
+/** The topic of notices that are dismissed when another lab opens. */
 export const labTopic = 'lab'
 
-/** The open lab. */
-export const labStore = createStore<LabState>(closed)
+export const labStore = createStore<LabState>(closedState)
 
 let lastRevision = 0
 /** Returns a new value for {@link LabState.revision}. */
@@ -73,7 +74,7 @@ export function nextRevision(): number {
   return lastRevision
 }
 
-/** Reads the catalogue, and follows what main says of its labs. */
+/** Loads the catalogue and subscribes to changes of its labs. */
 export async function loadCatalogue(): Promise<void> {
   client().on('labChanged', replaceSummary)
   try {
@@ -96,7 +97,7 @@ function replaceSummary(summary: LabSummary): void {
   )
   const { contents } = labStore.get()
   if (contents?.summary.id !== summary.id) return
-  // While there is a mistake in a lab of their own, the reader goes on with the lab as it was.
+  // While a custom lab's definition has an error, its last valid description stays in use.
   const description = summary.description ?? contents.summary.description
   labStore.set({ contents: { ...contents, summary: { ...summary, description } } })
   if (summary.description !== null && !fitsSettings(summary.description)) {
@@ -104,15 +105,18 @@ function replaceSummary(summary: LabSummary): void {
   }
 }
 
-/** Opens a lab at an address. What the address leaves open follows the lab's first scenario. */
+/**
+ * Opens the lab that a URL specifies. Missing settings default to those of the lab's first
+ * scenario.
+ */
 export async function openLab(address: Address): Promise<void> {
   const { lab } = address
-  if (lab === null) return labStore.set(closed)
+  if (lab === null) return labStore.set(closedState)
   await Promise.all([flushEdits(), flushNotes()])
   // A save that is still in flight would keep the loaded text from becoming the base of new edits.
   await Promise.all([codeDrafts.settled(), noteDrafts.settled()])
   if (labStore.get().id !== lab) hush(labTopic)
-  labStore.set({ ...closed, id: lab })
+  labStore.set({ ...closedState, id: lab })
   let contents: LabContents
   try {
     contents = await client().openLab({ lab })
@@ -120,20 +124,20 @@ export async function openLab(address: Address): Promise<void> {
     if (labStore.get().id === lab) labStore.set({ problem: (error as Error).message })
     return
   }
-  // Another lab may have been asked for meanwhile.
+  // Another lab may have been requested in the meantime.
   if (labStore.get().id !== lab) return
   acceptAsBase(lab, contents)
   const scenario = chooseFor(contents.summary.description, address)
   if (contents.summary.own) definitionStore.set({ lab, files: contents.definition })
   const edited = Object.keys(contents.edits).length > 0
-  const meant = edited ? userVariant : (scenario?.variant ?? pattern)
-  const asked = address.variant ?? meant
+  const defaultVariant = edited ? userVariant : (scenario?.variant ?? pattern)
+  const requested = address.variant ?? defaultVariant
   labStore.set({
     contents,
     edits: contents.edits,
     saving: contents.unsaved.length > 0 ? 'failed' : 'saved',
     revision: nextRevision(),
-    variant: variantsOf(contents).includes(asked) ? asked : pattern,
+    variant: variantsOf(contents).includes(requested) ? requested : pattern,
     file: filesOf(contents)[0] ?? '',
   })
   updatePreferences({ lastLab: lab })
@@ -149,34 +153,36 @@ function acceptAsBase(lab: string, contents: LabContents): void {
   noteDrafts.accept(lab, contents.ownNote || null)
 }
 
-/** Shows the open lab with other code; the reader's own stays, and a file that is gone is left. */
+/**
+ * Replaces the open lab's contents and preserves the user's edits. If the displayed file no longer
+ * exists, the first file is shown.
+ */
 export function showContents(contents: LabContents): void {
   const { file } = labStore.get()
   const files = filesOf(contents)
-  const isThere = files.includes(file) || file in contents.definition
-  labStore.set({ contents, revision: nextRevision(), file: isThere ? file : (files[0] ?? '') })
+  const exists = files.includes(file) || file in contents.definition
+  labStore.set({ contents, revision: nextRevision(), file: exists ? file : (files[0] ?? '') })
 }
 
-/** Takes the reader's note as it was last saved, for the search. */
+/** Stores the last saved text of the user's note, for use by search. */
 export function keepOwnNote(lab: string, ownNote: string): void {
   labStore.set(({ contents }) =>
     contents?.summary.id === lab ? { contents: { ...contents, ownNote } } : {},
   )
 }
 
-/** Raises the progress of the open lab. */
+/** Advances the progress of the open lab. */
 export function markProgress(progress: 'opened' | 'run' | 'passed'): void {
   const { id } = labStore.get()
   if (id !== null) client().markProgress({ lab: id, progress }).catch(showError)
 }
 
-/** A scenario of the open lab. */
 export function scenarioNamed(id: string): Scenario | undefined {
   const { scenarios } = labStore.get().contents?.summary.description ?? {}
   return scenarios?.find((scenario) => scenario.id === id)
 }
 
-/** Shows a variant, in the file that is open. */
+/** Shows the current file in another variant. */
 export function showVariant(variant: string): void {
   labStore.set((state) => ({
     variant,
@@ -184,7 +190,7 @@ export function showVariant(variant: string): void {
   }))
 }
 
-/** The variant after the shown one, around. */
+/** Shows the next variant, wrapping around at the end. */
 export function showNextVariant(): void {
   const { contents, variant } = labStore.get()
   if (!contents) return
@@ -192,12 +198,11 @@ export function showNextVariant(): void {
   showVariant(all[(all.indexOf(variant) + 1) % all.length]!)
 }
 
-/** Shows a file. */
 export function showFile(file: string): void {
   labStore.set({ file })
 }
 
-/** Compares the shown variant with another; null ends it. */
+/** Compares the displayed variant with another one. Null ends the comparison. */
 export function compareWith(against: string | null): void {
   labStore.set({ against })
 }
@@ -225,8 +230,8 @@ function saveSoon(): void {
 }
 
 /**
- * Takes the text of a file as the reader left it. A key pressed in a shipped variant begins the
- * reader's own code from that variant; nothing shipped ever changes.
+ * Records an edit. Editing a built-in variant creates the user's copy from that variant, so
+ * built-in code never changes.
  */
 export function editFile(file: string, text: string): void {
   const { contents, variant, edits } = labStore.get()
@@ -238,8 +243,8 @@ export function editFile(file: string, text: string): void {
     editDefinition(contents, file, text)
     return
   }
-  const begun = variant === userVariant ? edits : adopted(contents, variant)
-  const changed = { ...begun, [file]: text }
+  const baseEdits = variant === userVariant ? edits : adopted(contents, variant)
+  const changed = { ...baseEdits, [file]: text }
   labStore.set({
     edits: changed,
     variant: userVariant,
@@ -251,7 +256,9 @@ export function editFile(file: string, text: string): void {
   saveSoon()
 }
 
-/** The same for `lab.ts` and its like, which a lab of the reader's own has once. */
+/**
+ * Records an edit to a custom lab's definition file, such as `lab.ts`, which all variants share.
+ */
 function editDefinition(contents: LabContents, file: string, text: string): void {
   const lab = contents.summary.id
   const definition = { ...contents.definition, [file]: text }
@@ -263,14 +270,17 @@ function editDefinition(contents: LabContents, file: string, text: string): void
   saveSoon()
 }
 
-/** True when a key in the shown variant would begin the reader's own code, and may. */
+/**
+ * Returns true if the displayed file is editable. A built-in variant is editable only while the
+ * user has no edits that a copy would overwrite.
+ */
 export function mayEdit(state: LabState): boolean {
   if (!state.contents || isLocked(state)) return false
   if (state.file in state.contents.definition) return state.contents.summary.own
   return state.variant === userVariant || Object.keys(state.edits).length === 0
 }
 
-/** Sends what is not yet saved. */
+/** Sends all unsaved edits. */
 export async function flushEdits(): Promise<void> {
   clearTimeout(saveTimer)
   if (!codeDrafts.hasUnsent()) return
@@ -278,13 +288,13 @@ export async function flushEdits(): Promise<void> {
     await codeDrafts.flush()
     if (!codeDrafts.hasUnsent()) labStore.set({ saving: 'saved' })
   } catch (error) {
-    // What a later key has not replaced is tried again with the next key, or by Save now.
+    // The failed text is retried on the next edit or manual save, unless newer text replaces it.
     labStore.set({ saving: 'failed' })
     showError(error)
   }
 }
 
-/** Takes the reader's file (or all of the lab's) away; {@link undoReset} brings it back. */
+/** Discards the user's edits to one file or to the whole lab. {@link undoReset} restores them. */
 export async function reset(file?: string): Promise<void> {
   const { id, edits } = labStore.get()
   if (id === null) return
@@ -293,22 +303,22 @@ export async function reset(file?: string): Promise<void> {
   const baseHashes = Object.fromEntries(
     Object.entries(edits).map(([name, text]) => [name, hashText(text)]),
   )
-  const which = file === undefined ? { lab: id } : { lab: id, file }
-  const { removed } = await client().resetFile({ ...which, baseHashes })
+  const target = file === undefined ? { lab: id } : { lab: id, file }
+  const { removed } = await client().resetFile({ ...target, baseHashes })
   for (const name of Object.keys(removed)) codeDrafts.accept(draftKey(id, name), null)
   if (labStore.get().id !== id) return
-  const left = Object.fromEntries(
+  const remaining = Object.fromEntries(
     Object.entries(labStore.get().edits).filter(([name]) => file !== undefined && name !== file),
   )
-  labStore.set({ edits: left, removed, revision: nextRevision(), saving: 'saved' })
-  const said = file ? t('store.isAsShippedAgain', { file }) : t('store.allFilesAreAs')
-  showNotice(said, {
+  labStore.set({ edits: remaining, removed, revision: nextRevision(), saving: 'saved' })
+  const message = file ? t('store.isAsShippedAgain', { file }) : t('store.allFilesAreAs')
+  showNotice(message, {
     topic: labTopic,
     action: { label: t('store.undo'), run: undoReset },
   })
 }
 
-/** Brings back what the last reset removed. */
+/** Restores the edits that the last reset discarded. */
 export function undoReset(): void {
   const { id, removed, edits } = labStore.get()
   if (!removed || Object.keys(removed).length === 0) return

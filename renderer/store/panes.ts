@@ -1,7 +1,7 @@
-/** What the stage shows under the map. */
+/** Tracks which views and panels are shown below the map. */
 import { createStore } from '../create-store.ts'
 
-/** Views of the run and its code, in the order of their tabs. */
+/** The views in tab order. */
 export const views = [
   'code',
   'sequence',
@@ -12,25 +12,24 @@ export const views = [
   'log',
   'compare',
 ] as const
-/** One of them, or the map, which has a place of its own wherever there is room. */
+/** The map is a tab only in small windows. Otherwise, it has its own pane. */
 export type RunView = (typeof views)[number] | 'map'
-/** What may take the place of the views: planning the next run, and the runs there were. */
+/** A panel that can replace the views. */
 export type Tool = 'experiment' | 'history'
 
-/** What is in front. */
 export const panesStore = createStore<{
-  /** Views that were chosen, the last one first: of those that share a place it is in front. */
+  /** The selected views, most recent first. In each tab group, the most recent one is active. */
   recent: readonly RunView[]
   tool: Tool | null
-  /** All panes are there, in place of the text. */
+  /** True if all panes are open and replace the lesson. */
   isWhole: boolean
-  /** The event at the cursor is told in full beside the sequence. */
+  /** True if the details of the event at the cursor appear next to the sequence. */
   detail: boolean
-  /** The chart that the text speaks of: another object asks for it again. */
+  /** The chart that the lesson refers to. Setting a new object repeats the request. */
   chart: { readonly name: string } | null
 }>({ recent: [], tool: null, isWhole: false, detail: false, chart: null })
 
-/** Brings a view to the front. */
+/** Activates a view. */
 export function showRunView(view: RunView): void {
   panesStore.set(({ recent }) => ({
     recent: [view, ...recent.filter((other) => other !== view)],
@@ -38,17 +37,17 @@ export function showRunView(view: RunView): void {
   }))
 }
 
-/** Brings a view to the front, and everything else to where it was at the beginning. */
+/** Activates a view and resets all other tab groups to their defaults. */
 export function showOnly(view: RunView, chart: string | null = null): void {
   panesStore.set({ recent: [view], tool: null, chart: chart === null ? null : { name: chart } })
 }
 
-/** The view that was chosen last, of those that share a place. */
+/** Returns the most recently selected view in a tab group, or else its first view. */
 export function frontOf(recent: readonly RunView[], among: readonly RunView[]): RunView {
   return recent.find((view) => among.includes(view)) ?? among[0]!
 }
 
-/** Opens a tool under the map, or puts it away. */
+/** Opens or closes a panel below the map. */
 export function toggleTool(tool: Tool): void {
   panesStore.set((state) => ({ tool: state.tool === tool ? null : tool }))
 }

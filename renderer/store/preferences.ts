@@ -1,51 +1,48 @@
-/** What the window remembers between starts; kept by main as one JSON object. */
+/** Preferences that persist between launches. The main process stores them as one JSON object. */
 import type { Params } from '../../app/contract/api.ts'
 import { createStore, useStore } from '../create-store.ts'
 import { client, showError } from './client.ts'
 import { isSketch, type Sketch } from './timeline-thumbnail.ts'
 
-/** Colours: dark, light, or whatever the system says. */
 export type Theme = 'dark' | 'light' | 'system'
 
-/** Where the reader was last. */
+/** The user's last reading position. */
 export interface LastPlace {
   lab: string
-  /** Number of the moment that was read in its lesson. */
+  /** The index of the moment in the lesson. */
   moment: number
-  /** How that begins; may be empty. */
+  /** The beginning of the moment's text. May be empty. */
   words: string
-  /** `1.204 s`, where the stage stood; may be empty. */
+  /** The formatted time at the cursor, such as `1.204 s`. May be empty. */
   instant: string
-  /** A link that leads there. */
+  /** The URL hash that restores the position. */
   address: string
-  /** How many moments its lesson has. */
+  /** The number of moments in the lesson. */
   moments?: number
-  /** The timeline as it was seen there. */
+  /** A thumbnail of the timeline. */
   sketch?: Sketch
 }
 
-/** Preferences with every key there. */
 export interface Preferences {
   theme: Theme
   density: 'normal' | 'compact'
-  /** BCP 47 tag of a language that was chosen; null: the system's. */
+  /** The BCP 47 tag of the selected language, or null for the system language. */
   language: string | null
-  /** Single keys act outside of text fields; WCAG asks that they can be switched off. */
+  /** Enables single-key shortcuts outside text fields. WCAG requires a way to turn them off. */
   singleKeys: boolean
-  /** The editor goes to the line of the shown event. */
+  /** Makes the editor follow the line of the selected event. */
   follow: boolean
-  /** `<split>.<pane>` → px. */
+  /** Pane sizes in pixels, keyed by `<split>.<pane>`. */
   sizes: Readonly<Record<string, number>>
   tourDone: boolean
   lastLab: string | null
   lastPlace: LastPlace | null
-  /** Course by whose sections the labs are listed; null: by chapter. */
+  /** The course by which labs are grouped, or null to group them by chapter. */
   course: string | null
-  /** Cards asked in a day, new ones included. */
+  /** The daily limit of cards, including new ones. */
   cardsADay: number
 }
 
-/** What a first start has. */
 export const defaultPreferences: Preferences = {
   theme: 'system',
   density: 'normal',
@@ -60,38 +57,40 @@ export const defaultPreferences: Preferences = {
   cardsADay: 20,
 }
 
-/** The preferences. Change them by {@link updatePreferences}, which also keeps them. */
+/** Change this only through {@link updatePreferences}, which also saves the change. */
 export const preferencesStore = createStore<Preferences>(defaultPreferences)
 
-/** One preference, drawn again when it changes. */
 export function usePreference<Key extends keyof Preferences>(key: Key): Preferences[Key] {
   return useStore(preferencesStore, (state) => state[key])
 }
 
-/** Takes what has the right shape from what was kept; a stranger's JSON must not break a start. */
-export function preferencesFrom(kept: Params<'savePreferences'>): Preferences {
-  const { layout } = kept
+/**
+ * Parses stored preferences and ignores malformed values, so that a bad file cannot prevent
+ * startup.
+ */
+export function preferencesFrom(stored: Params<'savePreferences'>): Preferences {
+  const { layout } = stored
   const map = isRecord(layout) ? layout : {}
   const sizes: Record<string, number> = {}
   for (const [key, value] of Object.entries(isRecord(map.sizes) ? map.sizes : {})) {
     if (typeof value === 'number' && Number.isFinite(value) && value >= 0) sizes[key] = value
   }
   return {
-    theme: kept.theme ?? defaultPreferences.theme,
-    density: kept.density === 'compact' ? 'compact' : 'normal',
-    language: typeof kept.language === 'string' ? kept.language : null,
-    singleKeys: kept.singleKeys !== false,
-    follow: kept.follow !== false,
+    theme: stored.theme ?? defaultPreferences.theme,
+    density: stored.density === 'compact' ? 'compact' : 'normal',
+    language: typeof stored.language === 'string' ? stored.language : null,
+    singleKeys: stored.singleKeys !== false,
+    follow: stored.follow !== false,
     sizes,
-    tourDone: kept.tourDone === true,
-    lastLab: kept.lastLab ?? null,
-    lastPlace: placeFrom(kept.lastPlace),
-    course: typeof kept.course === 'string' ? kept.course : null,
-    cardsADay: isCount(kept.cardsADay) ? kept.cardsADay : defaultPreferences.cardsADay,
+    tourDone: stored.tourDone === true,
+    lastLab: stored.lastLab ?? null,
+    lastPlace: parseLastPosition(stored.lastPlace),
+    course: typeof stored.course === 'string' ? stored.course : null,
+    cardsADay: isCount(stored.cardsADay) ? stored.cardsADay : defaultPreferences.cardsADay,
   }
 }
 
-/** Preferences in the form they are kept in. */
+/** Converts preferences to their stored format. */
 export function keptFrom(preferences: Partial<Preferences>): Params<'savePreferences'> {
   const { sizes, lastPlace, ...others } = preferences
   return {
@@ -103,9 +102,9 @@ export function keptFrom(preferences: Partial<Preferences>): Params<'savePrefere
 
 const isCount = (value: unknown): value is number => Number.isInteger(value) && Number(value) >= 0
 
-function placeFrom(kept: unknown): LastPlace | null {
-  if (!isRecord(kept)) return null
-  const { lab, moment, words, instant, address, moments, sketch } = kept
+function parseLastPosition(stored: unknown): LastPlace | null {
+  if (!isRecord(stored)) return null
+  const { lab, moment, words, instant, address, moments, sketch } = stored
   if (!isText(lab) || !isText(words) || !isText(instant) || !isText(address)) return null
   const more = { ...(isCount(moments) && { moments }), ...(isSketch(sketch) && { sketch }) }
   return isCount(moment) ? { lab, moment, words, instant, address, ...more } : null
@@ -119,10 +118,13 @@ function isRecord(value: unknown): value is Record<string, unknown> {
 
 const saveAfterMs = 300
 let timer: ReturnType<typeof setTimeout> | undefined
-/** Of the others the file may hold what only a newer Orrery understands. */
+/**
+ * Only changed keys are sent, because the others may hold values that only a newer version
+ * understands.
+ */
 let unsaved: Partial<Preferences> = {}
 
-/** Changes preferences and keeps them a moment later, many changes at once. */
+/** Updates preferences immediately and saves them in a batch after a short delay. */
 export function updatePreferences(change: Partial<Preferences>): void {
   preferencesStore.set(change)
   unsaved = { ...unsaved, ...change }
@@ -139,7 +141,6 @@ export function updatePreferences(change: Partial<Preferences>): void {
   }, saveAfterMs)
 }
 
-/** Reads what was kept. */
 export async function loadPreferences(): Promise<void> {
   preferencesStore.set(preferencesFrom(await client().readPreferences()))
 }

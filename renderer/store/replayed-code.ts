@@ -1,22 +1,20 @@
-/**
- * The code of a run from a file or a card: shown as a variant of its own beside the reader's,
- * which stays as it is.
- */
+/** Shows the code of a replay or a card as a separate variant, without changing the user's code. */
 import type { LabContents } from '../../app/contract/api.ts'
 import { createStore } from '../create-store.ts'
 import { labStore, showContents, showVariant } from './lab.ts'
 import { lockedStore } from './locked-code.ts'
 import type { Files } from './variant-files.ts'
 
-/** The variant under which such code is shown. */
 export const replayed = 'replay'
 
-/** Whose code it is and over which shipped variant it lies; null while none is shown. */
+/** The replay's lab, base variant, and code. Null if no replay code is displayed. */
 export const borrowedStore = createStore<{
   borrowed: { readonly lab: string; readonly base: string; readonly code: Files } | null
 }>({ borrowed: null })
 
-/** The lab with that code among its variants, or without any. */
+/**
+ * Returns the lab with `code` as its replay variant, or without that variant if `code` is empty.
+ */
 export function withBorrowed(contents: LabContents, base: string, code: Files): LabContents {
   const { [replayed]: _, ...variants } = contents.variants
   const { [replayed]: __, ...differs } = contents.differs
@@ -31,7 +29,7 @@ export function withBorrowed(contents: LabContents, base: string, code: Files): 
   }
 }
 
-/** Shows the code of a run of the open lab; the reader's own stays as it is. */
+/** Shows the code of a replayed run of the open lab. */
 export function showBorrowed(
   run: { lab: string; variant: string; code: Files },
   { isApproved = true } = {},

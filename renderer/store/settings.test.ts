@@ -28,24 +28,26 @@ const settings = {
   withoutScenarioFaults: false,
 }
 
-test("knob: the reader's value, then the scenario's, then the lab's", () => {
+test("prefers the user's knob value, then the scenario's, then the lab's", () => {
   expect(knobValue(knob, scenario, { rate: 7 })).toBe(7)
   expect(knobValue(knob, scenario, {})).toBe(300)
   expect(knobValue(knob, undefined, {})).toBe(100)
 })
 
-test('run: own files travel with the run, a shipped variant needs none', () => {
+test("includes edited files in a run request only for the user's variant", () => {
   const edits = { 'order.ts': '// mine' }
   expect(runParams('outbox', 'mine', edits, settings).code).toEqual(edits)
   expect(runParams('outbox', 'naive', edits, settings)).not.toHaveProperty('code')
 })
 
-test('signature: is the same whatever the order of keys, another for another seed or text', () => {
-  const one = runParams('outbox', 'mine', { 'a.ts': '1', 'b.ts': '2' }, settings)
-  const turned = { ...settings, knobs: { mode: 'b', rate: 7 } }
-  expect(runCacheKey(runParams('outbox', 'mine', { 'b.ts': '2', 'a.ts': '1' }, turned))).toBe(
-    runCacheKey(one),
+test('computes a cache key that ignores key order but depends on the seed and code', () => {
+  const request = runParams('outbox', 'mine', { 'a.ts': '1', 'b.ts': '2' }, settings)
+  const reordered = { ...settings, knobs: { mode: 'b', rate: 7 } }
+  expect(runCacheKey(runParams('outbox', 'mine', { 'b.ts': '2', 'a.ts': '1' }, reordered))).toBe(
+    runCacheKey(request),
   )
-  expect(runCacheKey({ ...one, seed: 43 })).not.toBe(runCacheKey(one))
-  expect(runCacheKey({ ...one, code: { 'a.ts': '1', 'b.ts': '3' } })).not.toBe(runCacheKey(one))
+  expect(runCacheKey({ ...request, seed: 43 })).not.toBe(runCacheKey(request))
+  expect(runCacheKey({ ...request, code: { 'a.ts': '1', 'b.ts': '3' } })).not.toBe(
+    runCacheKey(request),
+  )
 })

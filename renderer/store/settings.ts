@@ -1,4 +1,4 @@
-/** What the next run is made with, besides the code: scenario, knobs, faults, seed. */
+/** Holds the settings of the next run: its scenario, knobs, faults, and seed. */
 import type { Params } from '../../app/contract/api.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
@@ -6,28 +6,24 @@ import { createStore } from '../create-store.ts'
 import type { Address } from './url-state.ts'
 import { type Files, userVariant } from './variant-files.ts'
 
-/** One scenario, as a lab's description has it. */
 export type Scenario = LabDescription['scenarios'][number]
-/** One knob, as a lab's description has it. */
 export type KnobOf = LabDescription['knobs'][number]
-/** Knob → value. */
+/** Values by knob ID. */
 export type KnobValues = Readonly<Record<string, number | string>>
 
-/** Settings of the next run. */
 export interface Settings {
   scenario: string
   seed: number
-  /** Only what the reader set. */
+  /** Only the values that the user has set. */
   knobs: KnobValues
-  /** Besides the scenario's own, or in their place. */
+  /** Faults that add to or replace the scenario's faults. */
   faults: readonly Fault[]
-  /** The scenario's own are left out: `faults` has those of them that stay. */
+  /** If true, the scenario's faults are omitted, and `faults` contains any that should remain. */
   withoutScenarioFaults: boolean
-  /** Absent: the simulation. */
+  /** Defaults to `'simulation'`. */
   host?: 'simulation' | 'threads'
 }
 
-/** The settings. */
 export const settingsStore = createStore<Settings>({
   scenario: '',
   seed: 1,
@@ -36,22 +32,19 @@ export const settingsStore = createStore<Settings>({
   withoutScenarioFaults: false,
 })
 
-/**
- * `lab.ts` and its like of the open lab, where it is the reader's own: what is on the screen runs,
- * saved or not.
- */
+/** The definition files of the open custom lab. Runs use these texts even if they are unsaved. */
 export const definitionStore = createStore<{ lab: string; files: Files }>({ lab: '', files: {} })
 
-/** Whether the settings ask for nothing that the lab has not. */
+/** Returns true if the lab has the selected scenario and all knobs that are set. */
 export function fitsSettings({ scenarios, knobs }: LabDescription): boolean {
   const chosen = settingsStore.get()
-  const isThere = (id: string) => knobs.some((knob) => knob.id === id)
+  const hasKnob = (id: string) => knobs.some((knob) => knob.id === id)
   return (
-    scenarios.some(({ id }) => id === chosen.scenario) && Object.keys(chosen.knobs).every(isThere)
+    scenarios.some(({ id }) => id === chosen.scenario) && Object.keys(chosen.knobs).every(hasKnob)
   )
 }
 
-/** Sets them for a lab that was opened, and answers the scenario. */
+/** Resets the settings for a newly opened lab and returns the selected scenario. */
 export function chooseFor(
   description: LabDescription | null,
   address: Address,
@@ -70,8 +63,8 @@ export function chooseFor(
 }
 
 /**
- * Sets the scenario in place of `before`. The reader's seed, knobs and faults stay, but not what
- * was taken over from the scenario before.
+ * Switches from the scenario `before` to another one. The user's seed, knobs, and faults are
+ * preserved, but values that came from the previous scenario are not.
  */
 export function setScenario({ id, seed }: Scenario, before: Scenario | undefined): void {
   settingsStore.set(({ seed: chosen, faults, withoutScenarioFaults }) => ({
@@ -82,7 +75,7 @@ export function setScenario({ id, seed }: Scenario, before: Scenario | undefined
   }))
 }
 
-/** Sets a knob; undefined gives it back to the scenario. */
+/** Sets a knob. Undefined restores the scenario's value. */
 export function setKnob(id: string, value: number | string | undefined): void {
   settingsStore.set(({ knobs }) => {
     const rest = Object.entries(knobs).filter(([name]) => name !== id)
@@ -90,21 +83,21 @@ export function setKnob(id: string, value: number | string | undefined): void {
   })
 }
 
-/** A knob's value in the next run: the reader's, the scenario's, the lab's. */
+/** Returns the user's value, or else the scenario's value, or else the lab's default. */
 export function knobValue(
   knob: KnobOf,
   scenario: Scenario | undefined,
-  set: KnobValues,
+  overrides: KnobValues,
 ): number | string {
-  return set[knob.id] ?? scenario?.knobs[knob.id] ?? knob.default
+  return overrides[knob.id] ?? scenario?.knobs[knob.id] ?? knob.default
 }
 
-/** Draws another seed. Six digits: enough to find something new, short enough to tell a friend. */
+/** Picks a random seed. Six digits give enough variety and are easy to share. */
 export function drawSeed(): void {
   settingsStore.set({ seed: Math.floor(Math.random() * 1_000_000) })
 }
 
-/** What is asked of main to run the settings over a variant. */
+/** Builds the request that runs a variant with the given settings. */
 export function runParams(
   lab: string,
   variant: string,
@@ -122,23 +115,25 @@ export function runParams(
     ...(settings.withoutScenarioFaults ? { withoutScenarioFaults: true } : {}),
     ...(settings.host === 'threads' ? { host: settings.host } : {}),
     history: true,
-    // What is on the screen runs, saved or not.
+    // Runs use the code in the editor, even if it is unsaved.
     ...(variant === userVariant ? { code: { ...edits } } : {}),
     ...(definition.lab === lab ? { definition: { ...definition.files } } : {}),
   }
 }
 
 /**
- * The settings and code of a run as one text. Equal texts make equal runs: one that is kept need
- * not be made again.
+ * Serializes a run's settings and code. Equal keys produce identical simulated runs, so a cached
+ * run can be reused.
  */
 export function runCacheKey(params: Params<'startRun'>): string {
   const sorted = (record: Readonly<Record<string, unknown>>) =>
     Object.entries(record).sort(([a], [b]) => (a < b ? -1 : 1))
   const { lab, variant, scenario, seed, knobs, faults, code, definition } = params
-  const own = params.withoutScenarioFaults === true
-  const made = [lab, variant, scenario, seed, sorted(knobs), faults, sorted(code ?? {})]
-  if (definition !== undefined) made.push(sorted(definition))
-  if (params.host === 'threads') made.push('measured')
-  return JSON.stringify(own ? [...made, 'without the scenario’s faults'] : made)
+  const omitsScenarioFaults = params.withoutScenarioFaults === true
+  const keyParts = [lab, variant, scenario, seed, sorted(knobs), faults, sorted(code ?? {})]
+  if (definition !== undefined) keyParts.push(sorted(definition))
+  if (params.host === 'threads') keyParts.push('measured')
+  return JSON.stringify(
+    omitsScenarioFaults ? [...keyParts, 'without the scenario’s faults'] : keyParts,
+  )
 }

@@ -1,24 +1,24 @@
-/** A timeline in a few hundred letters: what the first page shows of a run without making it. */
+/** A compact encoding of a timeline, which lets the home page show a run without executing it. */
 
-/** A party's doings, a letter for each column: `.` nothing, `|` something, `x` down. */
+/** One lane, with a character for each column: `.` for idle, `|` for active, and `x` for down. */
 export type SketchLane = {
   readonly name: string
-  /** Place of its service in the lab; -1 for a load or the broker. */
+  /** The index of the service in the lab, or -1 for a load generator or the broker. */
   readonly service: number
   readonly marks: string
 }
 
-/** The part of a run that was looked at. */
+/** The part of a run that was visible. */
 export type Sketch = {
   readonly lanes: SketchLane[]
-  /** Where the stage stood, as a share of the width. */
+  /** The cursor position as a fraction of the width. */
   readonly now: number
 }
 
-/** Columns and lanes of a sketch. */
+/** The number of columns and the maximum number of lanes. */
 export const sketchSize = { columns: 120, lanes: 6 } as const
 
-/** Whether what was kept can be drawn. */
+/** Validates a stored thumbnail. */
 export function isSketch(value: unknown): value is Sketch {
   const { lanes, now } = (value ?? {}) as Partial<Record<keyof Sketch, unknown>>
   if (typeof now !== 'number' || !Array.isArray(lanes)) return false

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { type Address, parseAddress, printAddress } from './url-state.ts'
 
-test('address: a link names the lab, the code, the scenario and the event', () => {
+test('encodes the lab, variant, scenario, seed, and event in the hash', () => {
   const address: Address = {
     lab: 'transactional-outbox',
     variant: 'naive',
@@ -15,7 +15,7 @@ test('address: a link names the lab, the code, the scenario and the event', () =
   expect(parseAddress(hash)).toEqual(address)
 })
 
-test('address: what is printed is read back', () => {
+test('parses every hash that it formats', () => {
   const id = fc.stringMatching(/^[a-z0-9][a-z0-9-]{0,20}$/)
   fc.assert(
     fc.property(id, id, fc.string({ minLength: 1 }), fc.nat(), (lab, variant, scenario, seed) => {
@@ -25,7 +25,7 @@ test('address: what is printed is read back', () => {
   )
 })
 
-test('address: nonsense opens nothing and sets nothing', () => {
+test('ignores invalid lab IDs and parameters', () => {
   expect(parseAddress('')).toEqual({ lab: null })
   expect(parseAddress('#../../etc')).toEqual({ lab: null })
   expect(parseAddress('#a?seed=-1&event=x&variant=../b')).toEqual({ lab: 'a' })

@@ -1,43 +1,48 @@
-/** Which text is shown where: the shipped variants, and the reader's own files over the pattern. */
+/** Resolves the files of built-in variants and of the user's variant. */
 import type { LabContents } from '../../app/contract/api.ts'
 
-/** The reader's own files over the pattern's. */
+/** The variant that overlays the user's edits on `pattern`. */
 export const userVariant = 'mine'
-/** The variant every lab has. */
+/** The variant that every lab has. */
 export const pattern = 'pattern'
 
-/** File → text. */
+/** File contents by file name. */
 export type Files = Readonly<Record<string, string>>
 
-/** Variants as they are offered: what people write first, the pattern, the reader's own. */
+/**
+ * Returns the variants in display order: `naive`, the other built-in variants, `pattern`, and the
+ * user's.
+ */
 export function variantsOf(contents: LabContents): string[] {
   const others = Object.keys(contents.variants).filter((variant) => variant !== pattern)
   others.sort((a, b) => Number(b === 'naive') - Number(a === 'naive') || (a < b ? -1 : 1))
   return [...others, pattern, userVariant]
 }
 
-/** Service files in the lab's order of services. */
+/** Returns the service files in the lab's service order. */
 export function filesOf(contents: LabContents): string[] {
   const services = contents.summary.description?.services ?? []
-  const place = (file: string) => {
+  const getRank = (file: string) => {
     const at = services.indexOf(serviceOf(file))
     return at < 0 ? services.length : at
   }
   const files = Object.keys(contents.variants[pattern] ?? {})
-  return files.sort((a, b) => place(a) - place(b) || (a < b ? -1 : 1))
+  return files.sort((a, b) => getRank(a) - getRank(b) || (a < b ? -1 : 1))
 }
 
-/** Files that tell of the lab: `lab.ts`, `checks.ts`; all of them where it is the reader's own. */
+/**
+ * Returns the names of the definition files, such as `lab.ts` and `checks.ts`. A custom lab
+ * includes all of them.
+ */
 export function definitionOf(contents: LabContents): string[] {
   return Object.keys(contents.definition).sort().reverse()
 }
 
-/** The service a file holds. */
 export function serviceOf(file: string): string {
   return file.replace(/(@.*)?\.ts$/, '')
 }
 
-/** The text of a file in a variant. Undefined for a file the lab lacks. */
+/** Returns undefined if the lab has no such file. */
 export function textOf(
   contents: LabContents,
   edits: Files,
@@ -49,21 +54,21 @@ export function textOf(
   return contents.variants[variant]?.[file]
 }
 
-/** Files in which two variants differ. */
+/** Returns the files that differ between two variants. */
 export function differingFiles(
   contents: LabContents,
   edits: Files,
-  one: string,
+  variant: string,
   other: string,
 ): string[] {
   return filesOf(contents).filter(
-    (file) => textOf(contents, edits, one, file) !== textOf(contents, edits, other, file),
+    (file) => textOf(contents, edits, variant, file) !== textOf(contents, edits, other, file),
   )
 }
 
 /**
- * Edits that make the reader's own code the same as a shipped variant: where a first key is
- * pressed in `naive`, the reader goes on from `naive`.
+ * Returns the edits that make the user's variant equal to a built-in variant. They are the starting
+ * point when the user first edits that variant.
  */
 export function adopted(contents: LabContents, variant: string): Files {
   const edits: Record<string, string> = {}
@@ -74,22 +79,27 @@ export function adopted(contents: LabContents, variant: string): Files {
   return edits
 }
 
-/** The shipped variant that the reader's own code is most like: the one it was begun from. */
+/**
+ * Infers the built-in variant that the user's code started from, by finding the one with the fewest
+ * differing lines.
+ */
 export function originOf(contents: LabContents, edits: Files): string {
-  const linesOf = (variant: string) => {
+  const getLines = (variant: string) => {
     const texts = filesOf(contents).map((file) => textOf(contents, edits, variant, file) ?? '')
     return new Set(texts.flatMap((text) => text.split('\n')))
   }
-  const own = linesOf(userVariant)
-  const shipped = [pattern, ...Object.keys(contents.variants)].map((variant) => {
-    const lines = linesOf(variant)
-    const common = [...lines].filter((line) => own.has(line)).length
-    return { variant, differing: lines.size + own.size - 2 * common }
+  const userLines = getLines(userVariant)
+  const candidates = [pattern, ...Object.keys(contents.variants)].map((variant) => {
+    const lines = getLines(variant)
+    const common = [...lines].filter((line) => userLines.has(line)).length
+    return { variant, differing: lines.size + userLines.size - 2 * common }
   })
-  return shipped.reduce((best, one) => (one.differing < best.differing ? one : best)).variant
+  return candidates.reduce((best, candidate) =>
+    candidate.differing < best.differing ? candidate : best,
+  ).variant
 }
 
-/** What is compared with a variant first: its opposite. */
+/** Returns the default variant to compare with. */
 export function oppositeOf(contents: LabContents, variant: string): string {
   if (variant !== pattern) return pattern
   return variantsOf(contents)[0] ?? userVariant

@@ -1,14 +1,12 @@
-/** Which view the single column shows, and the one dialog that may be open. */
+/** Tracks the active view of the single-view layout and the open dialog. */
 
 import { createStore } from '../create-store.ts'
 import { showRunView } from './panes.ts'
 
-/** Views of a small window, in the order of their tabs. */
+/** The views of a small window in tab order. */
 export const views = ['note', 'code', 'run'] as const
-/** One of them. */
 export type View = (typeof views)[number]
 
-/** What may lie over the panes. */
 export type DialogId =
   | 'labs'
   | 'palette'
@@ -21,13 +19,12 @@ export type DialogId =
   | 'new-card'
   | 'own-lab'
 
-/** What is in front. */
 export const viewStore = createStore<{
   view: View
   dialog: DialogId | null
 }>({ view: 'note', dialog: null })
 
-/** Brings a view to the front: of the whole window where only one is seen. */
+/** Activates a view. In the single-view layout, it fills the window. */
 export function showView(view: View): void {
   if (view === 'code') showRunView('code')
   viewStore.set({ view })

@@ -9,7 +9,7 @@ import { openCard, turnCard } from '../note/card.ts'
 import { type LessonContext, Prose, Text } from '../note/Prose.tsx'
 import { grade, nextFor, undoGrade } from './study.ts'
 
-const grades = (): readonly (readonly [Grade, string])[] => [
+const getGradeLabels = (): readonly (readonly [Grade, string])[] => [
   [1, t('study.again')],
   [2, t('study.hard')],
   [3, t('study.good')],
@@ -20,13 +20,16 @@ interface CardProps {
   readonly card: StudyCard
   readonly world: LessonContext
   readonly lab: LabDescription | null
-  /** Its keys act at once: Space turns it, 1 to 4 say how it was, U takes that back. */
+  /**
+   * Focuses the card, so that its shortcuts work immediately: Space turns it, 1 to 4 grade it, and
+   * U undoes the grade.
+   */
   readonly hasFocus?: boolean
   readonly onGraded?: () => void
   readonly children: ReactNode
 }
 
-/** A question; turned, with its answer and how well it was known. */
+/** Shows a question and, once the card is turned, its answer and the grade buttons. */
 export function Card({ card, world, lab, hasFocus = false, onGraded, children }: CardProps) {
   const [turned, setTurned] = useState(false)
   const box = useRef<HTMLElement>(null)
@@ -39,16 +42,16 @@ export function Card({ card, world, lab, hasFocus = false, onGraded, children }:
     if (!turned) turnCard()
     setTurned(!turned)
   }
-  const say = (said: Grade) => {
-    void grade(card, said)
+  const submitGrade = (rating: Grade) => {
+    void grade(card, rating)
     onGraded?.()
   }
-  const hear = (event: KeyboardEvent) => {
+  const handleKeyDown = (event: KeyboardEvent) => {
     const isOnButton = event.target instanceof HTMLButtonElement
     if (event.target instanceof HTMLTextAreaElement) return
     if (event.ctrlKey || event.metaKey || event.altKey) return
     if (event.key === ' ' && !isOnButton) turn()
-    else if (turned && /^[1-4]$/.test(event.key)) say(Number(event.key) as Grade)
+    else if (turned && /^[1-4]$/.test(event.key)) submitGrade(Number(event.key) as Grade)
     else if (event.key === 'u') void undoGrade()
     else return
     event.preventDefault()
@@ -57,10 +60,10 @@ export function Card({ card, world, lab, hasFocus = false, onGraded, children }:
     <article
       ref={box}
       className="card"
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: its keys act where the focus is
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: the card's shortcuts require the focus
       tabIndex={0}
       data-chords="Space 1 2 3 4 u"
-      onKeyDown={hear}
+      onKeyDown={handleKeyDown}
       aria-label={t('study.card')}
     >
       <p className="card-question">
@@ -71,9 +74,9 @@ export function Card({ card, world, lab, hasFocus = false, onGraded, children }:
         aria-label={t('study.yourAnswerIfWriting')}
         placeholder={t('study.yourAnswerIfWriting')}
       />
-      {/* The answer is told to a screen reader when it is turned. */}
+      {/* Screen readers announce the answer when the card is turned. */}
       <div aria-live="polite">{turned && <Prose blocks={text.answer} world={world} />}</div>
-      {turned && <Grades card={card} onSaid={say} />}
+      {turned && <GradeButtons card={card} onSaid={submitGrade} />}
       <footer>
         <Button weight={turned ? 'plain' : 'primary'} onClick={turn} aria-expanded={turned}>
           {turned ? t('study.hideTheAnswer') : t('study.showTheAnswer')}{' '}
@@ -89,16 +92,16 @@ export function Card({ card, world, lab, hasFocus = false, onGraded, children }:
   )
 }
 
-/** How well it was known, and when it would come again. */
-function Grades({ card, onSaid }: { card: StudyCard; onSaid: (said: Grade) => void }) {
+/** The grade buttons, each with the interval until the next review. */
+function GradeButtons({ card, onSaid }: { card: StudyCard; onSaid: (rating: Grade) => void }) {
   const next = useMemo(() => nextFor(card), [card])
   return (
     <fieldset className="card-grades">
       <legend>{t('study.howWasIt')}</legend>
-      {grades().map(([said, word]) => (
-        <Button key={said} onClick={() => onSaid(said)}>
-          <kbd>{said}</kbd> {word}
-          <small>{intervalText(next[said])}</small>
+      {getGradeLabels().map(([rating, label]) => (
+        <Button key={rating} onClick={() => onSaid(rating)}>
+          <kbd>{rating}</kbd> {label}
+          <small>{intervalText(next[rating])}</small>
         </Button>
       ))}
     </fieldset>

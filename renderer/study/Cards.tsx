@@ -16,31 +16,30 @@ import { endRound, loadStudy, type Round, studyStore, undoGrade } from './study.
 import './study.css'
 
 interface CardsProps {
-  /** As the lab ships them. */
+  /** The lab's built-in cards. */
   readonly cards: readonly StudyCard[]
   readonly world: LessonContext
-  /** Null until it is known: then no card has a stage. */
+  /** Null until the description is available. Until then, no card controls the simulation view. */
   readonly lab: LabDescription | null
 }
 
-/** Questions to answer by heart: those of a round, or this lab's one by one. */
+/** Shows the current card of a review round or, outside a round, the lab's cards. */
 export function Cards({ cards, world, lab }: CardsProps) {
   const round = useStore(studyStore, (state) => state.round)
-  const known = useStore(studyStore, (state) => state.cards)
+  const loadedCards = useStore(studyStore, (state) => state.cards)
   useEffect(() => {
-    if (known === null) void loadStudy()
-  }, [known])
+    if (loadedCards === null) void loadStudy()
+  }, [loadedCards])
   useEffect(() => () => void (closeCard() && leadAgain()), [])
   const id = cards[0]?.lab ?? lab?.id
   if (round !== null && (round.card === null || round.card.lab === id)) {
-    return <Asked round={round} world={world} lab={lab} />
+    return <RoundCard round={round} world={world} lab={lab} />
   }
-  const all = known?.filter((card) => card.lab === id) ?? cards
-  return <Listed cards={all} world={world} lab={lab} />
+  const all = loadedCards?.filter((card) => card.lab === id) ?? cards
+  return <CardBrowser cards={all} world={world} lab={lab} />
 }
 
-/** The card that a round asks. */
-function Asked({ round, world, lab }: Omit<CardsProps, 'cards'> & { round: Round }) {
+function RoundCard({ round, world, lab }: Omit<CardsProps, 'cards'> & { round: Round }) {
   const { card, done, left } = round
   return (
     <section aria-labelledby="note-cards">
@@ -67,18 +66,18 @@ function Asked({ round, world, lab }: Omit<CardsProps, 'cards'> & { round: Round
   )
 }
 
-/** A lab's cards, one at a time. */
-function Listed({ cards, world, lab }: CardsProps) {
+/** Browses a lab's cards one at a time. */
+function CardBrowser({ cards, world, lab }: CardsProps) {
   const shown = useStore(studyStore, (state) => state.shown)
   const at = Math.max(
     0,
     cards.findIndex((card) => cardKey(card) === shown),
   )
   const card = cards[at]
-  // Its buttons go with a card: the next one has the focus then.
+  // A card's buttons unmount with it, so the next card takes the focus.
   const isChosen = useRef(false)
   if (!card) return null
-  const go = (by: number) => {
+  const step = (by: number) => {
     isChosen.current = true
     studyStore.set({ shown: cardKey(cards[(at + by + cards.length) % cards.length]!) })
   }
@@ -90,7 +89,7 @@ function Listed({ cards, world, lab }: CardsProps) {
         key={cardKey(card)}
         {...{ card, world, lab }}
         hasFocus={isChosen.current}
-        onGraded={() => go(1)}
+        onGraded={() => step(1)}
       >
         {card.run && (
           <IconButton
@@ -104,8 +103,8 @@ function Listed({ cards, world, lab }: CardsProps) {
           label={t('study.saveTheseCardsFor')}
           onClick={() => void saveForAnki(card.lab)}
         />
-        <IconButton icon="left" label={t('study.cardBefore')} onClick={() => go(-1)} />
-        <IconButton icon="right" label={t('study.nextCard')} onClick={() => go(1)} />
+        <IconButton icon="left" label={t('study.cardBefore')} onClick={() => step(-1)} />
+        <IconButton icon="right" label={t('study.nextCard')} onClick={() => step(1)} />
       </Card>
     </section>
   )

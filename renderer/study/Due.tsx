@@ -14,7 +14,7 @@ import { saveForAnki } from './save-cards.ts'
 import { dueNow, loadStudy, startRound, studyStore } from './study.ts'
 import './study.css'
 
-/** On the first page: how many cards are due, of which labs, and the first of them. */
+/** Shows on the home page how many cards are due, their labs, and the first question. */
 export function Due() {
   useStore(catalogueStore, (state) => state.catalogue)
   const reviews = useStore(studyStore, (state) => state.reviews)
@@ -41,12 +41,12 @@ export function Due() {
           <ByLab labs={due.map(({ lab }) => lab)} />
         </>
       )}
-      <Limit answered={answered} />
+      <DailyLimit answered={answered} />
     </section>
   )
 }
 
-/** How many are due in each lab; one of them can be asked alone. */
+/** Shows the number of due cards in each lab. Each button starts a round for that lab. */
 function ByLab({ labs }: { labs: readonly string[] }) {
   const catalogue = useStore(catalogueStore, (state) => state.catalogue)
   const counts = new Map<string, number>()
@@ -64,14 +64,14 @@ function ByLab({ labs }: { labs: readonly string[] }) {
   )
 }
 
-function Limit({ answered }: { answered: number }) {
-  const most = usePreference('cardsADay')
+function DailyLimit({ answered }: { answered: number }) {
+  const limit = usePreference('cardsADay')
   return (
     <p className="limit">
       {t('study.atMost')}
       <NumberField
         label={t('study.cardsADay')}
-        value={most}
+        value={limit}
         min={0}
         max={999}
         width={3}

@@ -9,39 +9,39 @@ import { keepCard } from './own-cards.ts'
 import { studyStore } from './study.ts'
 import './study.css'
 
-/** A card of what broke, in the reader's own words. */
+/** A dialog for writing a card about a failed run. */
 export function NewCard({ open, onClose }: { open: boolean; onClose: () => void }) {
   const draft = useStore(studyStore, (state) => state.draft)
   return (
     <Dialog open={open} onClose={onClose} title={t('study.aCardOfWhat')} className="new-card">
-      {draft && <Words key={draft.question} draft={draft} onClose={onClose} />}
+      {draft && <CardForm key={draft.question} draft={draft} onClose={onClose} />}
     </Dialog>
   )
 }
 
-function Words({ draft, onClose }: { draft: StudyCard; onClose: () => void }) {
+function CardForm({ draft, onClose }: { draft: StudyCard; onClose: () => void }) {
   const [question, setQuestion] = useState(draft.question)
   const [answer, setAnswer] = useState(draft.answer)
   const isComplete = question.trim() !== '' && answer.trim() !== ''
-  const keep = () => {
+  const save = () => {
     if (!isComplete) return
-    // A question is one line of the card's file in Markdown.
-    const asked = question.replace(/\s+/g, ' ').trim()
-    void keepCard({ ...draft, question: asked, answer: answer.trim() })
+    // The question occupies one line in the card's Markdown file.
+    const singleLine = question.replace(/\s+/g, ' ').trim()
+    void keepCard({ ...draft, question: singleLine, answer: answer.trim() })
     onClose()
   }
-  const hear = (event: KeyboardEvent) => {
+  const handleKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return
     event.preventDefault()
-    keep()
+    save()
   }
   return (
     <form
       data-chords="Mod+Enter"
-      onKeyDown={hear}
+      onKeyDown={handleKeyDown}
       onSubmit={(event) => {
         event.preventDefault()
-        keep()
+        save()
       }}
     >
       <p>{t('study.theCardKeepsThe')}</p>

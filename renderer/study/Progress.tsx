@@ -1,13 +1,13 @@
 import type { CSSProperties } from 'react'
 import { t } from '../i18n/translate.ts'
 
-/** More cards than these make one unbroken bar. */
-const mostApart = 30
+/** With more cards than this, the bar has no gaps. */
+const maxSegments = 30
 
-/** How far one is among some cards: a dash each, bright for the one at `at`, counted from 0. */
+/** Shows one segment for each card and highlights the one at the 0-based index `at`. */
 export function Progress({ at, all }: { at: number; all: number }) {
-  const words = t('study.of', { at: at + 1, all })
-  const style = { '--at': at, '--all': all, '--gap': all > mostApart ? '0px' : '4px' }
+  const label = t('study.of', { at: at + 1, all })
+  const style = { '--at': at, '--all': all, '--gap': all > maxSegments ? '0px' : '4px' }
   return (
     <div
       className="card-progress"
@@ -16,9 +16,9 @@ export function Progress({ at, all }: { at: number; all: number }) {
       aria-valuemin={0}
       aria-valuemax={all}
       aria-valuenow={at}
-      aria-valuetext={words}
+      aria-valuetext={label}
     >
-      <span className="num">{words}</span>
+      <span className="num">{label}</span>
       <i style={style as CSSProperties} />
     </div>
   )

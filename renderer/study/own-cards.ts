@@ -1,4 +1,4 @@
-/** Cards that a reader makes of a run in which something broke, with the schedule that broke it. */
+/** Creates and removes custom cards. Each one stores the settings that reproduce a failed run. */
 import type { BrokenRun, StudyCard } from '../../app/contract/study.ts'
 import type { CheckResult } from '../../app/protocol/run.ts'
 import { failuresOf } from '../current-run/failures.ts'
@@ -11,7 +11,10 @@ import { pattern, userVariant } from '../store/variant-files.ts'
 import { viewStore } from '../store/view.ts'
 import { loadStudy, studyStore } from './study.ts'
 
-/** Begins a card of the check that failed, or of the first that did; says so if none can be. */
+/**
+ * Opens a draft card for `failed`, or else for the first failed check. Shows a notice if that is
+ * not possible.
+ */
 export function draftCard(failed?: CheckResult): void {
   const { result, spec, rows } = runStore.state
   const check = failed ?? failuresOf(result?.checks ?? [], rows)[0]?.check
@@ -23,22 +26,29 @@ export function draftCard(failed?: CheckResult): void {
     showNotice(measuredReason())
     return
   }
-  studyStore.set({ draft: cardOf(check) })
+  studyStore.set({ draft: createDraft(check) })
   viewStore.set({ dialog: 'new-card' })
 }
 
-/** The card as it is offered: the reader may word it anew. */
-function cardOf(check: CheckResult): StudyCard {
+/** Creates the suggested card, which the user can edit. */
+function createDraft(check: CheckResult): StudyCard {
   const { reader, readings, rows, cursorRow } = runStore.state
   const spec = runStore.state.spec!
-  const broken = check.witness?.event || rows
-  // Who has wound back asks from there.
-  const before = readings.steps.neighbour(broken, -1) || broken - 1
-  const event = cursorRow > 0 && cursorRow < broken ? cursorRow : Math.max(1, before)
+  const failureRow = check.witness?.event || rows
+  // If the cursor is before the failure, the card asks its question at the cursor.
+  const before = readings.steps.neighbour(failureRow, -1) || failureRow - 1
+  const event = cursorRow > 0 && cursorRow < failureRow ? cursorRow : Math.max(1, before)
   const { lab, variant, base = pattern, scenario, seed, history: _, host: __, ...rest } = spec
   const title = scenarioNamed(scenario)?.title ?? scenario
-  const shipped = variant === userVariant ? base : variant
-  const run: BrokenRun = { ...rest, variant: shipped, scenario, seed, event, check: check.name }
+  const builtInVariant = variant === userVariant ? base : variant
+  const run: BrokenRun = {
+    ...rest,
+    variant: builtInVariant,
+    scenario,
+    seed,
+    event,
+    check: check.name,
+  }
   const atMs = (reader.time(event) / 1_000).toFixed(3)
   const because = check.witness?.because ?? t('study.itDidNotHold')
   return {
@@ -49,7 +59,6 @@ function cardOf(check: CheckResult): StudyCard {
   }
 }
 
-/** Keeps a card of one's own. */
 export async function keepCard(card: StudyCard): Promise<void> {
   try {
     await client().keepCard(card)
@@ -60,7 +69,7 @@ export async function keepCard(card: StudyCard): Promise<void> {
   }
 }
 
-/** Removes a card of one's own, which can be had back. */
+/** Removes a custom card and offers to undo that. */
 export async function removeCard({ lab, question }: StudyCard): Promise<void> {
   try {
     const { card } = await client().removeCard({ lab, question })

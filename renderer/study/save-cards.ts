@@ -1,11 +1,10 @@
-/** Cards for a reader who learns in Anki. */
 import { ankiText } from '../../app/study/anki.ts'
 import { titleOf } from '../catalogue/chapters.ts'
 import { download } from '../controls/download.ts'
 import { catalogueStore } from '../store/lab.ts'
 import { loadStudy, studyStore } from './study.ts'
 
-/** Saves the cards of all labs, or of one, as a file that Anki imports. */
+/** Exports the cards of one lab, or of all labs, as a file that Anki can import. */
 export async function saveForAnki(lab: string | null = null): Promise<void> {
   if (studyStore.get().cards === null) await loadStudy()
   const cards = (studyStore.get().cards ?? []).filter((card) => card.lab === (lab ?? card.lab))

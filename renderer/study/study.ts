@@ -1,4 +1,4 @@
-/** Cards on the reader's way: what is due, the round under way, and what they said. */
+/** Holds the flashcard state: the cards, their reviews, and the current round. */
 import type { StudyCard } from '../../app/contract/study.ts'
 import {
   cardKey,
@@ -16,30 +16,29 @@ import { client, showError, showNotice } from '../store/client.ts'
 import { catalogueStore, labStore, openLab } from '../store/lab.ts'
 import { preferencesStore } from '../store/preferences.ts'
 
-/** Where in a round one is. */
 export interface Round {
-  /** Null: all were answered. */
+  /** Null once all cards have been answered. */
   readonly card: StudyCard | null
-  /** Whose cards are asked; null for those of all labs. */
+  /** The lab that the round is limited to, or null for all labs. */
   readonly lab: string | null
-  /** How many were answered in this round. */
+  /** The number of cards answered in this round. */
   readonly done: number
-  /** And how many are left, this one included. */
+  /** The number of remaining cards, including the current one. */
   readonly left: number
 }
 
-/** Null cards: not read yet. */
+/** `cards` is null until it has loaded. */
 export const studyStore = createStore<{
   cards: readonly StudyCard[] | null
   reviews: readonly Review[]
   round: Round | null
-  /** Key of the card that a lab's list shows, outside of a round. */
+  /** The key of the card that is displayed outside a round. */
   shown: string | null
-  /** A card that is being made. */
+  /** The card that the user is creating. */
   draft: StudyCard | null
 }>({ cards: null, reviews: [], round: null, shown: null, draft: null })
 
-/** Reads cards and reviews; what is there already stays until then. */
+/** Loads cards and reviews. The previous data stays available until the load completes. */
 export async function loadStudy(): Promise<void> {
   try {
     studyStore.set(await client().study())
@@ -48,71 +47,71 @@ export async function loadStudy(): Promise<void> {
   }
 }
 
-/** Cards to ask now, of the labs that the reader has begun, or of one lab. */
+/** Returns the due cards of all started labs, or only those of `lab`. */
 export function dueNow(lab: string | null = null): readonly StudyCard[] {
   const { cards, reviews } = studyStore.get()
   const labs = catalogueStore.get().catalogue?.labs ?? []
-  const begun = new Set(labs.flatMap(({ id, progress }) => (progress === 'new' ? [] : [id])))
-  const known = (cards ?? []).filter(
-    (card) => begun.has(card.lab) && card.lab === (lab ?? card.lab),
+  const started = new Set(labs.flatMap(({ id, progress }) => (progress === 'new' ? [] : [id])))
+  const eligible = (cards ?? []).filter(
+    (card) => started.has(card.lab) && card.lab === (lab ?? card.lab),
   )
-  return dueCards(known, reviews, { nowMs: Date.now(), most: preferencesStore.get().cardsADay })
+  return dueCards(eligible, reviews, { nowMs: Date.now(), most: preferencesStore.get().cardsADay })
 }
 
-/** What each grade would mean for a card. */
+/** Returns the interval until the next review for each possible grade. */
 export function nextFor(card: StudyCard): Record<Grade, number> {
   return intervals(memories(studyStore.get().reviews).get(cardKey(card)), Date.now())
 }
 
-/** Asks the first of the cards that are due, of all labs or of one. */
+/** Starts a round with the due cards of one lab or of all labs. */
 export async function startRound(lab: string | null = null): Promise<void> {
   if (studyStore.get().cards === null) await loadStudy()
   if (dueNow(lab).length === 0) {
     showNotice(t('study.noCardIsDue'), { topic: 'cards' })
     return
   }
-  // Who wants to be asked gives the stage to the cards.
+  // Follow mode lets the cards control the simulation view.
   followingStore.set({ isLeading: true })
-  await ask(lab, 0)
+  await showNextDueCard(lab, 0)
 }
 
-/** Leaves the round; what was said stays. */
+/** Ends the round. Grades that were already given are preserved. */
 export function endRound(): void {
   studyStore.set({ round: null })
 }
 
-async function ask(lab: string | null, done: number): Promise<void> {
+async function showNextDueCard(lab: string | null, done: number): Promise<void> {
   const due = dueNow(lab)
   const card = due[0] ?? null
   studyStore.set({ round: { card, lab, done, left: due.length } })
   if (card) await showCard(card)
 }
 
-/** A card stands in its lab, with that lab's system beside it. */
+/** Opens a card in its lab, so that the lab's system appears next to it. */
 export async function showCard(card: Pick<StudyCard, 'lab' | 'question'>): Promise<void> {
   studyStore.set({ shown: cardKey(card) })
   if (labStore.get().id !== card.lab) await openLab({ lab: card.lab })
   showNotePart('cards')
 }
 
-/** Keeps what the reader said to a card, and goes on if it was the round's. */
-export async function grade({ lab, question }: StudyCard, said: Grade): Promise<void> {
-  const review = { lab, question, grade: said, at: new Date().toISOString() }
+/** Saves a grade and advances the round, if one is in progress. */
+export async function grade({ lab, question }: StudyCard, rating: Grade): Promise<void> {
+  const review = { lab, question, grade: rating, at: new Date().toISOString() }
   const { round, reviews } = studyStore.get()
   studyStore.set({ reviews: [...reviews, review] })
   client()
     .addReview(review)
     .catch((error) => showError(error, 'cards'))
-  if (round !== null) await ask(round.lab, round.done + 1)
+  if (round !== null) await showNextDueCard(round.lab, round.done + 1)
 }
 
-/** Takes the last grade back, and asks its card again. */
+/** Undoes the last grade and shows its card again. */
 export async function undoGrade(): Promise<void> {
   const { review } = await client().undoReview()
   if (review === null) return
   const { cards, round, reviews } = studyStore.get()
   studyStore.set({ reviews: reviews.slice(0, -1) })
-  const card = cards?.find((one) => cardKey(one) === cardKey(review))
+  const card = cards?.find((candidate) => cardKey(candidate) === cardKey(review))
   if (!card) return
   if (round !== null) {
     const left = dueNow(round.lab).length

@@ -5,10 +5,10 @@ import { t } from '../i18n/translate.ts'
 import { viewStore } from '../store/view.ts'
 import { searchStore } from './sweep-store.ts'
 
-/** Opens the search; says how far one is that goes on behind the panes. */
+/** Opens the sweep dialog and shows the progress of a running sweep. */
 export function SearchButton() {
   const phase = useStore(searchStore, (state) => state.phase)
-  const share = useStore(searchStore, ({ progress }) =>
+  const percent = useStore(searchStore, ({ progress }) =>
     progress === null || progress.reducing ? 0 : Math.floor((100 * progress.done) / progress.total),
   )
   return (
@@ -20,7 +20,7 @@ export function SearchButton() {
       onClick={() => viewStore.set({ dialog: 'search' })}
     >
       {t('search.searchForWhatBreaks')}
-      {phase === 'searching' && <b className="num">{share} %</b>}
+      {phase === 'searching' && <b className="num">{percent} %</b>}
     </Button>
   )
 }

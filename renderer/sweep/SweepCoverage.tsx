@@ -1,4 +1,4 @@
-/** Shows what a search tried and what it did not try. */
+/** Shows what a sweep did and did not try. */
 import type { SkipReason, SweepCoverage, SweepMode, SweepResult } from '../../app/protocol/sweep.ts'
 import { t } from '../i18n/translate.ts'
 
@@ -14,7 +14,7 @@ const reasonKeys: ReadonlyMap<SkipReason, string> = new Map([
   ['unused', 'unused'],
 ])
 
-/** The sections "Tried" and "Not tried" of the search dialog. */
+/** The "Tried" and "Not tried" sections of the sweep dialog. */
 export function Coverage({ mode, result }: { mode: SweepMode; result: SweepResult }) {
   const { coverage, limited } = result
   if (coverage === undefined) return null
@@ -60,12 +60,14 @@ function listKinds(kinds: readonly string[]): string {
 }
 
 function describeTried(coverage: SweepCoverage): string[] {
-  const { seeds, faultKinds, faultsPerRun: most, scenarioFaults } = coverage
+  const { seeds, faultKinds, faultsPerRun: maxFaults, scenarioFaults } = coverage
   const { tried, requested, first } = seeds
   const sentences = [t('search.coverageSeeds', { tried, requested, first })]
   if (scenarioFaults) sentences.push(t('search.coverageWithScenario'))
   if (faultKinds.tried.length > 0) {
-    sentences.push(t('search.coverageKinds', { kinds: listKinds(faultKinds.tried), most }))
+    sentences.push(
+      t('search.coverageKinds', { kinds: listKinds(faultKinds.tried), most: maxFaults }),
+    )
   }
   return sentences
 }

@@ -25,7 +25,7 @@ import {
 } from './sweep-store.ts'
 import './search.css'
 
-const modes = (): readonly { value: SweepMode; label: string; about: string }[] => [
+const getModeOptions = (): readonly { value: SweepMode; label: string; about: string }[] => [
   {
     value: 'crash-points',
     label: t('search.crashes'),
@@ -56,13 +56,13 @@ export function Search({ open, onClose }: { open: boolean; onClose: () => void }
       title={t('search.searchForWhatBreaks')}
       className="search-dialog"
     >
-      <SearchForm />
+      <SweepForm />
       <Outcome />
     </Dialog>
   )
 }
 
-function SearchForm() {
+function SweepForm() {
   const { choices, phase } = useStore(searchStore, (state) => state)
   const description = useStore(labStore, ({ contents }) => contents?.summary.description ?? null)
   const variant = useStore(labStore, (state) => state.variant)
@@ -91,10 +91,10 @@ function SearchForm() {
       <Segments
         label={t('search.whatToVary')}
         value={mode}
-        options={modes()}
+        options={getModeOptions()}
         onChange={chooseMode}
       />
-      <p className="dim">{modes().find(({ value }) => value === mode)?.about}</p>
+      <p className="dim">{getModeOptions().find(({ value }) => value === mode)?.about}</p>
       <div className="search-fields">
         <Field name={t('search.seeds')} of="seeds" max={1_000_000} />
         {isBounded && <Field name={t('search.faultsAtOnce')} of="bound" max={8} width={2} />}
@@ -153,7 +153,9 @@ function Services({ known }: { known: readonly string[] }) {
   const chosen = useStore(searchStore, ({ choices }) => choices.services)
   const toggle = (name: string) =>
     choose({
-      services: chosen.includes(name) ? chosen.filter((one) => one !== name) : [...chosen, name],
+      services: chosen.includes(name)
+        ? chosen.filter((other) => other !== name)
+        : [...chosen, name],
     })
   return (
     <fieldset className="search-services">
@@ -184,35 +186,35 @@ function Progress() {
 }
 
 function Outcome() {
-  const { phase, result, problem, asked } = useStore(searchStore, (state) => state)
-  // The next run is made of these.
+  const { phase, result, problem, asked: request } = useStore(searchStore, (state) => state)
+  // Rerenders when the inputs of the next run change.
   useStore(labStore, (state) => state)
   useStore(settingsStore, (state) => state)
   if (phase !== 'done') return null
   if (problem !== null && (result === null || result.schedules === 0)) {
     return <p className="search-problem">{problem}</p>
   }
-  if (result === null || asked === null) return null
+  if (result === null || request === null) return null
   return (
     <section className="search-outcome" aria-label={t('search.whatWasFound')}>
-      {!isOf(asked, nextRun()) && (
+      {!isOf(request, nextRun()) && (
         <p className="dim">
           {t.rich('search.foundInAsIt', {
-            code: () => <code>{asked.variant}</code>,
+            code: () => <code>{request.variant}</code>,
           })}
         </p>
       )}
-      {resultText(asked.mode, result).map((sentence) => (
+      {resultText(request.mode, result).map((sentence) => (
         <p key={sentence}>{sentence}</p>
       ))}
       {problem !== null && <p className="search-problem">{problem}</p>}
       <Findings result={result} />
-      <Coverage mode={asked.mode} result={result} />
+      <Coverage mode={request.mode} result={result} />
     </section>
   )
 }
 
-const scheduleOf = ({ seed, faults }: Violation) => JSON.stringify([seed, faults])
+const getScheduleKey = ({ seed, faults }: Violation) => JSON.stringify([seed, faults])
 
 function Findings({ result }: { result: SweepResult }) {
   const found = result.examples.map(
@@ -220,19 +222,22 @@ function Findings({ result }: { result: SweepResult }) {
   )
   return (
     <ul className="search-findings">
-      {found.map((one, at) => (
+      {found.map((finding, at) => (
         <Finding
-          key={one.check}
-          found={one}
-          times={result.byCheck[one.check] ?? 0}
-          isSame={at > 0 && scheduleOf(one) === scheduleOf(found[at - 1]!)}
+          key={finding.check}
+          found={finding}
+          times={result.byCheck[finding.check] ?? 0}
+          isSame={at > 0 && getScheduleKey(finding) === getScheduleKey(found[at - 1]!)}
         />
       ))}
     </ul>
   )
 }
 
-/** A check that failed, and by what; `isSame`: by what the one above it failed, too. */
+/**
+ * Shows a failed check and the schedule that caused it. `isSame` is true if the previous finding
+ * has the same schedule.
+ */
 function Finding(props: { found: Violation | Shrunk; times: number; isSame: boolean }) {
   const { found, times, isSame } = props
   const { check, because, seed, faults } = found
@@ -264,7 +269,7 @@ function Finding(props: { found: Violation | Shrunk; times: number; isSame: bool
           </ul>
           <p className="dim num">
             {t('search.seed', { seed })}
-            {'tries' in found && `, ${sizeText(found)}`}
+            {'tries' in found && `, ${formatShrinkResult(found)}`}
           </p>
         </>
       )}
@@ -272,7 +277,7 @@ function Finding(props: { found: Violation | Shrunk; times: number; isSame: bool
   )
 }
 
-function sizeText({ faults, from, tries }: Shrunk): string {
+function formatShrinkResult({ faults, from, tries }: Shrunk): string {
   if (faults.length === from) return t('search.nothingSmallerFound', { tries })
   return t('search.madeSmallerLeft', { tries, left: faults.length, from })
 }

@@ -1,17 +1,16 @@
-/** What a search says of itself. */
 import type { SweepMode, SweepProgress, SweepResult } from '../../app/protocol/sweep.ts'
 import { t } from '../i18n/translate.ts'
 
-/** How far it is: `312 of 1,000 runs, 85 a second, 3 failed`. */
-export function searchedText(progress: SweepProgress | null, passedMs: number): string {
+/** Formats the completed runs, the rate, and the number of failures. */
+export function searchedText(progress: SweepProgress | null, elapsedMs: number): string {
   if (progress === null) return t('search.starting')
   const { done, total, violations, reducing } = progress
   if (reducing === true) return t('search.makingItSmallerTries', { done })
-  const perSecond = Math.round((done * 1000) / Math.max(1, passedMs))
+  const perSecond = Math.round((done * 1000) / Math.max(1, elapsedMs))
   return t('search.ofRunsASecond', { done, total, perSecond, violations })
 }
 
-/** What came out of it, in sentences. */
+/** Summarizes the result as a list of sentences. */
 export function resultText(mode: SweepMode, result: SweepResult): string[] {
   const { schedules, violations, pruned, limited, unfinished, error } = result
   if (schedules === 0 && error?.code === 'stopped') return [t('search.stoppedBeforeTheFirst')]

@@ -1,4 +1,4 @@
-/** The search for what breaks: what is looked for, how far it is, what it has found. */
+/** Holds the options, progress, and result of a sweep. */
 import type { Params, Payload } from '../../app/contract/api.ts'
 import type { Client } from '../../app/contract/client.ts'
 import { failureOf } from '../../app/contract/errors.ts'
@@ -10,32 +10,31 @@ import { flushEdits } from '../store/lab.ts'
 import { runCacheKey } from '../store/settings.ts'
 import { viewStore } from '../store/view.ts'
 
-/** What the reader chose to vary. */
 export interface SearchChoices {
   mode: SweepMode
   seeds: number
   bound: number
   delayMs: number
   max: number
-  /** Empty: all. */
+  /** An empty list means all services. */
   services: readonly string[]
 }
 
-/** State of the search; there is one at a time. */
+/** Only one sweep runs at a time. */
 export interface SearchState {
   choices: SearchChoices
   phase: 'idle' | 'searching' | 'done'
   run: number | null
-  /** What was asked for, with the code as it was then. */
+  /** The request, including the code at the time that the sweep started. */
   asked: Params<'startSweep'> | null
   progress: SweepProgress | null
   startedMs: number
   result: SweepResult | null
-  /** Why there is no result. */
+  /** The error that ended the sweep or prevented it from starting. */
   problem: string | null
 }
 
-const nothing = {
+const idleState = {
   phase: 'idle',
   run: null,
   asked: null,
@@ -45,62 +44,61 @@ const nothing = {
   problem: null,
 } as const
 
-/** The search. */
 export const searchStore = createStore<SearchState>({
   choices: { mode: 'crash-points', seeds: 1, bound: 1, delayMs: 250, max: 1_000, services: [] },
-  ...nothing,
+  ...idleState,
 })
 
-/** Changes what will be searched. */
 export function choose(change: Partial<SearchChoices>): void {
   searchStore.set(({ choices }) => ({ choices: { ...choices, ...change } }))
 }
 
-/** Chooses a mode, with numbers that suit it. */
+/** Selects a mode and applies its default limits. */
 export function chooseMode(mode: SweepMode): void {
   choose({ mode, seeds: mode === 'seeds' ? 200 : 1, bound: mode === 'mix' ? 3 : 1 })
 }
 
-/** Another lab's findings mean nothing here; its services have other names. */
+/** Stops the sweep and clears its result and service filter, which do not apply to another lab. */
 export function forgetSearch(): void {
   stopSearch()
   choose({ services: [] })
-  searchStore.set(nothing)
+  searchStore.set(idleState)
 }
 
-let listening: Client | null = null
+let subscribedClient: Client | null = null
 
-function listen(): void {
-  if (listening === client()) return
-  listening = client()
-  listening.on('sweepProgress', (progress) => {
-    if (isOurs(progress.run)) searchStore.set({ progress })
+function subscribeToSweeps(): void {
+  if (subscribedClient === client()) return
+  subscribedClient = client()
+  subscribedClient.on('sweepProgress', (progress) => {
+    if (isCurrentSweep(progress.run)) searchStore.set({ progress })
   })
-  listening.on('sweepDone', ({ run, result }: Payload<'sweepDone'>) => {
-    if (!isOurs(run)) return
-    // Stopped on request, it has found what it has found.
+  subscribedClient.on('sweepDone', ({ run, result }: Payload<'sweepDone'>) => {
+    if (!isCurrentSweep(run)) return
+    // Stopping a sweep is not an error, and its findings remain valid.
     const problem = result.error === null || result.error.code === 'stopped' ? null : result.error
     searchStore.set({ phase: 'done', result, problem: problem?.message ?? null })
   })
 }
 
-/** Its first events may come before main's answer that names it. */
-function isOurs(run: number): boolean {
+/** The first events can arrive before the response that contains the sweep's ID. */
+function isCurrentSweep(run: number): boolean {
   const state = searchStore.get()
   return state.phase === 'searching' && (state.run === null || state.run === run)
 }
 
-/** The search that such choices make of the next run. */
+/** Builds a sweep request from a run request and the user's options. */
 export function sweepOf(
   run: Params<'startRun'>,
   { mode, seeds, bound, delayMs, max, services }: SearchChoices,
 ): Params<'startSweep'> {
-  // Real threads repeat nothing: a search is always simulated.
-  const { history: _, exercise: _own, host: _host, ...base } = run
+  // A sweep is always simulated, because runs on real threads are not reproducible.
+  const { history: _, exercise: _exercise, host: _host, ...base } = run
   const isBounded = mode === 'messages' || mode === 'orders' || mode === 'mix'
   return {
     ...base,
-    // A fault that all runs have, such as that of a finding just opened, would break each of them.
+    // A fault that every run shares, such as one from a finding that was just opened, would make
+    // them all fail.
     ...(mode === 'seeds' ? {} : { faults: [] }),
     mode,
     seeds,
@@ -110,33 +108,41 @@ export function sweepOf(
   }
 }
 
-/** Whether the next run is of what was searched, apart from seed and faults: those are varied. */
-export function isOf(asked: Params<'startSweep'>, next: Params<'startRun'> | null): boolean {
+/**
+ * Returns true if the next run matches the sweep, apart from the seed and faults, which the sweep
+ * varies.
+ */
+export function isOf(request: Params<'startSweep'>, next: Params<'startRun'> | null): boolean {
   const varied = { seed: 0, faults: [], withoutScenarioFaults: false, host: undefined }
-  const made = (run: Params<'startRun'>) => runCacheKey({ ...run, ...varied })
-  return next !== null && made({ ...asked, history: true }) === made(next)
+  const getKey = (run: Params<'startRun'>) => runCacheKey({ ...run, ...varied })
+  return next !== null && getKey({ ...request, history: true }) === getKey(next)
 }
 
-/** Starts the search, over the shown code with the chosen settings. */
+/** Starts a sweep of the displayed code with the current settings. */
 export async function startSearch(): Promise<void> {
   const run = nextRun()
   const { choices, phase } = searchStore.get()
   if (run === null || phase === 'searching') return
-  listen()
+  subscribeToSweeps()
   void flushEdits()
-  const asked = sweepOf(run, choices)
-  searchStore.set({ ...nothing, phase: 'searching', asked, startedMs: performance.now() })
+  const request = sweepOf(run, choices)
+  searchStore.set({
+    ...idleState,
+    phase: 'searching',
+    asked: request,
+    startedMs: performance.now(),
+  })
   try {
-    const started = await client().startSweep(asked)
-    if (searchStore.get().asked === asked) searchStore.set({ run: started.run })
+    const started = await client().startSweep(request)
+    if (searchStore.get().asked === request) searchStore.set({ run: started.run })
     else void client().stopRun(started)
   } catch (error) {
-    if (searchStore.get().asked !== asked) return
+    if (searchStore.get().asked !== request) return
     searchStore.set({ phase: 'done', problem: failureOf(error).message })
   }
 }
 
-/** Ends the search; what it has found stays. */
+/** Stops the sweep and retains its findings. */
 export function stopSearch(): void {
   const { run, phase } = searchStore.get()
   if (phase === 'searching' && run !== null)
@@ -145,14 +151,14 @@ export function stopSearch(): void {
       .catch(() => {})
 }
 
-/** Runs a found schedule, with the code as it was searched, and goes to where its check fails. */
-export function openFinding(found: Violation): void {
-  const { asked } = searchStore.get()
-  if (asked === null) return
-  const { lab, variant, base, scenario, knobs, code } = asked
-  const faults = [...asked.faults, ...found.faults]
-  const withoutScenarioFaults = asked.mode !== 'seeds' || asked.withoutScenarioFaults === true
-  const { seed } = found
+/** Runs a finding's schedule with the code that the sweep used, and seeks to the failure. */
+export function openFinding(finding: Violation): void {
+  const { asked: request } = searchStore.get()
+  if (request === null) return
+  const { lab, variant, base, scenario, knobs, code } = request
+  const faults = [...request.faults, ...finding.faults]
+  const withoutScenarioFaults = request.mode !== 'seeds' || request.withoutScenarioFaults === true
+  const { seed } = finding
   viewStore.set({ dialog: null })
   const spec: Params<'startRun'> = {
     ...{ lab, variant, scenario, seed, knobs, faults, history: true },
@@ -160,5 +166,5 @@ export function openFinding(found: Violation): void {
     ...(base === undefined ? {} : { base }),
     ...(code === undefined ? {} : { code }),
   }
-  showRun(spec, found.event)
+  showRun(spec, finding.event)
 }

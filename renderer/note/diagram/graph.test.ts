@@ -19,10 +19,10 @@ const breaker = `stateDiagram-v2
   half_open --> closed: trial succeeds
   half_open --> open: trial fails
 `
-const parsed = (source: string) => parseGraph(source) as Graph
+const parse = (source: string) => parseGraph(source) as Graph
 
-test('graph: a flowchart has nodes with shapes, groups, and arrows with words', () => {
-  const { across, nodes, edges, groups } = parsed(outbox)
+test('parses node shapes, groups, and labeled edges in a flowchart', () => {
+  const { across, nodes, edges, groups } = parse(outbox)
   expect(across).toBe(true)
   expect(nodes.map(({ id, label, shape, group }) => [id, label, shape, group])).toEqual([
     ['shop', 'shop', 'box', null],
@@ -44,8 +44,8 @@ test('graph: a flowchart has nodes with shapes, groups, and arrows with words', 
   expect(groups).toEqual([{ id: 'database', label: 'one transaction' }])
 })
 
-test('graph: a chain in one line, and words between the dashes', () => {
-  const { edges } = parsed('graph TD\n  a --> b --> c\n  c -- asks again --> a')
+test('parses chained edges and labels between dashes', () => {
+  const { edges } = parse('graph TD\n  a --> b --> c\n  c -- asks again --> a')
   expect(edges.map(({ from, to, label }) => `${from} ${to} ${label}`.trim())).toEqual([
     'a b',
     'b c',
@@ -53,8 +53,8 @@ test('graph: a chain in one line, and words between the dashes', () => {
   ])
 })
 
-test('graph: states, their start, and what moves them', () => {
-  const { nodes, edges } = parsed(breaker)
+test('parses states, the initial state, and transitions', () => {
+  const { nodes, edges } = parse(breaker)
   expect(nodes.map(({ label, shape }) => `${label} ${shape}`.trim())).toEqual([
     'point',
     'closed round',
@@ -64,13 +64,13 @@ test('graph: states, their start, and what moves them', () => {
   expect(edges.at(-1)).toMatchObject({ from: 'half_open', to: 'open', label: 'trial fails' })
 })
 
-test('graph: what is not drawn here is left to be shown as text', () => {
+test('returns null for an unsupported diagram type', () => {
   expect(parseGraph('sequenceDiagram\n a->>b: hi')).toBeNull()
 })
 
-test('layers: follow the arrows; one that turns back moves nobody', () => {
-  expect(layersOf(parsed(breaker))).toEqual([['[*] start'], ['closed'], ['open'], ['half_open']])
-  expect(layersOf(parsed(outbox))).toEqual([
+test('assigns layers along edges and ignores back edges', () => {
+  expect(layersOf(parse(breaker))).toEqual([['[*] start'], ['closed'], ['open'], ['half_open']])
+  expect(layersOf(parse(outbox))).toEqual([
     ['shop'],
     ['order'],
     ['orders', 'outbox'],
@@ -79,8 +79,8 @@ test('layers: follow the arrows; one that turns back moves nobody', () => {
   ])
 })
 
-test.each([outbox, breaker])('place: no two nodes overlap and all lies on the page', (source) => {
-  const { nodes, edges, groups, width, height } = placeGraph(parsed(source))
+test.each([outbox, breaker])('places nodes within the bounds and without overlap', (source) => {
+  const { nodes, edges, groups, width, height } = placeGraph(parse(source))
   for (const a of nodes) {
     expect(a.x - a.width / 2).toBeGreaterThanOrEqual(0)
     expect(a.x + a.width / 2).toBeLessThanOrEqual(width)
@@ -98,10 +98,10 @@ test.each([outbox, breaker])('place: no two nodes overlap and all lies on the pa
   for (const group of groups) expect(group.x + group.width).toBeLessThanOrEqual(width)
 })
 
-test('place: a drawing too wide for the note runs downwards', () => {
+test('lays out a diagram vertically if it is too wide for the lesson', () => {
   const steps = [1, 2, 3, 4, 5, 6, 7, 8]
   const lines = steps.map((n) => `  step${n}[a longer label ${n}] --> step${n + 1}`)
   const long = `flowchart LR\n${lines.join('\n')}`
-  const { width, height } = placeGraph(parsed(long))
+  const { width, height } = placeGraph(parse(long))
   expect(width).toBeLessThan(height)
 })

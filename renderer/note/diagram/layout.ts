@@ -1,7 +1,7 @@
-/** Decides where the parts of a drawing stand: layers along the arrows, px on a page. */
+/** Computes a layered layout for a diagram. All coordinates are in pixels. */
 import type { Graph, GraphEdge, GraphNode } from './parse.ts'
 
-/** A node with its centre and size. */
+/** A node with its center and size. */
 export interface PlacedNode extends GraphNode {
   readonly x: number
   readonly y: number
@@ -9,13 +9,12 @@ export interface PlacedNode extends GraphNode {
   readonly height: number
   readonly lines: readonly string[]
 }
-/** An arrow as a quadratic curve, and where its label stands. */
+/** An edge as a quadratic curve, with the position of its label. */
 export interface PlacedEdge extends GraphEdge {
   readonly path: string
   readonly labelX: number
   readonly labelY: number
 }
-/** A drawing, placed. */
 export interface PlacedGraph {
   readonly width: number
   readonly height: number
@@ -30,7 +29,7 @@ export interface PlacedGraph {
   }[]
 }
 
-const letterPx = 6.7
+const charPx = 6.7
 const linePx = 16
 const padX = 12
 const padY = 8
@@ -38,44 +37,44 @@ const gapAlong = 44
 const gapAcross = 22
 const margin = 16
 const groupPad = 14
-/** Wider than the note: the drawing runs downwards instead. */
-const mostPx = 620
+/** The maximum width of a horizontal layout. */
+const maxWidthPx = 620
 
-/** Places a drawing; one that would be too wide runs downwards. */
+/** Lays out a diagram. A horizontal diagram that would be too wide is laid out vertically. */
 export function placeGraph(graph: Graph): PlacedGraph {
-  const placed = placeIn(graph, graph.across)
-  return graph.across && placed.width > mostPx ? placeIn(graph, false) : placed
+  const placed = layOut(graph, graph.across)
+  return graph.across && placed.width > maxWidthPx ? layOut(graph, false) : placed
 }
 
-function placeIn(graph: Graph, across: boolean): PlacedGraph {
+function layOut(graph: Graph, across: boolean): PlacedGraph {
   const layers = layersOf(graph)
-  const sized = new Map(graph.nodes.map((node) => [node.id, sizeOf(node)]))
+  const sized = new Map(graph.nodes.map((node) => [node.id, measureNode(node)]))
   const along = (id: string) => (across ? sized.get(id)!.width : sized.get(id)!.height)
   const aside = (id: string) => (across ? sized.get(id)!.height : sized.get(id)!.width)
   const extent = (layer: readonly string[]) =>
     layer.reduce((sum, id) => sum + aside(id) + gapAcross, -gapAcross)
   const widest = Math.max(...layers.map(extent))
-  const centres = new Map<string, { along: number; aside: number }>()
+  const centers = new Map<string, { along: number; aside: number }>()
   let at = margin + groupPad
   for (const [index, layer] of layers.entries()) {
-    const deep = Math.max(...layer.map(along))
+    const thickness = Math.max(...layer.map(along))
     let side = margin + groupPad + (widest - extent(layer)) / 2
     for (const id of layer) {
-      centres.set(id, { along: at + deep / 2, aside: side + aside(id) / 2 })
+      centers.set(id, { along: at + thickness / 2, aside: side + aside(id) / 2 })
       side += aside(id) + gapAcross
     }
-    at += deep + gapAlong + roomForLabels(graph, layer, layers[index + 1] ?? [], across)
+    at += thickness + gapAlong + getLabelSpace(graph, layer, layers[index + 1] ?? [], across)
   }
   const nodes = graph.nodes.map((node): PlacedNode => {
-    const centre = centres.get(node.id)!
-    const [x, y] = across ? [centre.along, centre.aside] : [centre.aside, centre.along]
+    const center = centers.get(node.id)!
+    const [x, y] = across ? [center.along, center.aside] : [center.aside, center.along]
     return { ...node, ...sized.get(node.id)!, x, y }
   })
-  return framed(graph, nodes, layers, across)
+  return addEdgesAndGroups(graph, nodes, layers, across)
 }
 
-/** Extra room between two layers where an arrow between them has words on it. */
-function roomForLabels(
+/** Returns the extra space that edge labels need between two layers. */
+function getLabelSpace(
   { edges }: Graph,
   layer: readonly string[],
   next: readonly string[],
@@ -86,36 +85,36 @@ function roomForLabels(
       (layer.includes(from) && next.includes(to)) || (next.includes(from) && layer.includes(to)),
   )
   const longest = Math.max(0, ...between.map(({ label }) => label.length))
-  return across ? longest * letterPx * 0.9 : longest > 0 ? linePx : 0
+  return across ? longest * charPx * 0.9 : longest > 0 ? linePx : 0
 }
 
-function sizeOf({ label, shape }: GraphNode) {
+function measureNode({ label, shape }: GraphNode) {
   if (shape === 'point') return { width: 12, height: 12, lines: [] }
-  const lines = wrapped(label, 22)
+  const lines = wrapLabel(label, 22)
   const longest = Math.max(...lines.map((line) => line.length))
   const extra = shape === 'choice' ? 24 : shape === 'store' ? 8 : 0
   return {
-    width: Math.round(longest * letterPx + 2 * padX + extra),
+    width: Math.round(longest * charPx + 2 * padX + extra),
     height: lines.length * linePx + 2 * padY + (shape === 'store' ? 8 : extra / 2),
     lines,
   }
 }
 
-function wrapped(text: string, most: number): string[] {
+function wrapLabel(text: string, maxLength: number): string[] {
   const lines: string[] = []
   for (const word of text.split(/\s+/)) {
     const last = lines.at(-1)
-    if (last !== undefined && last.length + word.length < most)
+    if (last !== undefined && last.length + word.length < maxLength)
       lines[lines.length - 1] = `${last} ${word}`
     else lines.push(word)
   }
   return lines
 }
 
-/** Nodes by their distance from where the arrows begin; arrows that turn back do not count. */
+/** Assigns nodes to layers by their longest path from a source, ignoring back edges. */
 export function layersOf({ nodes, edges }: Graph): string[][] {
-  const turning = turningEdges(nodes, edges)
-  const forward = edges.filter((edge) => edge.from !== edge.to && !turning.has(edge))
+  const backEdges = findBackEdges(nodes, edges)
+  const forward = edges.filter((edge) => edge.from !== edge.to && !backEdges.has(edge))
   const depth = new Map(nodes.map(({ id }) => [id, 0]))
   for (let round = 0; round < nodes.length; round += 1) {
     for (const { from, to } of forward) {
@@ -128,63 +127,64 @@ export function layersOf({ nodes, edges }: Graph): string[][] {
     while (layers.length <= at) layers.push([])
     layers[at]!.push(id)
   }
-  return ordered(layers, forward, nodes)
+  return sortLayers(layers, forward, nodes)
 }
 
-/** Arrows that lead back to something on the way to where they begin. */
-function turningEdges(nodes: readonly GraphNode[], edges: readonly GraphEdge[]): Set<GraphEdge> {
-  const turning = new Set<GraphEdge>()
+/** Finds the edges that close a cycle in a depth-first search. */
+function findBackEdges(nodes: readonly GraphNode[], edges: readonly GraphEdge[]): Set<GraphEdge> {
+  const backEdges = new Set<GraphEdge>()
   const state = new Map<string, 'open' | 'done'>()
   const visit = (id: string) => {
     state.set(id, 'open')
     for (const edge of edges) {
       if (edge.from !== id) continue
-      if (state.get(edge.to) === 'open') turning.add(edge)
+      if (state.get(edge.to) === 'open') backEdges.add(edge)
       else if (!state.has(edge.to)) visit(edge.to)
     }
     state.set(id, 'done')
   }
   for (const { id } of nodes) if (!state.has(id)) visit(id)
-  return turning
+  return backEdges
 }
 
-/** Each layer in the order of what it hangs on, a group's members side by side. */
-function ordered(
+/** Sorts each layer by the mean position of each node's predecessors, and breaks ties by group. */
+function sortLayers(
   layers: string[][],
   edges: readonly GraphEdge[],
   nodes: readonly GraphNode[],
 ): string[][] {
-  const groupOf = new Map(nodes.map(({ id, group }) => [id, group ?? '']))
+  const groupById = new Map(nodes.map(({ id, group }) => [id, group ?? '']))
   for (const [index, layer] of layers.entries()) {
     const before = layers[index - 1]
     if (!before) continue
     const weight = (id: string) => {
-      const places = edges.flatMap(({ from, to }) =>
+      const positions = edges.flatMap(({ from, to }) =>
         to === id && before.includes(from) ? [before.indexOf(from)] : [],
       )
-      const sum = places.reduce((a, b) => a + b, 0)
-      return places.length === 0 ? layer.indexOf(id) : sum / places.length
+      const sum = positions.reduce((a, b) => a + b, 0)
+      return positions.length === 0 ? layer.indexOf(id) : sum / positions.length
     }
     const weights = new Map(layer.map((id) => [id, weight(id)]))
     layer.sort(
-      (a, b) => weights.get(a)! - weights.get(b)! || (groupOf.get(a)! < groupOf.get(b)! ? -1 : 1),
+      (a, b) =>
+        weights.get(a)! - weights.get(b)! || (groupById.get(a)! < groupById.get(b)! ? -1 : 1),
     )
   }
   return layers
 }
 
-function framed(
+function addEdgesAndGroups(
   graph: Graph,
   nodes: readonly PlacedNode[],
   layers: readonly (readonly string[])[],
   across: boolean,
 ): PlacedGraph {
   const byId = new Map(nodes.map((node) => [node.id, node]))
-  const layerOf = new Map(layers.flatMap((layer, at) => layer.map((id) => [id, at] as const)))
+  const layerById = new Map(layers.flatMap((layer, at) => layer.map((id) => [id, at] as const)))
   const edges = graph.edges.map((edge) => {
-    const span = layerOf.get(edge.to)! - layerOf.get(edge.from)!
+    const span = layerById.get(edge.to)! - layerById.get(edge.from)!
     const back = graph.edges.some((other) => other.from === edge.to && other.to === edge.from)
-    return curve(edge, byId.get(edge.from)!, byId.get(edge.to)!, bendOf(span, back), across)
+    return createCurve(edge, byId.get(edge.from)!, byId.get(edge.to)!, getBend(span, back), across)
   })
   const groups = graph.groups.flatMap(({ id, label }) => {
     const inside = nodes.filter(({ group }) => group === id)
@@ -195,16 +195,16 @@ function framed(
     const bottom = Math.max(...inside.map(({ y, height }) => y + height / 2)) + groupPad
     return [{ label, x: left, y: top, width: right - left, height: bottom - top }]
   })
-  return shifted({ nodes, edges, groups })
+  return fitToBounds({ nodes, edges, groups })
 }
 
-/** Arrows that turn back, or pass over layers, go around what lies between. */
-function bendOf(span: number, hasTwin: boolean): number {
-  if (span === 1) return hasTwin ? 16 : 0
+/** Back edges and edges that skip layers curve around the nodes between their ends. */
+function getBend(span: number, hasReverseEdge: boolean): number {
+  if (span === 1) return hasReverseEdge ? 16 : 0
   return span > 1 ? 26 * span : 18 + 34 * Math.abs(span)
 }
 
-function curve(
+function createCurve(
   edge: GraphEdge,
   from: PlacedNode,
   to: PlacedNode,
@@ -213,12 +213,12 @@ function curve(
 ): PlacedEdge {
   const [dx, dy] = [to.x - from.x, to.y - from.y]
   const length = Math.hypot(dx, dy) || 1
-  // To the side that lies to the left of the way: a pair of opposite arrows then parts.
+  // Curves bend to the left of their direction, which separates two opposite edges.
   const [nx, ny] = from === to ? [across ? 0 : 1, across ? 1 : 0] : [dy / length, -dx / length]
   const far = from === to ? 2 * (across ? from.height : from.width) : 2 * bend
   const control = { x: (from.x + to.x) / 2 + nx * far, y: (from.y + to.y) / 2 + ny * far }
-  const start = border(from, control.x, control.y, 0)
-  const end = border(to, control.x, control.y, 3)
+  const start = intersectBorder(from, control.x, control.y, 0)
+  const end = intersectBorder(to, control.x, control.y, 3)
   const mid = (a: number, b: number, c: number) => (a + 2 * b + c) / 4
   return {
     ...edge,
@@ -228,8 +228,10 @@ function curve(
   }
 }
 
-/** Where a line from a node's centre towards a point leaves the node, `gap` px outside. */
-function border(node: PlacedNode, x: number, y: number, gap: number) {
+/**
+ * Returns where the line from a node's center toward a point crosses its border, plus `gap` pixels.
+ */
+function intersectBorder(node: PlacedNode, x: number, y: number, gap: number) {
   const [dx, dy] = [x - node.x, y - node.y]
   const scale = Math.min(
     (node.width / 2 + gap) / Math.max(Math.abs(dx), 1e-6),
@@ -241,20 +243,20 @@ function border(node: PlacedNode, x: number, y: number, gap: number) {
 
 const round = (value: number) => Math.round(value * 10) / 10
 
-/** Widens the page until everything is on it, curves and their labels included. */
-function shifted(drawn: Omit<PlacedGraph, 'width' | 'height'>): PlacedGraph {
+/** Translates the layout and computes bounds that contain all nodes, groups, and edge labels. */
+function fitToBounds(layout: Omit<PlacedGraph, 'width' | 'height'>): PlacedGraph {
   const xs: number[] = []
   const ys: number[] = []
-  for (const { x, y, width, height } of drawn.nodes) {
+  for (const { x, y, width, height } of layout.nodes) {
     xs.push(x - width / 2, x + width / 2)
     ys.push(y - height / 2, y + height / 2)
   }
-  for (const { labelX, labelY, label } of drawn.edges) {
-    const half = Math.max(4, (label.length * letterPx) / 2)
+  for (const { labelX, labelY, label } of layout.edges) {
+    const half = Math.max(4, (label.length * charPx) / 2)
     xs.push(labelX - half, labelX + half)
     ys.push(labelY - linePx / 2, labelY + linePx / 2)
   }
-  for (const { x, y, width, height } of drawn.groups) {
+  for (const { x, y, width, height } of layout.groups) {
     xs.push(x, x + width)
     ys.push(y, y + height)
   }
@@ -264,13 +266,13 @@ function shifted(drawn: Omit<PlacedGraph, 'width' | 'height'>): PlacedGraph {
   return {
     width: Math.ceil(Math.max(...xs) - left + margin),
     height: Math.ceil(Math.max(...ys) - top + margin),
-    nodes: drawn.nodes.map((node) => ({ ...node, x: node.x - left, y: node.y - top })),
-    edges: drawn.edges.map((edge) => ({
+    nodes: layout.nodes.map((node) => ({ ...node, x: node.x - left, y: node.y - top })),
+    edges: layout.edges.map((edge) => ({
       ...edge,
       path: move(edge.path),
       labelX: round(edge.labelX - left),
       labelY: round(edge.labelY - top),
     })),
-    groups: drawn.groups.map((group) => ({ ...group, x: group.x - left, y: group.y - top })),
+    groups: layout.groups.map((group) => ({ ...group, x: group.x - left, y: group.y - top })),
   }
 }

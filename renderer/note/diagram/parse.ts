@@ -1,25 +1,22 @@
-/** Reads the part of Mermaid that notes use: flowcharts and state diagrams. */
+/** Parses the subset of Mermaid that lessons use: flowcharts and state diagrams. */
 
-/** How a node is drawn. */
 export type Shape = 'box' | 'round' | 'store' | 'choice' | 'point'
-/** A thing in a drawing. */
 export interface GraphNode {
   readonly id: string
   label: string
   shape: Shape
-  /** The group it stands in. */
+  /** The ID of the subgraph that contains the node. */
   group: string | null
 }
-/** An arrow. */
 export interface GraphEdge {
   readonly from: string
   readonly to: string
   readonly label: string
   readonly dashed: boolean
-  /** Without a head. */
+  /** True if the edge has no arrowhead. */
   readonly plain: boolean
 }
-/** A drawing. */
+/** A parsed diagram. `across` is true if it flows horizontally. */
 export interface Graph {
   readonly across: boolean
   readonly nodes: readonly GraphNode[]
@@ -36,7 +33,7 @@ const shapes: readonly [open: string, close: string, shape: Shape][] = [
   ['{', '}', 'choice'],
 ]
 
-/** Takes the text of a drawing apart; null for a kind that is not drawn here. */
+/** Returns null for an unsupported diagram type. */
 export function parseGraph(source: string): Graph | null {
   const lines = source
     .split('\n')
@@ -44,17 +41,16 @@ export function parseGraph(source: string): Graph | null {
     .filter((line) => line !== '')
   const head = lines.shift() ?? ''
   const flow = /^(?:flowchart|graph)\s*(LR|RL|TD|TB|BT)?/.exec(head)
-  if (flow) return new Reader(/LR|RL/.test(flow[1] ?? '')).flow(lines)
-  return /^stateDiagram/.test(head) ? new Reader(false).states(lines) : null
+  if (flow) return new DiagramParser(/LR|RL/.test(flow[1] ?? '')).flow(lines)
+  return /^stateDiagram/.test(head) ? new DiagramParser(false).states(lines) : null
 }
 
-/** What has been read so far. */
-class Reader {
+class DiagramParser {
   #across: boolean
   readonly #nodes = new Map<string, GraphNode>()
   readonly #edges: GraphEdge[] = []
   readonly #groups: { id: string; label: string }[] = []
-  readonly #open: string[] = []
+  readonly #groupStack: string[] = []
 
   constructor(across: boolean) {
     this.#across = across
@@ -65,12 +61,12 @@ class Reader {
       const group =
         /^subgraph\s+([\w-]+)\s*(?:\[(.*)\])?$/.exec(line) ?? /^subgraph\s+(.+)$/.exec(line)
       const direction = /^direction\s+(\w+)$/.exec(line)
-      if (group) this.#begin(group[1]!, group[2] ?? group[1]!)
-      else if (line === 'end') this.#open.pop()
+      if (group) this.#openGroup(group[1]!, group[2] ?? group[1]!)
+      else if (line === 'end') this.#groupStack.pop()
       else if (direction) this.#across = /LR|RL/.test(direction[1]!)
-      else if (!/^(?:classDef|class|style|linkStyle|click)\b/.test(line)) this.#chain(line)
+      else if (!/^(?:classDef|class|style|linkStyle|click)\b/.test(line)) this.#parseChain(line)
     }
-    return this.#graph()
+    return this.#toGraph()
   }
 
   states(lines: readonly string[]): Graph {
@@ -80,14 +76,14 @@ class Reader {
       const direction = /^direction\s+(\w+)$/.exec(line)
       if (arrow) {
         const [, from = '', to = '', label = ''] = arrow
-        this.#edge(this.#state(from, 'start'), this.#state(to, 'end'), label, '-->')
-      } else if (named) this.#node(named[2]!).label = named[1]!
+        this.#addEdge(this.#addState(from, 'start'), this.#addState(to, 'end'), label, '-->')
+      } else if (named) this.#getOrAddNode(named[2]!).label = named[1]!
       else if (direction) this.#across = /LR|RL/.test(direction[1]!)
     }
-    return this.#graph()
+    return this.#toGraph()
   }
 
-  #graph(): Graph {
+  #toGraph(): Graph {
     return {
       across: this.#across,
       nodes: [...this.#nodes.values()],
@@ -96,35 +92,35 @@ class Reader {
     }
   }
 
-  #begin(id: string, label: string): void {
-    this.#groups.push({ id, label: unquoted(label) })
-    this.#open.push(id)
+  #openGroup(id: string, label: string): void {
+    this.#groups.push({ id, label: unquote(label) })
+    this.#groupStack.push(id)
   }
 
-  #state(name: string, end: 'start' | 'end'): string {
+  #addState(name: string, end: 'start' | 'end'): string {
     const id = name.trim()
     if (id !== '[*]') {
-      const node = this.#node(id)
+      const node = this.#getOrAddNode(id)
       if (node.shape === 'box') node.shape = 'round'
       return node.id
     }
-    const point = this.#node(`[*] ${end}`)
+    const point = this.#getOrAddNode(`[*] ${end}`)
     point.label = ''
     point.shape = 'point'
     return point.id
   }
 
-  #node(id: string): GraphNode {
-    const known = this.#nodes.get(id)
-    if (known) return known
+  #getOrAddNode(id: string): GraphNode {
+    const existing = this.#nodes.get(id)
+    if (existing) return existing
     const label = id.replace(/_/g, ' ')
-    const made: GraphNode = { id, label, shape: 'box', group: this.#open.at(-1) ?? null }
-    this.#nodes.set(id, made)
-    return made
+    const node: GraphNode = { id, label, shape: 'box', group: this.#groupStack.at(-1) ?? null }
+    this.#nodes.set(id, node)
+    return node
   }
 
-  /** `a[Label] -->|word| b & c --> d`. */
-  #chain(line: string): void {
+  /** Parses a line such as `a[Label] -->|label| b & c --> d`. */
+  #parseChain(line: string): void {
     const arrow =
       /\s*(<?(?:-{2,}|={2,}|-\.+-?)(?:\s+[^|>-][^>]*?\s+(?:-{2,}|\.-|={2,}))?[>xo]?)\s*(?:\|([^|]*)\|)?\s*/g
     const parts: string[] = []
@@ -137,40 +133,40 @@ class Reader {
       from = match.index + match[0].length
     }
     parts.push(line.slice(from))
-    const ids = parts.map((part) => part.split('&').map((one) => this.#declared(one.trim())))
+    const ids = parts.map((part) => part.split('&').map((text) => this.#parseNode(text.trim())))
     for (const [index, { mark, label }] of arrows.entries()) {
       for (const a of ids[index]!)
-        for (const b of ids[index + 1] ?? []) this.#edge(a, b, label, mark)
+        for (const b of ids[index + 1] ?? []) this.#addEdge(a, b, label, mark)
     }
   }
 
-  /** A node as it is named, and perhaps shaped, in a line. */
-  #declared(text: string): string {
+  /** Parses a node reference with an optional shape and label, and returns its ID. */
+  #parseNode(text: string): string {
     const id = /^[\w.-]+/.exec(text)?.[0] ?? text
-    const node = this.#node(id)
+    const node = this.#getOrAddNode(id)
     const rest = text.slice(id.length).trim()
     const shaped = shapes.find(([open, close]) => rest.startsWith(open) && rest.endsWith(close))
     if (shaped) {
       const [open, close, shape] = shaped
-      node.label = unquoted(rest.slice(open.length, -close.length))
+      node.label = unquote(rest.slice(open.length, -close.length))
       node.shape = shape
     }
     return id
   }
 
-  #edge(from: string, to: string, label: string, mark: string): void {
+  #addEdge(from: string, to: string, label: string, mark: string): void {
     if (from === '' || to === '') return
     this.#edges.push({
       from,
       to,
-      label: unquoted(label),
+      label: unquote(label),
       dashed: mark.includes('.'),
       plain: !/[>xo]$/.test(mark),
     })
   }
 }
 
-function unquoted(text: string): string {
+function unquote(text: string): string {
   return text
     .trim()
     .replace(/^"(.*)"$/, '$1')
