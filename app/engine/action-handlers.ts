@@ -1,4 +1,4 @@
-/** What each event does: the table behind the numbers of `actions.ts`. */
+/** Maps each action code in `scheduler/action-codes.ts` to the function that handles the event. */
 
 import type { Connection } from './broker/connection.ts'
 import type { TopicLog } from './broker/partitioned-log.ts'
@@ -20,16 +20,16 @@ import { ActionCode } from './scheduler/action-codes.ts'
 import type { ScheduledEvent } from './scheduler/event.ts'
 import type { PlainError } from './simulation-context.ts'
 
-/** What events act on: all parts of a run. */
-interface Parts extends FaultRun {
+/** The parts of a simulation that event handlers use. */
+interface ActionContext extends FaultRun {
   readonly messaging: Messaging
   readonly orders: DeliveryReorderer | null
 }
 
-/** Carries out an event; true when code of a service may have run. */
-export type Action = (sim: Parts, event: ScheduledEvent) => boolean
+/** Handles an event. Returns true if service code may have run. */
+export type Action = (sim: ActionContext, event: ScheduledEvent) => boolean
 
-/** Actions by their number. */
+/** The handlers, indexed by action code. */
 export const actionHandlers: Action[] = []
 actionHandlers[ActionCode.boot] = onBoot
 actionHandlers[ActionCode.arrival] = onArrival
@@ -80,7 +80,7 @@ actionHandlers[ActionCode.stop] = onStop
 actionHandlers[ActionCode.launched] = onLaunched
 actionHandlers[ActionCode.leave] = onLeave
 actionHandlers[ActionCode.obeyed] = onObeyed
-for (const act of [
+for (const code of [
   ActionCode.cut,
   ActionCode.heal,
   ActionCode.pause,
@@ -88,7 +88,7 @@ for (const act of [
   ActionCode.slow,
   ActionCode.unslow,
 ])
-  actionHandlers[act] = onWindow
+  actionHandlers[code] = onWindow
 actionHandlers[ActionCode.silence] = onSilence
 actionHandlers[ActionCode.lapse] = onLapse
 actionHandlers[ActionCode.giveUp] = (sim, event) => {

@@ -1,51 +1,59 @@
-/** What the engine needs of the databases of a run; implemented in `app/postgres`. */
+/** The interface between the engine and a run's databases. It is implemented in `app/postgres`. */
 import type { RunWarning } from '../protocol/run.ts'
 import type { Instance } from './instances/instance.ts'
 import type { Held, ScheduledEvent } from './scheduler/event.ts'
 
-/** Whose tables an instance works with: its service's, or its own. */
+/**
+ * Returns the owner of an instance's tables: the instance if it has its own disk, or its service.
+ */
 export const keeperOf = ({ name, service }: Instance): string =>
   service.hasOwnDisks ? name : service.name
 
-/** The database that an instance is connected to; null for none. */
+/** Returns the name of the instance's database, or null if it has none. */
 export const databaseOf = ({ name, service }: Pick<Instance, 'name' | 'service'>): string | null =>
   service.hasOwnDisks ? name : service.database
 
-/** How a database fares. */
+/** The effects of faults on a database. */
 export interface Health {
-  /** Its lane in the trace, which it has from its first fault on; 0 before. */
+  /** The database's lane in the trace. It is 0 until the first fault. */
   lane: number
   isDown: boolean
-  /** Factor on what its statements take. */
+  /** The multiplier for statement durations. */
   slowness: number
-  /** The faults that have it stand still. */
+  /** The faults that are currently pausing the database. */
   readonly pausedBy: Set<unknown>
-  /** What it has to do when it goes on. */
+  /** The events to process when the database resumes. */
   readonly held: Held[]
 }
 
-/** Events of the databases, and what a crash means to them. */
+/** Handles database events and the effects of crashes on databases. */
 export interface Databases {
-  /** A statement reaches its database. */
+  /** Handles a statement's arrival at its database. */
   onStatement(event: ScheduledEvent): boolean
-  /** A database is done with a statement. */
+  /** Handles the completion of a statement. */
   onFinished(event: ScheduledEvent): boolean
-  /** An answer reaches the instance that asked. */
+  /** Handles a result's arrival at the instance that sent the statement. */
   onAnswer(event: ScheduledEvent): boolean
-  /** The news of a closed connection reaches the database. */
+  /** Handles the event in which the database learns that a connection has closed. */
   onGone(event: ScheduledEvent): boolean
-  /** An instance died: its connections close, behind what it has sent. */
+  /** Closes a crashed instance's connections after the statements that it has already sent. */
   disconnect(instance: Instance, row: number): void
-  /** How a database fares; undefined where none has this name. */
+  /** Returns undefined if no database has this name. */
   healthOf(name: string): Health | undefined
-  /** A database died, as a row tells: its connections break, and what was open is rolled back. */
+  /**
+   * Breaks a crashed database's connections and rolls back open transactions. `row` is the crash.
+   */
   breakOff(name: string, row: number): void
-  /** The same, and its disk is lost: it holds what it held before the run. */
+  /**
+   * Handles a crash that also loses the disk, which resets the database to its initial contents.
+   */
   wipe(name: string, row: number): void
-  /** Why a statement of this instance is still waiting, as a sentence; '' when none is. */
+  /** Explains why a statement of this instance is still waiting. Returns '' if none is waiting. */
   blockedBy(instance: Instance): string
-  /** Whether this instance waits to take over from another, as a standby may until the end. */
+  /**
+   * Whether the instance is a standby that waits to take over, which may last until the run ends.
+   */
   standsBy(instance: Instance): boolean
-  /** What to tell of a run that has ended at this time, µs. */
+  /** Returns the warnings for a run that ended at `endUs`. */
   remarks(endUs: number): RunWarning[]
 }

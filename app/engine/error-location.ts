@@ -1,9 +1,7 @@
-/** Errors that know their place. */
-
 /**
- * Marks an error with the line of a program's file that it comes from, where no frame of its stack
- * tells: what answers a call fails in an event of its own. Not enumerable, so that it is no part of
- * what the error says.
+ * Attaches a source file and line to an error whose stack has no frame in service code, such as a
+ * call failure raised in a later event. The properties are not enumerable, so they are not
+ * serialized with the error.
  */
 export function withSourceLocation<E extends object>(error: E, program: string, line: number): E {
   if (line > 0 && program !== '') {

@@ -1,4 +1,4 @@
-/** Where a run is ended rather than allowed to eat the machine; and the levels charts show. */
+/** Ends runs that would exhaust memory, and samples the engine's gauges for charts. */
 import type { Limits } from '../protocol/limits.ts'
 import { EventKind } from '../trace/format.ts'
 import { formatCount } from '../trace/text/format-value.ts'
@@ -7,40 +7,43 @@ import type { Messaging } from './broker/simulated-broker.ts'
 import type { CallPool } from './rpc/call-pool.ts'
 import type { SimulationContext } from './simulation-context.ts'
 
-/** A run with all in it that can pile up. */
-type QueuedRun = SimulationContext & { readonly messaging: Messaging; readonly calls: CallPool }
+/** The parts of a simulation that can grow without bound. */
+type LimitContext = SimulationContext & { readonly messaging: Messaging; readonly calls: CallPool }
 
-/** Ends a run that has passed a limit, with a row that says so. `steps`: those it has taken. */
-export function endAtLimit(sim: QueuedRun, steps: number, limits: Limits): void {
-  // What waits grows slowly: it is looked at now and then.
+/**
+ * Ends a run that has exceeded a limit and records a `limit` event. `steps` is the number of events
+ * executed so far.
+ */
+export function endAtLimit(sim: LimitContext, steps: number, limits: Limits): void {
+  // Queues grow slowly, so they are checked only every 1,024 steps.
   if ((steps & 1023) !== 0 && sim.recorder.count < limits.events) return
-  const message = brokenLimit(sim, limits)
+  const message = describeExceededLimit(sim, limits)
   if (message === '') return
   sim.record(EventKind.limit, 0, 0, 0, 0, 0, 0, 0)
   sim.payload(message)
   sim.end({ code: 'limit', message })
 }
 
-/** The limit a run has passed, as a sentence; '' for none. */
-function brokenLimit(sim: QueuedRun, { events, queueLength }: Limits): string {
+/** Returns a message that describes the exceeded limit, or '' if no limit is exceeded. */
+function describeExceededLimit(sim: LimitContext, { events, queueLength }: Limits): string {
   if (sim.recorder.count >= events) {
     return `The run was ended after ${formatCount(events)} events, at ${sim.now / 1000} ms of virtual time.`
   }
-  const ended = (what: string) =>
-    `The run was ended: more than ${formatCount(queueLength)} ${what}.`
-  if (sim.agenda.size > queueLength) return ended('messages and timers were waiting')
+  const formatMessage = (subject: string) =>
+    `The run was ended: more than ${formatCount(queueLength)} ${subject}.`
+  if (sim.agenda.size > queueLength) return formatMessage('messages and timers were waiting')
   if (sim.calls.open > queueLength) {
     for (const { instance } of sim.deployment.replicas.values())
-      if (instance.callCount > queueLength) return ended(`calls waited at ${instance.name}`)
+      if (instance.callCount > queueLength) return formatMessage(`calls waited at ${instance.name}`)
   }
   for (const { name, waiting } of sim.messaging.core.queues.values()) {
-    if (waiting.length > queueLength) return ended(`messages waited in ${name}`)
+    if (waiting.length > queueLength) return formatMessage(`messages waited in ${name}`)
   }
   return ''
 }
 
-/** Sets the engine's own gauges, at the end of a step of the metrics. */
-export function sampleLevels(sim: QueuedRun): void {
+/** Sets the engine's own gauges at the end of a metrics step. */
+export function sampleLevels(sim: LimitContext): void {
   const { metrics } = sim
   for (const { instance, name } of sim.deployment.replicas.values()) {
     metrics.gauge(`${name}.inProgress`, instance.callCount)

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { Random } from './random.ts'
 
-test('random: a stream is known by its seed and number', () => {
+test('determines the sequence from the seed and the stream number', () => {
   const draws = (seed: number, stream: number) => {
     const random = new Random(seed, stream)
     return [random.bits(), random.bits(), random.bits(), random.bits()]
@@ -19,17 +19,17 @@ test('random: a stream is known by its seed and number', () => {
   expect(draws(2, 1)).not.toEqual(draws(1, 1))
 })
 
-test('random: the first draws of 1,000 seeds spread evenly (chi-square, 15 degrees)', () => {
+test('distributes the first draws of 16,000 seeds uniformly (chi-square, 15 degrees of freedom)', () => {
   const cells = new Array<number>(16).fill(0)
   for (let seed = 0; seed < 16_000; seed++) cells[new Random(seed, 1).below(16)]!++
   const chi = cells.reduce((sum, seen) => sum + (seen - 1_000) ** 2 / 1_000, 0)
-  // 99.9 % of true samples lie below 37.7; far below 3.5 would be too good to be chance.
+  // 99.9% of random samples fall below 37.7. A value below 3.5 would be too uniform to be random.
   expect(chi).toBeLessThan(37.7)
   expect(chi).toBeGreaterThan(3.48)
 })
 
-test('random: −ln U is right to 10⁻⁸', () => {
-  // The same bits, once through the table and once through the machine's logarithm.
+test('computes −ln U to within 10⁻⁸', () => {
+  // Both generators produce the same bits, so the table can be compared with `Math.log`.
   const table = new Random(7, 3)
   const plain = new Random(7, 3)
   let worst = 0
@@ -40,11 +40,11 @@ test('random: −ln U is right to 10⁻⁸', () => {
   expect(worst).toBeLessThan(1e-8)
 })
 
-test('random: exponential draws follow their law (chi-square, 49 degrees)', () => {
+test('draws exponentially distributed values (chi-square, 49 degrees of freedom)', () => {
   const random = new Random(11, 3)
   const draws = 200_000
   const cells = new Array<number>(50).fill(0)
-  // Cells of equal probability: 1 − e^(−x) is uniform.
+  // The cells have equal probability because 1 − e^(−x) is uniform.
   for (let i = 0; i < draws; i++) cells[Math.floor((1 - Math.exp(-random.exponential())) * 50)]!++
   const expected = draws / 50
   const chi = cells.reduce((sum, seen) => sum + (seen - expected) ** 2 / expected, 0)
@@ -52,18 +52,18 @@ test('random: exponential draws follow their law (chi-square, 49 degrees)', () =
   expect(chi).toBeGreaterThan(23.9)
 })
 
-test('random: whole numbers, chances and fractions stay in their bounds', () => {
+test('keeps integers, probabilities, and fractions within their bounds', () => {
   const random = new Random(3, 3)
   let hits = 0
-  let astray = 0
+  let outOfRange = 0
   for (let i = 0; i < 20_000; i++) {
     const whole = random.below(7)
     const share = random.float()
-    if (!Number.isInteger(whole) || whole < 0 || whole > 6 || share < 0 || share >= 1) astray++
+    if (!Number.isInteger(whole) || whole < 0 || whole > 6 || share < 0 || share >= 1) outOfRange++
     if (random.chance(0.25)) hits++
   }
-  expect(astray).toBe(0)
-  // 5,000 expected, standard deviation 61.
+  expect(outOfRange).toBe(0)
+  // The expected count is 5,000, with a standard deviation of 61.
   expect(Math.abs(hits - 5_000)).toBeLessThan(4 * 61)
   expect(random.chance(0)).toBe(false)
   expect(random.chance(1)).toBe(true)

@@ -1,18 +1,18 @@
 /**
- * Random numbers from integers only, so that every engine and machine draws the same.
- * Generator: xoshiro128** (Blackman and Vigna, 2018), seeded by scrambling seed and stream.
+ * A PRNG that produces identical values in every JavaScript engine and on every machine. It uses
+ * xoshiro128** (Blackman and Vigna, 2018), seeded by mixing the seed and the stream number.
  */
 
 const ln2 = Math.LN2
 const steps = 4096
 
 /**
- * −ln x for x from ½ to 1 in 4,096 steps, made with + × ÷ alone: `Math.log` differs between
- * engines.
+ * A table of −ln x for x from ½ to 1 in 4,096 steps. It uses only basic arithmetic, because
+ * `Math.log` differs between engines.
  */
 const negativeLog = new Float64Array(steps + 2)
 for (let i = 0; i <= steps; i++) {
-  // ln x = 2 artanh((x − 1) / (x + 1)), a series that converges fast near 1.
+  // ln x = 2 artanh((x − 1) / (x + 1)), and this series converges quickly near 1.
   const x = 0.5 + i / (2 * steps)
   const ratio = (x - 1) / (x + 1)
   let sum = 0
@@ -27,14 +27,14 @@ negativeLog[steps] = 0
 
 const golden = 0x9e3779b9
 
-/** A permutation of 32-bit numbers that leaves no likeness (Stafford's constants, two rounds). */
-function scrambled(value: number): number {
+/** A bijective 32-bit mixing function (Stafford's constants, two rounds). */
+function mix32(value: number): number {
   let z = Math.imul(value ^ (value >>> 16), 0x21f0aaad)
   z = Math.imul(z ^ (z >>> 15), 0x735a2d97)
   return z ^ (z >>> 15)
 }
 
-/** One stream of random numbers. Streams of one seed are independent for all practical purposes. */
+/** One stream of random numbers. Streams with the same seed are independent in practice. */
 export class Random {
   #a: number
   #b: number
@@ -42,11 +42,12 @@ export class Random {
   #d: number
 
   constructor(seed: number, stream: number) {
-    // The stream is added to a scrambled seed and scrambled again: neighbours share no state.
-    let x = scrambled(scrambled(seed | 0) + Math.imul(stream, golden))
+    // Mixing again after adding the stream number gives adjacent seeds and streams unrelated
+    // states.
+    let x = mix32(mix32(seed | 0) + Math.imul(stream, golden))
     const mix = () => {
       x = (x + golden) | 0
-      return scrambled(x)
+      return mix32(x)
     }
     this.#a = mix()
     this.#b = mix()
@@ -54,7 +55,7 @@ export class Random {
     this.#d = mix()
   }
 
-  /** A whole number from 0 to 2³² − 1. */
+  /** Returns an integer from 0 to 2³² − 1. */
   bits(): number {
     const b = this.#b
     let result = Math.imul(b, 5)
@@ -68,23 +69,26 @@ export class Random {
     return result >>> 0
   }
 
-  /** From 0 (included) to 1 (not), 53 bits. */
+  /** Returns a number in [0, 1) with 53 random bits. */
   float(): number {
     const high = this.bits() >>> 5
     return (high * 67108864 + (this.bits() >>> 6)) / 9007199254740992
   }
 
-  /** A whole number from 0 to `limit` − 1. */
+  /** Returns an integer from 0 to `limit` − 1. */
   below(limit: number): number {
     return Math.floor((this.bits() * limit) / 4294967296)
   }
 
-  /** True with this probability. */
+  /** Returns true with the given probability. */
   chance(probability: number): boolean {
     return this.bits() < probability * 4294967296
   }
 
-  /** Exponential with mean 1: −ln U by table and linear interpolation, error below 10⁻⁸. */
+  /**
+   * Returns an exponential value with mean 1. It interpolates −ln U from a table, with an error
+   * below 10⁻⁸.
+   */
   exponential(): number {
     const bits = this.bits() || 1
     const zeros = Math.clz32(bits)
@@ -95,11 +99,11 @@ export class Random {
     return zeros * ln2 + low + (negativeLog[index + 1]! - low) * fraction
   }
 
-  /** Exponential with this mean, rounded to a whole number. */
+  /** Returns an exponential value with the given mean, rounded to an integer. */
   exponentialInteger(mean: number): number {
     return Math.floor(mean * this.exponential() + 0.5)
   }
 }
 
-/** Streams, one a purpose: drawing more of one never shifts another. */
+/** Each purpose has its own stream, so extra draws for one purpose never shift another. */
 export const streams = { network: 1, load: 1_000, instance: 100_000, database: 2 } as const

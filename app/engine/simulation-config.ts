@@ -1,4 +1,3 @@
-/** What a simulation is made of: the plan of a run, and the ports to its host. */
 import type { Limits } from '../protocol/limits.ts'
 import type { Fault, LinkSpec, Load } from '../sdk/orrery.d.ts'
 import type { TopicPlan } from './broker/partitioned-log.ts'
@@ -8,7 +7,7 @@ import type { RunRecorder } from './recording/recorder.ts'
 import type { Agenda } from './scheduler/scheduler.ts'
 import type { SimulationContext } from './simulation-context.ts'
 
-/** A service of the run. */
+/** The configuration of one service. */
 export interface ServicePlan {
   readonly name: string
   readonly replicas: number
@@ -21,11 +20,11 @@ export interface ServicePlan {
   readonly versions: readonly string[]
   readonly boot: (instance: Instance) => unknown
 }
-/** A run, in the engine's terms: a pure function of this and the services' code. */
+/** The configuration of a run. The result is a pure function of this and the services' code. */
 export interface Plan {
   readonly seed: number
   readonly endMs: number
-  /** Whether anybody will look at its metrics and its messages' numbers. */
+  /** Whether to record metrics and message sequence numbers for display. */
   readonly isCharted: boolean
   readonly services: readonly ServicePlan[]
   readonly topics: readonly TopicPlan[]
@@ -33,32 +32,35 @@ export interface Plan {
   readonly loads: readonly Load[]
   readonly faults: readonly Fault[]
   readonly limits: Limits
-  /** Turns of loops, and awaits, that one event may take. */
+  /** The maximum loop iterations and awaits in one event. */
   readonly budgets: { readonly turns: number; readonly awaits: number }
 }
-/** What the host of a simulation provides. */
+/** The dependencies that the host provides to a simulation. */
 export interface SimulationPorts {
   readonly recorder: RunRecorder
-  /** Where there is another clock than the agenda's own. */
+  /** Replaces the default scheduler, for a host with a different clock. */
   readonly agenda?: Agenda
-  /** Position of the run in shared memory: {@link headerFields}. */
+  /** The run's progress in shared memory. See {@link progressHeaderFields}. */
   readonly header: Float64Array
-  /** The realm's own `then`, before it was wrapped. */
+  /** The realm's original `Promise.prototype.then`, before it was wrapped. */
   readonly nativeThen: typeof Promise.prototype.then
   readonly databases: ((sim: SimulationContext) => Databases) | null
-  /** Where in the learner's files an error comes from. */
+  /** Finds the location of an error in the user's files. */
   readonly locate: (error: unknown) => { file?: string; line?: number }
 }
-/** Meaning of the header's numbers. */
+/** The index of each field in the progress header. */
 export const headerFields = {
   events: 0,
   timeUs: 1,
-  /** Whose code runs; 0 once the run is over: what takes long then is no service's doing. */
+  /**
+   * The lane whose code is running. It is 0 after the run, so later delays are not blamed on a
+   * service.
+   */
   lane: 2,
   name: 3,
   line: 4,
   rows: 5,
   payloads: 6,
-  /** Line of the loop that the present event turns in, once it has turned long; else 0. */
+  /** The source line of a long-running loop in the current event, or 0. */
   loop: 7,
 } as const

@@ -1,4 +1,6 @@
-/** What the parts of a run know of the whole. `simulation.ts` puts them together. */
+/**
+ * The interfaces through which the engine's modules use the simulation that `simulation.ts` builds.
+ */
 import type { Problem } from '../protocol/run.ts'
 import type { Deployment } from './instances/deployment.ts'
 import type { Instance } from './instances/instance.ts'
@@ -8,14 +10,16 @@ import type { Over, SendOutcome } from './network/retransmission.ts'
 import type { RunRecorder } from './recording/recorder.ts'
 import type { Agenda } from './scheduler/scheduler.ts'
 
-/** The trace as it is written: the present, and what happens in it. */
+/** Records trace events at the current time. */
 export interface Journal {
-  /** Virtual µs. */
+  /** The current virtual time in µs. */
   readonly now: number
-  /** Row that the running code descends from, and the request it is work for. */
+  /**
+   * The trace row that caused the running code. `request` is the request that the code is serving.
+   */
   span: number
   request: number
-  /** Writes a row; see `Recorder.row`. */
+  /** Appends a row and returns its number. See `TraceRecorder.row`. */
   record(
     kind: number,
     lane: number,
@@ -26,17 +30,17 @@ export interface Journal {
     request: number,
     value: number,
   ): number
-  /** Payload of the row just written; its size in bytes. */
+  /** Attaches a payload to the latest row and returns its size in bytes. */
   payload(value: unknown): number
 }
 
-/** What was thrown, as plain data. */
+/** A thrown value as plain data. */
 export interface PlainError {
   readonly name: string
   readonly message: string
 }
 
-/** The run: its time, its trace, its network, and who is in it. */
+/** The clock, trace, network, and deployment of a run. */
 export interface SimulationContext extends Journal {
   readonly seed: number
   readonly agenda: Agenda
@@ -44,9 +48,9 @@ export interface SimulationContext extends Journal {
   readonly metrics: Metrics
   readonly network: Network
   readonly deployment: Deployment
-  /** The realm's own `then`, before it was wrapped. */
+  /** The realm's original `Promise.prototype.then`, before it was wrapped. */
   readonly nativeThen: typeof Promise.prototype.then
-  /** One message's fate: losses, twins and delays get their row. */
+  /** Sends a message over the network and records any drop, duplicate, or delay in the trace. */
   readonly carry: (
     from: number,
     to: number,
@@ -57,16 +61,16 @@ export interface SimulationContext extends Journal {
     over?: Over,
     isConfirmation?: boolean,
   ) => SendOutcome
-  /** The instance whose code runs; null between. */
+  /** The instance whose code is running, or null. */
   current: Instance | null
-  /** Says whose code runs next, for events that find that out themselves. */
+  /** Sets the current instance, for events that have no owner when they are scheduled. */
   enter(instance: Instance, span: number, request: number): void
-  /** Tells whoever watches which handler begins, and the line that registered it. */
+  /** Publishes the starting handler's name and source line in the progress header. */
   begins(name: number, line: number): void
-  /** Ends the run early; the first reason stays. */
+  /** Ends the run early. Only the first problem is kept. */
   end(problem: Problem): void
-  /** An error nobody caught: recorded, and the run goes on. */
+  /** Records an uncaught error. The run continues. */
   uncaught(error: unknown, instance: Instance | null, exitsNode?: boolean): Problem
-  /** What a handler threw, as data for its caller. */
+  /** Converts a handler's exception to plain data for its caller. */
   thrown(error: unknown, instance: Instance, handler: string): PlainError
 }

@@ -1,6 +1,6 @@
 /**
- * One run: discrete events in virtual time. It is told when to go on and never waits; between two
- * events its driver drains all microtasks, so that what an event woke has run before the next.
+ * A discrete-event simulation in virtual time. The driver calls `step`, which never blocks, and
+ * drains all microtasks between steps, so code that one event wakes runs before the next event.
  */
 import type { Limits } from '../protocol/limits.ts'
 import type { Problem } from '../protocol/run.ts'
@@ -32,7 +32,10 @@ import type { PlainError, SimulationContext } from './simulation-context.ts'
 import { Failures } from './user-errors.ts'
 import { Warnings } from './warnings.ts'
 
-/** The state of a run, and its loop over the agenda. What its parts use is told in {@link SimulationContext}. */
+/**
+ * Holds the state of a run and executes its events. See {@link SimulationContext} for shared
+ * members.
+ */
 export class Simulation implements SimulationContext {
   readonly seed: number
   readonly endUs: number
@@ -48,13 +51,13 @@ export class Simulation implements SimulationContext {
   readonly carry: SimulationContext['carry']
   readonly crashPoints: CrashPoints
   readonly crashRows: CrashRows
-  /** Null in a run nobody will look at. */
+  /** Null if the run is not displayed. */
   readonly messageLog: MessageLog | null
   readonly failures: Failures
   readonly warnings = new Warnings()
   readonly lateRequests = new LateRequests()
   readonly triggeredFaults = new Set<Fault>()
-  /** Who holds back what is to be overtaken; null when nothing is. */
+  /** Null unless deliveries are reordered or logged. */
   orders: DeliveryReorderer | null
   budgets: Plan['budgets']
   current: Instance | null = null
@@ -64,12 +67,12 @@ export class Simulation implements SimulationContext {
   woken: Call | null = null
   given: unknown = undefined
   isThrown = false
-  /** Spent by the present event. */
+  /** The awaits and loop iterations that the current event has used. */
   awaits = 0
   turns = 0
   events = 0
   finished = false
-  /** Why the run was ended early. */
+  /** The reason that the run ended early, or null. */
   problem: Problem | null = null
   readonly #header: Float64Array
   readonly #limits: Limits
@@ -108,7 +111,9 @@ export class Simulation implements SimulationContext {
     return this.agenda.now
   }
 
-  /** Executes one event. True when code of a service may have run, and so a drain is due. */
+  /**
+   * Executes one event. Returns true if service code may have run, so microtasks must be drained.
+   */
   step(): boolean {
     if (this.crashRows.isDue) this.crashRows.strike()
     const event = this.orders === null ? this.agenda.take() : this.orders.take()
@@ -122,12 +127,12 @@ export class Simulation implements SimulationContext {
     this.awaits = 0
     this.turns = 0
     const owner = event.owner as Instance | null
-    let ran = false
+    let mayHaveRunCode = false
     if (owner === null || (owner.alive && !owner.paused)) {
       this.current = owner
       this.span = event.span
       this.request = event.request
-      ran = this.#act(event)
+      mayHaveRunCode = this.#execute(event)
       if (this.crashRows.isDue) this.crashRows.strike()
     } else if (owner.alive) {
       const { action, subject, value, span, request } = event
@@ -136,10 +141,10 @@ export class Simulation implements SimulationContext {
     this.agenda.free(event)
     endAtLimit(this, ++this.events, this.#limits)
     if (this.woken !== null) goOn(this, this.woken)
-    return ran
+    return mayHaveRunCode
   }
 
-  #act(event: ScheduledEvent): boolean {
+  #execute(event: ScheduledEvent): boolean {
     const header = this.#header
     header[headerFields.events] = this.events
     header[headerFields.timeUs] = event.time
@@ -155,7 +160,7 @@ export class Simulation implements SimulationContext {
     this.#header[headerFields.lane] = instance.lane
   }
 
-  /** Tells whoever watches which loop an event that takes long is in. */
+  /** Publishes the source line of a long-running loop in the progress header. */
   loops(line: number): void {
     this.#header[headerFields.loop] = line
   }

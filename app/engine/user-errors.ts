@@ -1,4 +1,4 @@
-/** Errors of the learner's code: made plain data, located, counted. */
+/** Converts errors from service code to plain data, locates them, and counts them. */
 import type { Problem } from '../protocol/run.ts'
 import { EventKind } from '../trace/format.ts'
 import { toText } from '../trace/text/safe-to-string.ts'
@@ -6,30 +6,32 @@ import type { Instance } from './instances/instance.ts'
 import type { SimulationPorts } from './simulation-config.ts'
 import type { PlainError, SimulationContext } from './simulation-context.ts'
 
-/** A problem and how often it came; `thrown`: by a handler, so that its caller knows of it. */
+/**
+ * A problem and its number of occurrences. `thrown` is true if a handler threw it to its caller.
+ */
 export type CountedProblem = Problem & { count: number; thrown: boolean }
 
-/** Different problems that are kept. */
+/** The maximum number of distinct problems to store. */
 const maxProblems = 100
 
 const nodeExitNote =
   ' (Node.js would exit on this unhandled error, but the simulated instance keeps running)'
 
-/** A run as its failures see it. */
-interface FailingRun
+/** The parts of a simulation that error reporting uses. */
+interface ErrorContext
   extends Pick<SimulationContext, 'span' | 'request' | 'record' | 'payload' | 'recorder'> {
-  /** What the dying throw nobody hears. */
-  readonly crashRows: { holds(instance: Instance): boolean }
+  /** Errors from an instance whose crash is pending are ignored. */
+  readonly crashRows: { isCrashPending(instance: Instance): boolean }
 }
 
-/** What went wrong in a run without ending it. */
+/** Collects the errors that did not end the run. */
 export class Failures {
-  /** First of each place, in the order they came. */
+  /** The first occurrence of each distinct problem, in order. */
   readonly problems = new Map<string, CountedProblem>()
-  readonly #sim: FailingRun
+  readonly #sim: ErrorContext
   readonly #locate: SimulationPorts['locate']
 
-  constructor(sim: FailingRun, locate: SimulationPorts['locate']) {
+  constructor(sim: ErrorContext, locate: SimulationPorts['locate']) {
     this.#sim = sim
     this.#locate = locate
   }
@@ -40,26 +42,27 @@ export class Failures {
    */
   uncaught(error: unknown, instance: Instance | null, exitsNode = false): Problem {
     const sim = this.#sim
-    const problem = this.#problemOf(error, instance, '')
-    if (instance !== null && sim.crashRows.holds(instance)) return problem
+    const problem = this.#createProblem(error, instance, '')
+    if (instance !== null && sim.crashRows.isCrashPending(instance)) return problem
     const lane = instance?.lane ?? 0
     const line = problem.line ?? 0
     sim.record(EventKind.uncaught, lane, 0, 0, line, sim.span, sim.request, 0)
     sim.payload({ message: problem.message })
     const reported = exitsNode ? { ...problem, message: problem.message + nodeExitNote } : problem
-    this.#note(reported, false)
+    this.#countProblem(reported, false)
     return { ...reported, event: sim.recorder.count }
   }
 
-  /** What a handler threw, as data for its caller. */
+  /** Converts a handler's exception to plain data for its caller. */
   thrown(error: unknown, instance: Instance, handler: string): PlainError {
-    // A stack costs more than the rest of the event: read it for mistakes only.
-    if (isMistake(error)) this.#note(this.#problemOf(error, instance, handler), true)
-    return plainError(error)
+    // Reading a stack costs more than the rest of the event, so do it only for programming errors.
+    if (isProgrammingError(error))
+      this.#countProblem(this.#createProblem(error, instance, handler), true)
+    return toPlainError(error)
   }
 
-  #problemOf(error: unknown, instance: Instance | null, handler: string): Problem {
-    const { name, message } = plainError(error)
+  #createProblem(error: unknown, instance: Instance | null, handler: string): Problem {
+    const { name, message } = toPlainError(error)
     const { file, line } = this.#locate(error)
     return {
       code: 'uncaught',
@@ -72,7 +75,7 @@ export class Failures {
     }
   }
 
-  #note(problem: Problem, thrown: boolean): void {
+  #countProblem(problem: Problem, thrown: boolean): void {
     const { file, line, handler, message } = problem
     const key = `${file}:${line}:${handler}:${message.slice(0, 40)}`
     const known = this.problems.get(key)
@@ -82,8 +85,8 @@ export class Failures {
   }
 }
 
-/** Name, message and own fields of whatever was thrown. */
-function plainError(error: unknown): PlainError {
+/** Extracts the name, the message, and the primitive own fields of a thrown value. */
+function toPlainError(error: unknown): PlainError {
   if (error === null || typeof error !== 'object') return { name: 'Error', message: toText(error) }
   const { name, message } = error as Error
   const fields: Record<string, unknown> = {}
@@ -96,17 +99,26 @@ function plainError(error: unknown): PlainError {
   return fields as unknown as PlainError
 }
 
-const mistakes = new Set(['TypeError', 'ReferenceError', 'RangeError', 'SyntaxError', 'EvalError'])
+const programmingErrorNames = new Set([
+  'TypeError',
+  'ReferenceError',
+  'RangeError',
+  'SyntaxError',
+  'EvalError',
+])
 /**
- * Classes of SQLSTATE that only other code mends: a parameter too few or too many, not supported,
- * wrong data, a transaction misused, wrong names or syntax, too complex. Constraints, conflicts and
- * what a trigger raises are answers to be handled.
+ * SQLSTATE classes that indicate a bug: a wrong parameter count, an unsupported feature, invalid
+ * data, an invalid transaction state, a syntax or name error, or an exceeded limit. Constraint
+ * violations, conflicts, and trigger exceptions are expected errors that the code should handle.
  */
-const sqlMistake = /^(08P01|0A|22|25|42|54)/
+const sqlProgrammingError = /^(08P01|0A|22|25|42|54)/
 
-/** A programming error, as against an answer a handler meant to give. */
-function isMistake(error: unknown): boolean {
+/** Distinguishes a bug from an error that a handler throws on purpose. */
+function isProgrammingError(error: unknown): boolean {
   if (error === null || typeof error !== 'object') return false
   const { name, code } = error as { name?: string; code?: string }
-  return mistakes.has(toText(name)) || (name === 'DatabaseError' && sqlMistake.test(toText(code)))
+  return (
+    programmingErrorNames.has(toText(name)) ||
+    (name === 'DatabaseError' && sqlProgrammingError.test(toText(code)))
+  )
 }

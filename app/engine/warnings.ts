@@ -6,19 +6,22 @@ const maxWarnings = 100
 
 /** The warnings of one run, each reported once, in the order of their first occurrence. */
 export class Warnings {
-  readonly #remarks = new Map<string, RunWarning>()
-  /** Receives each new warning. An instance's thread uses this to forward warnings to the hub. */
-  onAdded: ((key: string, remark: RunWarning) => void) | null = null
+  readonly #warnings = new Map<string, RunWarning>()
+  /**
+   * Receives each new warning. An instance's thread uses this to forward warnings to the
+   * coordinator.
+   */
+  onAdded: ((key: string, warning: RunWarning) => void) | null = null
 
   /** Adds a warning unless one with the same key exists. `create` runs only for a new warning. */
   add(key: string, create: () => RunWarning): void {
-    if (this.#remarks.has(key) || this.#remarks.size >= maxWarnings) return
-    const remark = create()
-    this.#remarks.set(key, remark)
-    this.onAdded?.(key, remark)
+    if (this.#warnings.has(key) || this.#warnings.size >= maxWarnings) return
+    const warning = create()
+    this.#warnings.set(key, warning)
+    this.onAdded?.(key, warning)
   }
 
   list(): RunWarning[] {
-    return [...this.#remarks.values()]
+    return [...this.#warnings.values()]
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Runs simulations in the test's own realm, with plain functions as services: what a service file
- * imports from `orrery` comes as its parameter.
+ * Runs simulations in the test's own realm, with plain functions as services. Each function
+ * receives the exports of `orrery` as its parameter.
  */
 import { createHash } from 'node:crypto'
 import type { TopicPlan } from '../../app/engine/broker/partitioned-log.ts'
@@ -18,16 +18,16 @@ import { EventKind, type KindName } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
 import { laneWidthOf, rowText } from '../../app/trace/text/format-trace.ts'
 
-/** What a service is given: the SDK's words, and the timers of its world. */
+/** The SDK and the simulated timer functions that a test service receives. */
 export type Words = typeof import('../../app/sdk/orrery.d.ts') & {
   setTimeout(task: () => unknown, ms?: number): object
   setInterval(task: () => unknown, ms?: number): object
   clearTimeout(timer?: object): void
 }
-/** A service's code, run once in each life of each instance. */
-export type Code = (words: Words) => unknown
+/** A service's top-level code, which runs each time an instance starts. */
+export type Code = (sdk: Words) => unknown
 
-/** A run to make; what is left out is one idle millisecond of nothing. */
+/** The configuration of a test run. By default, it lasts 1,000 ms and has no load or faults. */
 export interface Setup {
   readonly services: Readonly<Record<string, Code | ServiceSetup>>
   readonly topics?: readonly TopicPlan[]
@@ -38,31 +38,30 @@ export interface Setup {
   readonly endMs?: number
   readonly seed?: number
   readonly limits?: Partial<Limits>
-  /** Rows and payload bytes kept; default all. */
+  /** The maximum rows and payload bytes to store. The defaults are large enough for any test. */
   readonly rows?: number
   readonly payloadBytes?: number
   readonly fingerprint?: boolean
-  /** Where the run tells whoever watches how far it is. */
+  /** The array in which the run publishes its progress. */
   readonly header?: Float64Array
   readonly budgets?: Plan['budgets']
-  /** Makes the databases the services name; default none. */
+  /** Creates the databases that the services use. By default, there are none. */
   readonly databases?: ((sim: SimulationContext) => Databases) | null
 }
-/** A service with more than its code. */
+/** A service's code and its deployment settings. */
 export interface ServiceSetup {
   readonly code: Code
   readonly replicas?: number
   readonly cores?: number
   readonly restartAfterMs?: number
-  /** Name of its database; default none. */
+  /** The name of the service's database. By default, it has none. */
   readonly database?: string | null
   readonly startMs?: number
   readonly places?: readonly string[]
-  /** Default `v1` alone; the code reads `self.version`. */
+  /** Defaults to `['v1']`. The code can read its version from `self.version`. */
   readonly versions?: readonly string[]
 }
 
-/** SHA-256, as the recorder wants it. */
 export function sha256(): Hash {
   const hash = createHash('sha256')
   return {
@@ -72,7 +71,7 @@ export function sha256(): Hash {
   }
 }
 
-/** The plan and recorder of a setup, as a simulation that has not begun. */
+/** Creates a simulation that has not started yet. */
 export function simulationOf(setup: Setup): Simulation {
   const recorder = new Recorder(
     {
@@ -82,20 +81,20 @@ export function simulationOf(setup: Setup): Simulation {
     },
     { allocate: (_kind, bytes) => new ArrayBuffer(bytes), named: () => {}, joined: () => {} },
   )
-  const services = Object.entries(setup.services).map(([name, given]) => {
+  const services = Object.entries(setup.services).map(([name, service]) => {
     const {
       code,
       replicas = 1,
       restartAfterMs,
       database = null,
-    } = typeof given === 'function' ? { code: given } : given
+    } = typeof service === 'function' ? { code: service } : service
     const boot = (instance: Instance) => {
-      const made = makeWords(sim, instance, { ...setup.knobs }, allWords)
-      return code(Object.fromEntries(allWords.map((word, i) => [word, made[i]])) as Words)
+      const values = makeWords(sim, instance, { ...setup.knobs }, allWords)
+      return code(Object.fromEntries(allWords.map((name, i) => [name, values[i]])) as Words)
     }
     const restartAfterUs = restartAfterMs === undefined ? -1 : restartAfterMs * 1000
-    const more: Partial<ServiceSetup> = typeof given === 'function' ? {} : given
-    const { startMs = 0, cores = 1, places = [], versions = ['v1'] } = more
+    const options: Partial<ServiceSetup> = typeof service === 'function' ? {} : service
+    const { startMs = 0, cores = 1, places = [], versions = ['v1'] } = options
     const startUs = startMs * 1000
     return { name, replicas, cores, database, restartAfterUs, startUs, places, versions, boot }
   })
@@ -126,7 +125,7 @@ export function simulationOf(setup: Setup): Simulation {
 type Tick = () => void
 const tick = (process as unknown as { _tickCallback: Tick })._tickCallback
 
-/** Advances a simulation to its end, in one macrotask; `drain` empties the microtask queue. */
+/** Runs a simulation to its end in one macrotask. `drain` empties the microtask queue. */
 export function advance(sim: Simulation, drain: Tick = tick): Promise<void> {
   return new Promise((resolve, reject) => {
     setImmediate(() => {
@@ -141,7 +140,7 @@ export function advance(sim: Simulation, drain: Tick = tick): Promise<void> {
   })
 }
 
-/** What a recorder kept, to be read. */
+/** Creates a reader for the rows that the simulation's recorder has stored. */
 export function readerOf({ recorder }: Simulation): TraceReader {
   const reader = new TraceReader()
   reader.chunks.push(...recorder.chunks)
@@ -152,18 +151,19 @@ export function readerOf({ recorder }: Simulation): TraceReader {
   return reader
 }
 
-/** A finished run. */
 export interface Ran {
   readonly sim: Simulation
   readonly trace: TraceReader
   readonly fingerprint: string
-  /** Rows of these kinds as aligned text; without arguments all but `ready`. */
+  /**
+   * Formats the rows of the given kinds as aligned text. The default is every kind except `ready`.
+   */
   text(...kinds: KindName[]): string
-  /** Texts of the log, with their virtual ms. */
+  /** The log messages, each prefixed with its virtual time in ms. */
   readonly logged: readonly string[]
 }
 
-/** Makes a run and reads it. */
+/** Runs a simulation and returns its trace. */
 export async function run(setup: Setup): Promise<Ran> {
   const sim = simulationOf(setup)
   await advance(sim)
@@ -187,7 +187,7 @@ export async function run(setup: Setup): Promise<Ran> {
   return { sim, trace, fingerprint: sim.recorder.fingerprint(), text, logged }
 }
 
-/** `count` calls at one instant, at the door of a service or over a link. */
-export function once(to: string, method: string, more: Partial<Load> = {}): Load {
-  return { shape: 'burst', to, method, size: 1, ...more }
+/** Creates a burst load of one request, or of `size` simultaneous requests. */
+export function once(to: string, method: string, overrides: Partial<Load> = {}): Load {
+  return { shape: 'burst', to, method, size: 1, ...overrides }
 }

@@ -1,7 +1,6 @@
-/** The words of a lab's own files, with their types; also what `orrery` means to a test. */
+/** The typed builders that lab files use. In tests, imports of `orrery` resolve to this module. */
 import { labBuilders } from '../../app/runtime/sdk/lab-builders.ts'
 
-/** Loads, faults and checks as labs write them. */
 export const { constant, poisson, burst, ramp, closedLoop } = labBuilders as Sdk
 export const { crash, restart, start, stop, pause, slow, partition } = labBuilders as Sdk
 export const { drop, duplicate, delay, deliver, overtake } = labBuilders as Sdk

@@ -1,4 +1,4 @@
-/** Warnings about consumer groups reach the result of a run, at the line that subscribed. */
+/** Checks that consumer group warnings appear in a run's result, at the line that subscribed. */
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'

@@ -1,7 +1,7 @@
 /**
- * Queues the theory knows in closed form: the simulation must agree, with 99 % confidence. Each
- * figure is the mean of independent replications with fixed seeds; the first tenth of every
- * replication is left out, since it begins with an empty queue.
+ * Checks that the simulation agrees with closed-form queueing results at 99% confidence. Each
+ * figure is the mean of independent replications with fixed seeds. The first tenth of each
+ * replication is discarded as warm-up, because it starts with an empty queue.
  */
 import { expect, test } from 'vitest'
 import { advance, simulationOf, type Words } from '../engine/harness.ts'
@@ -9,11 +9,11 @@ import { poisson } from '../engine/lab-words.ts'
 
 const replications = 16
 const customers = 20_000
-/** Student's t for 99 % on both sides with 15 degrees of freedom. */
+/** Student's t value for a two-sided 99% interval with 15 degrees of freedom. */
 const t99 = 2.947
 const serviceMs = 10
 
-type Serve = (words: Words) => () => Promise<void>
+type Serve = (sdk: Words) => () => Promise<void>
 const exponential: Serve =
   ({ sleep, random }) =>
   () =>
@@ -23,19 +23,24 @@ const fixed: Serve =
   () =>
     sleep(serviceMs)
 
-/** Mean time in the system in one replication, in service times. */
-async function sojourn(rho: number, servers: number, serve: Serve, seed: number): Promise<number> {
+/** Returns the mean time in the system for one replication, in units of the service time. */
+async function measureSojournTime(
+  rho: number,
+  servers: number,
+  serve: Serve,
+  seed: number,
+): Promise<number> {
   let sum = 0
   let counted = 0
   const rate = (rho * servers * 1_000) / serviceMs
   const simulation = simulationOf({
     seed,
-    // Whole until the last customer has gone.
+    // Long enough for every customer to finish.
     endMs: 1e12,
     rows: 0,
     fingerprint: false,
     services: {
-      server: (words) => words.handle('work', serve(words), { concurrency: servers }),
+      server: (sdk) => sdk.handle('work', serve(sdk), { concurrency: servers }),
     },
     loads: [poisson({ to: 'server', method: 'work', rate, count: customers })],
   })
@@ -54,11 +59,13 @@ async function sojourn(rho: number, servers: number, serve: Serve, seed: number)
   return sum / counted / 1_000 / serviceMs
 }
 
-/** Mean and half the width of its 99 % interval over all replications. */
-async function measured(rho: number, servers: number, serve: Serve) {
+/** Returns the mean over all replications and the half-width of its 99% confidence interval. */
+async function estimateMean(rho: number, servers: number, serve: Serve) {
   const means: number[] = []
   for (let i = 0; i < replications; i++) {
-    means.push(await sojourn(rho, servers, serve, 1_000 * (i + 1) + Math.round(rho * 100)))
+    means.push(
+      await measureSojournTime(rho, servers, serve, 1_000 * (i + 1) + Math.round(rho * 100)),
+    )
   }
   const mean = means.reduce((sum, value) => sum + value) / replications
   const squares = means.reduce((sum, value) => sum + (value - mean) ** 2, 0)
@@ -66,11 +73,13 @@ async function measured(rho: number, servers: number, serve: Serve) {
   return { mean, half: t99 * error }
 }
 
-/** M/M/1: 1 / (1 − ρ). */
+/** The mean time in an M/M/1 system is 1 / (1 − ρ). */
 const mm1 = (rho: number) => 1 / (1 - rho)
-/** M/D/1, by Pollaczek and Khinchine: 1 + ρ / 2(1 − ρ). */
+/** The Pollaczek–Khinchine formula for M/D/1 is 1 + ρ / (2(1 − ρ)). */
 const md1 = (rho: number) => 1 + rho / (2 * (1 - rho))
-/** M/M/c: 1 + C(c, cρ) / c(1 − ρ), with Erlang's C. */
+/**
+ * The mean time in an M/M/c system is 1 + C(c, cρ) / (c(1 − ρ)), where C is the Erlang C formula.
+ */
 function mmc(rho: number, servers: number): number {
   const offered = rho * servers
   let term = 1
@@ -90,22 +99,30 @@ const cases = [0.5, 0.8, 0.9].flatMap((rho) => [
   { name: 'M/M/3', rho, servers: 3, serve: exponential, expected: mmc(rho, 3) },
 ])
 
-test.each(cases)('theory: $name at ρ $rho', { timeout: 120_000 }, async (one) => {
-  const { mean, half } = await measured(one.rho, one.servers, one.serve)
-  // An interval so wide that it proves nothing would hold anything.
-  expect(half).toBeLessThan(one.expected * 0.12)
-  expect(Math.abs(mean - one.expected)).toBeLessThan(half)
-})
+test.each(cases)(
+  'matches the theoretical latency of $name at ρ $rho',
+  { timeout: 120_000 },
+  async (testCase) => {
+    const { mean, half: halfWidth } = await estimateMean(
+      testCase.rho,
+      testCase.servers,
+      testCase.serve,
+    )
+    // A very wide interval would contain any value and prove nothing.
+    expect(halfWidth).toBeLessThan(testCase.expected * 0.12)
+    expect(Math.abs(mean - testCase.expected)).toBeLessThan(halfWidth)
+  },
+)
 
-test('theory: the formulas are those of the books', () => {
+test('uses formulas that reproduce known values', () => {
   expect([mm1(0.8), md1(0.8), mmc(0.8, 1)]).toEqual(
-    [mm1(0.8), 3, mm1(0.8)].map((it) => expect.closeTo(it, 9)),
+    [mm1(0.8), 3, mm1(0.8)].map((value) => expect.closeTo(value, 9)),
   )
-  // Three servers at 0.8: Erlang's C is 0.6472.
+  // For three servers at ρ = 0.8, Erlang C is 0.6472.
   expect(mmc(0.8, 3)).toBeCloseTo(2.0787, 4)
 })
 
-test('theory: by Little’s law, requests in progress are rate × time in the system', async () => {
+test("satisfies Little's law", async () => {
   const simulation = simulationOf({
     seed: 4,
     endMs: 100_000,
@@ -120,7 +137,7 @@ test('theory: by Little’s law, requests in progress are rate × time in the sy
   await advance(simulation)
   const levels = simulation.metrics.series().find(({ name }) => name === 'server.inProgress')!
   const mean = levels.points.reduce((sum, { value }) => sum + value, 0) / levels.points.length
-  const { rate, mean: took } = simulation.metrics.totals(100_000)['clients.work']!
-  // 100 points of a level whose deviation is √3.
-  expect(Math.abs(mean - (rate * took!) / 1_000)).toBeLessThan((3 * Math.sqrt(3)) / 10)
+  const { rate, mean: latencyMs } = simulation.metrics.totals(100_000)['clients.work']!
+  // The mean is over 100 samples of a gauge whose standard deviation is √3.
+  expect(Math.abs(mean - (rate * latencyMs!) / 1_000)).toBeLessThan((3 * Math.sqrt(3)) / 10)
 })

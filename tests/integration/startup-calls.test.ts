@@ -62,7 +62,7 @@ test.each([get, "await call('store', 'get')"])('%s reports a startup deadlock', 
   expect(error!.message).toContain('startup is deadlocked')
 })
 
-test('a refusal says that the platform is still starting the service', async () => {
+test('explains that a call was refused because the platform is still starting the service', async () => {
   const { error } = await run(`platform.start('store')\n${get}`, store, 'replicas: 0, startMs: 80')
   expect(error!.message).toContain('The platform is still starting store#1, which takes 80 ms')
 })
@@ -75,10 +75,10 @@ test('faults on a database are triggered only if they change its state', async (
     { kind: 'crash', target, when: { atMs: 100 } },
     { kind: 'restart', target, atMs: 200 },
   ]
-  const idle: Fault[] = [
+  const untriggered: Fault[] = [
     { kind: 'restart', target, atMs: 50 },
     { kind: 'crash', target, when: { atMs: 110 } },
     { kind: 'pause', target, fromMs: 120, untilMs: 130 },
   ]
-  expect((await run('', store, '', [...triggered, ...idle])).idleFaults).toEqual(idle)
+  expect((await run('', store, '', [...triggered, ...untriggered])).idleFaults).toEqual(untriggered)
 })

@@ -1,7 +1,7 @@
 /**
- * The broker's core beside a RabbitMQ: `behaviour.json` holds what that one did in 72 cases. Each
- * is played again here, or belongs to something that the page about the simulation says we leave
- * out.
+ * Compares the broker core with RabbitMQ, whose observed behavior in 72 cases is in
+ * `behaviour.json`. Each case is either replayed here or covered by a limitation that
+ * `patterns/simulation.md` lists.
  */
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
@@ -11,24 +11,27 @@ import { root } from '../support/source-files.ts'
 import observed from './behaviour.json' with { type: 'json' }
 import { Bench, type Client, messageOf, refusal } from './bench.ts'
 
-/** Plays a case; what it answers must have been seen, though more may have been. */
-type Play = (bench: Bench) => unknown
+/** Replays a case. The result must be a subset of the recorded observation. */
+type Replay = (broker: Bench) => unknown
 
-const ackAll = (bench: Bench, client: Client) => {
-  client.each = (delivery) => bench.core.acknowledge(delivery)
-  for (const delivery of [...client.held]) bench.core.acknowledge(delivery)
+const ackAll = (broker: Bench, client: Client) => {
+  client.each = (delivery) => broker.core.acknowledge(delivery)
+  for (const delivery of [...client.held]) broker.core.acknowledge(delivery)
 }
-const thenGot = (bench: Bench) => Object.fromEntries([['then', bench.take().got]])
-const bound = (name: string) => ({ name, bind: 'x', by: {} })
-/** To bind a queue is to ask whether it is there. */
-const lookedFor = (bench: Bench, name: string) => {
-  bench.declare({ name: 'x', exchange: { type: 'direct' } })
-  return bench.declare(bound(name))
+const consumeNext = (broker: Bench) => Object.fromEntries([['then', broker.take().got]])
+const createBinding = (name: string) => ({ name, bind: 'x', by: {} })
+/** Tests whether a queue exists by binding it. */
+const probeQueue = (broker: Bench, name: string) => {
+  broker.declare({ name: 'x', exchange: { type: 'direct' } })
+  return broker.declare(createBinding(name))
 }
-const deaths = (messages: readonly string[]) => messages.map((message) => ({ message }))
+const toDeadLetters = (messages: readonly string[]) => messages.map((message) => ({ message }))
 
-/** What a publisher is told of a message to a topic nobody takes, or to a consumer that is busy. */
-async function confirmed(to: 'topic' | 'jobs') {
+/**
+ * Reports whether a publish is confirmed for a topic without subscribers or a queue with a busy
+ * consumer.
+ */
+async function checkConfirmation(to: 'topic' | 'jobs') {
   const { logged } = await run({
     services: {
       publisher: ({ handle, publish, enqueue, log }) =>
@@ -40,382 +43,392 @@ async function confirmed(to: 'topic' | 'jobs') {
   return { publisher: logged.length === 1 ? 'confirmed' : 'not told' }
 }
 
-/** By the number of the case. A delivery limit of n is `maxAttempts` n + 1: it counts the first. */
-const plays = new Map<number, Play>([
+/**
+ * The replays by case number. A delivery limit of n equals `maxAttempts` n + 1, because
+ * `maxAttempts` includes the first delivery.
+ */
+const replays = new Map<number, Replay>([
   [
     1,
-    (bench) => {
-      bench.put('a', 'b')
-      const client = bench.take()
-      bench.ack(client, 'a')
-      bench.dies(client)
-      return { left: bench.drain() }
+    (broker) => {
+      broker.put('a', 'b')
+      const client = broker.take()
+      broker.ack(client, 'a')
+      broker.dies(client)
+      return { left: broker.drain() }
     },
   ],
   [
     2,
-    (bench) => {
-      bench.put('a')
-      bench.ack(bench.take(), 'a', 'a')
-      return { left: bench.drain() }
+    (broker) => {
+      broker.put('a')
+      broker.ack(broker.take(), 'a', 'a')
+      return { left: broker.drain() }
     },
   ],
   [
     6,
-    (bench) => {
-      bench.put('a', 'b', 'c', 'd')
-      const client = bench.take({ prefetch: 3 })
-      bench.ack(client, 'a')
-      bench.expire(client, 'b')
-      // Too late: the channel that could have carried it is closed.
-      bench.ack(client, 'c')
-      return { delivered: client.got, left: bench.drain() }
+    (broker) => {
+      broker.put('a', 'b', 'c', 'd')
+      const client = broker.take({ prefetch: 3 })
+      broker.ack(client, 'a')
+      broker.expire(client, 'b')
+      // This acknowledgement is too late, because its channel is closed.
+      broker.ack(client, 'c')
+      return { delivered: client.got, left: broker.drain() }
     },
   ],
   [
     7,
-    (bench) => {
-      bench.put('a', 'b', 'c')
-      const client = bench.take({ prefetch: 1 })
-      bench.nack(client, 'a')
-      ackAll(bench, client)
+    (broker) => {
+      broker.put('a', 'b', 'c')
+      const client = broker.take({ prefetch: 1 })
+      broker.nack(client, 'a')
+      ackAll(broker, client)
       return { delivered: client.got }
     },
   ],
   [
     8,
-    (bench) => {
-      bench.put('a', 'b', 'c', 'd', 'e')
-      const client = bench.take({ prefetch: 3 })
-      bench.cancel(client)
-      bench.nack(client, 'c', 'a', 'b')
-      return { left: bench.drain() }
+    (broker) => {
+      broker.put('a', 'b', 'c', 'd', 'e')
+      const client = broker.take({ prefetch: 3 })
+      broker.cancel(client)
+      broker.nack(client, 'c', 'a', 'b')
+      return { left: broker.drain() }
     },
   ],
   [
     9,
-    (bench) => {
-      const [one, two] = [bench.take({ prefetch: 1 }), bench.take({ prefetch: 1 })]
-      bench.put('a')
-      bench.nack(one, 'a')
-      return { consumer1: one.got, consumer2: two.got }
+    (broker) => {
+      const [consumer1, consumer2] = [broker.take({ prefetch: 1 }), broker.take({ prefetch: 1 })]
+      broker.put('a')
+      broker.nack(consumer1, 'a')
+      return { consumer1: consumer1.got, consumer2: consumer2.got }
     },
   ],
   [
     10,
-    (bench) => {
-      bench.put('a')
-      const client = bench.take({ prefetch: 1 })
-      for (let i = 0; i < 20; i++) bench.nack(client, 'a')
-      bench.ack(client, 'a')
+    (broker) => {
+      broker.put('a')
+      const client = broker.take({ prefetch: 1 })
+      for (let i = 0; i < 20; i++) broker.nack(client, 'a')
+      broker.ack(client, 'a')
       return { deliveries: client.got.length }
     },
   ],
   [
     12,
-    (bench) => {
-      bench.put('a', 'b', 'c', 'd')
-      const client = bench.take({ prefetch: 2 })
-      bench.nack(client, 'b')
-      ackAll(bench, client)
+    (broker) => {
+      broker.put('a', 'b', 'c', 'd')
+      const client = broker.take({ prefetch: 2 })
+      broker.nack(client, 'b')
+      ackAll(broker, client)
       return { delivered: client.got }
     },
   ],
   [
     13,
-    (bench) => {
-      const [slow, quick] = [bench.take({ prefetch: 1 }), bench.take({ prefetch: 1 })]
-      ackAll(bench, quick)
-      bench.put(...'abcdefgh')
+    (broker) => {
+      const [slow, quick] = [broker.take({ prefetch: 1 }), broker.take({ prefetch: 1 })]
+      ackAll(broker, quick)
+      broker.put(...'abcdefgh')
       return { slow: slow.got, quick: quick.got }
     },
   ],
   [
     14,
-    (bench) => {
-      const [one, two] = [bench.take({ prefetch: 3 }), bench.take({ prefetch: 3 })]
-      bench.put(...'abcdefgh')
-      return { consumer1: one.got, consumer2: two.got, ready: bench.ready }
+    (broker) => {
+      const [consumer1, consumer2] = [broker.take({ prefetch: 3 }), broker.take({ prefetch: 3 })]
+      broker.put(...'abcdefgh')
+      return { consumer1: consumer1.got, consumer2: consumer2.got, ready: broker.ready }
     },
   ],
   [
     15,
-    (bench) => {
-      bench.put(...'abcdef')
-      return { consumer1: bench.take().got, consumer2: bench.take().got }
+    (broker) => {
+      broker.put(...'abcdef')
+      return { consumer1: broker.take().got, consumer2: broker.take().got }
     },
   ],
   [
     16,
-    (bench) => {
-      const [one, two] = [bench.take({ prefetch: 1 }), bench.take({ prefetch: 1 })]
-      bench.put(...'abcd')
-      return { consumer1: one.got, consumer2: two.got }
+    (broker) => {
+      const [consumer1, consumer2] = [broker.take({ prefetch: 1 }), broker.take({ prefetch: 1 })]
+      broker.put(...'abcd')
+      return { consumer1: consumer1.got, consumer2: consumer2.got }
     },
   ],
   [
     17,
-    (bench) => {
-      bench.put(...'abcde')
-      bench.dies(bench.take({ prefetch: 3 }))
-      return thenGot(bench)
+    (broker) => {
+      broker.put(...'abcde')
+      broker.dies(broker.take({ prefetch: 3 }))
+      return consumeNext(broker)
     },
   ],
   [
     18,
-    (bench) => {
-      const [one, two] = [bench.take({ prefetch: 2 }), bench.take({ prefetch: 2 })]
-      bench.put(...'abcdef')
-      const before = [[...one.got], [...two.got]]
-      bench.dies(one)
-      ackAll(bench, two)
-      return { before, survivor: two.got }
+    (broker) => {
+      const [consumer1, consumer2] = [broker.take({ prefetch: 2 }), broker.take({ prefetch: 2 })]
+      broker.put(...'abcdef')
+      const before = [[...consumer1.got], [...consumer2.got]]
+      broker.dies(consumer1)
+      ackAll(broker, consumer2)
+      return { before, survivor: consumer2.got }
     },
   ],
   [
     19,
-    (bench) => {
-      bench.put('a')
-      bench.dies(bench.take())
-      bench.dies(bench.take())
-      return thenGot(bench)
+    (broker) => {
+      broker.put('a')
+      broker.dies(broker.take())
+      broker.dies(broker.take())
+      return consumeNext(broker)
     },
   ],
   [
     20,
-    (bench) => {
-      bench.put(...'abcd')
-      bench.dies(bench.take({ prefetch: 3 }))
-      return { left: bench.drain() }
+    (broker) => {
+      broker.put(...'abcd')
+      broker.dies(broker.take({ prefetch: 3 }))
+      return { left: broker.drain() }
     },
   ],
   [
     21,
-    (bench) => {
-      bench.put('a', 'b')
-      const client = bench.take()
-      bench.cancel(client)
-      const readyAfterCancel = bench.ready
-      bench.ack(client, 'b')
-      bench.nack(client, 'a')
-      return { readyAfterCancel, afterClose: bench.drain() }
+    (broker) => {
+      broker.put('a', 'b')
+      const client = broker.take()
+      broker.cancel(client)
+      const readyAfterCancel = broker.ready
+      broker.ack(client, 'b')
+      broker.nack(client, 'a')
+      return { readyAfterCancel, afterClose: broker.drain() }
     },
   ],
   [
     23,
-    (bench) => {
-      const [one, two] = [bench.take({ prefetch: 1 }), bench.take({ prefetch: 1 })]
-      bench.put(...'abc')
-      const held = [[...one.got], [...two.got]]
-      // Both at once, or the second would be given what the first held.
-      bench.cancel(two)
-      bench.dies(one)
-      bench.nack(two, 'b')
-      return { held, left: bench.drain() }
+    (broker) => {
+      const [consumer1, consumer2] = [broker.take({ prefetch: 1 }), broker.take({ prefetch: 1 })]
+      broker.put(...'abc')
+      const held = [[...consumer1.got], [...consumer2.got]]
+      // Cancel the second consumer first, or it would receive the first consumer's message.
+      broker.cancel(consumer2)
+      broker.dies(consumer1)
+      broker.nack(consumer2, 'b')
+      return { held, left: broker.drain() }
     },
   ],
   [
     24,
-    (bench) => {
-      bench.put(...'abc')
-      const client = bench.take({ prefetch: 2 })
-      bench.nack(client, 'a')
-      bench.dies(client)
-      return { delivered: client.got, left: bench.drain() }
+    (broker) => {
+      broker.put(...'abc')
+      const client = broker.take({ prefetch: 2 })
+      broker.nack(client, 'a')
+      broker.dies(client)
+      return { delivered: client.got, left: broker.drain() }
     },
   ],
   [
     25,
-    (bench) => {
-      bench.put(...'abcde')
-      bench.dies(bench.take({ prefetch: 1 }))
-      const client = bench.take({ prefetch: 1 })
-      ackAll(bench, client)
+    (broker) => {
+      broker.put(...'abcde')
+      broker.dies(broker.take({ prefetch: 1 }))
+      const client = broker.take({ prefetch: 1 })
+      ackAll(broker, client)
       return { delivered: client.got }
     },
   ],
   [
     26,
-    (bench) => {
-      bench.put('a')
-      bench.nack(bench.take({ maxAttempts: 1 }), 'a')
-      return { dead: deaths(bench.dead()) }
+    (broker) => {
+      broker.put('a')
+      broker.nack(broker.take({ maxAttempts: 1 }), 'a')
+      return { dead: toDeadLetters(broker.dead()) }
     },
   ],
   [
     27,
-    (bench) => {
-      bench.put('a')
-      const client = bench.take({ prefetch: 1, maxAttempts: 2 })
-      bench.nack(client, 'a')
-      bench.nack(client, 'a')
-      return { deliveries: client.got, dead: deaths(bench.dead()) }
+    (broker) => {
+      broker.put('a')
+      const client = broker.take({ prefetch: 1, maxAttempts: 2 })
+      broker.nack(client, 'a')
+      broker.nack(client, 'a')
+      return { deliveries: client.got, dead: toDeadLetters(broker.dead()) }
     },
   ],
   [
     44,
-    (bench) => {
-      const own = { name: 'own', queue: { exclusive: true } }
-      bench.declare(own)
-      bench.core.enqueue(messageOf('m', 'from 2', 'own'))
-      const left = bench.core
+    (broker) => {
+      const declaration = { name: 'own', queue: { exclusive: true } }
+      broker.declare(declaration)
+      broker.core.enqueue(messageOf('m', 'from 2', 'own'))
+      const left = broker.core
         .queue('own')
         .waiting.list()
         .map(({ payload }) => payload)
-      const consume = refusal(() => bench.take({ queue: 'own' }))
-      return { declare: bench.declare(own), consume, left }
+      const consume = refusal(() => broker.take({ queue: 'own' }))
+      return { declare: broker.declare(declaration), consume, left }
     },
   ],
   [
     45,
-    (bench) => {
+    (broker) => {
       const first = {}
-      bench.declare({ name: 'own', queue: { exclusive: true, durable: true } }, first)
-      bench.core.close(first, 'it closed')
-      return { afterwards: lookedFor(bench, 'own') }
+      broker.declare({ name: 'own', queue: { exclusive: true, durable: true } }, first)
+      broker.core.close(first, 'it closed')
+      return { afterwards: probeQueue(broker, 'own') }
     },
   ],
   [
     47,
-    (bench) => {
-      bench.declare({ name: 'shared', queue: { autoDelete: true } })
-      const [one, two] = [bench.take({ queue: 'shared' }), bench.take({ queue: 'shared' })]
-      bench.dies(one)
-      const afterOne = lookedFor(bench, 'shared')
-      bench.dies(two)
-      return { afterOne, afterBoth: lookedFor(bench, 'shared') }
+    (broker) => {
+      broker.declare({ name: 'shared', queue: { autoDelete: true } })
+      const [consumer1, consumer2] = [
+        broker.take({ queue: 'shared' }),
+        broker.take({ queue: 'shared' }),
+      ]
+      broker.dies(consumer1)
+      const afterOne = probeQueue(broker, 'shared')
+      broker.dies(consumer2)
+      return { afterOne, afterBoth: probeQueue(broker, 'shared') }
     },
   ],
   [
     48,
-    (bench) => {
+    (broker) => {
       const first = {}
-      bench.declare({ name: 'shared', queue: { autoDelete: true } }, first)
-      bench.core.close(first, 'it closed')
-      return { afterwards: lookedFor(bench, 'shared') }
+      broker.declare({ name: 'shared', queue: { autoDelete: true } }, first)
+      broker.core.close(first, 'it closed')
+      return { afterwards: probeQueue(broker, 'shared') }
     },
   ],
   [
     50,
-    (bench) => {
-      bench.declare({ name: 'one', queue: { durable: true } })
-      return { second: bench.declare({ name: 'one', queue: { durable: false } }) }
+    (broker) => {
+      broker.declare({ name: 'one', queue: { durable: true } })
+      return { second: broker.declare({ name: 'one', queue: { durable: false } }) }
     },
   ],
-  [51, () => confirmed('topic')],
-  [53, () => confirmed('jobs')],
+  [51, () => checkConfirmation('topic')],
+  [53, () => checkConfirmation('jobs')],
   [
     54,
-    (bench) => {
-      bench.put('a', 'a')
-      return { left: bench.drain() }
+    (broker) => {
+      broker.put('a', 'a')
+      return { left: broker.drain() }
     },
   ],
   [
     60,
-    (bench) => {
-      bench.put('a')
-      const client = bench.take({ prefetch: 1, maxAttempts: 4 })
-      for (let i = 0; i < 4; i++) bench.nack(client, 'a')
-      return { deliveries: client.got, dead: deaths(bench.dead()) }
+    (broker) => {
+      broker.put('a')
+      const client = broker.take({ prefetch: 1, maxAttempts: 4 })
+      for (let i = 0; i < 4; i++) broker.nack(client, 'a')
+      return { deliveries: client.got, dead: toDeadLetters(broker.dead()) }
     },
   ],
   [
     61,
-    (bench) => {
-      bench.put('a')
+    (broker) => {
+      broker.put('a')
       let deliveries = 0
       for (let i = 0; i < 4; i++) {
-        const client = bench.take({ prefetch: 1, maxAttempts: 2 })
+        const client = broker.take({ prefetch: 1, maxAttempts: 2 })
         deliveries += client.got.length
-        bench.dies(client)
+        broker.dies(client)
       }
-      return { deliveries, dead: deaths(bench.dead()) }
+      return { deliveries, dead: toDeadLetters(broker.dead()) }
     },
   ],
   [
     64,
-    (bench) => {
-      bench.put(...'abcde')
-      bench.dies(bench.take({ prefetch: 3 }))
-      return { left: bench.drain() }
+    (broker) => {
+      broker.put(...'abcde')
+      broker.dies(broker.take({ prefetch: 3 }))
+      return { left: broker.drain() }
     },
   ],
   [
     66,
-    (bench) => {
-      bench.put(...'abcd')
-      bench.dies(bench.take({ prefetch: 3, maxAttempts: 1 }))
-      return { dead: bench.dead(), left: bench.drain() }
+    (broker) => {
+      broker.put(...'abcd')
+      broker.dies(broker.take({ prefetch: 3, maxAttempts: 1 }))
+      return { dead: broker.dead(), left: broker.drain() }
     },
   ],
   [
     67,
-    (bench) => {
-      bench.put(...'abc')
-      const client = bench.take({ prefetch: 3, maxAttempts: 1 })
-      bench.takeDead(client)
-      bench.dies(client)
-      return { dead: bench.dead() }
+    (broker) => {
+      broker.put(...'abc')
+      const client = broker.take({ prefetch: 3, maxAttempts: 1 })
+      broker.takeDead(client)
+      broker.dies(client)
+      return { dead: broker.dead() }
     },
   ],
   [
     69,
-    (bench) => {
-      bench.put(...'abc')
-      const client = bench.take({ prefetch: 1, maxAttempts: 10 })
-      bench.nack(client, 'a')
-      ackAll(bench, client)
+    (broker) => {
+      broker.put(...'abc')
+      const client = broker.take({ prefetch: 1, maxAttempts: 10 })
+      broker.nack(client, 'a')
+      ackAll(broker, client)
       return { delivered: client.got }
     },
   ],
   [
     70,
-    (bench) => {
-      bench.put('a')
-      bench.dies(bench.take())
-      bench.dies(bench.take())
-      const client = bench.take()
+    (broker) => {
+      broker.put('a')
+      broker.dies(broker.take())
+      broker.dies(broker.take())
+      const client = broker.take()
       const headers = { 'x-delivery-count': client.held[0]!.attempt - 1 }
       return { delivered: client.got, headers }
     },
   ],
   [
     71,
-    (bench) => {
-      const outlived = restarted(bench)
-      return { 'durable queue': bench.drain('durable'), ...outlived }
+    (broker) => {
+      const survivors = inspectAfterRestart(broker)
+      return { 'durable queue': broker.drain('durable'), ...survivors }
     },
   ],
-  [72, restarted],
+  [72, inspectAfterRestart],
 ])
 
-/** What is there when the broker has died and come back. */
-function restarted(bench: Bench) {
-  const { core } = bench
-  bench.declare({ name: 'x', exchange: { type: 'direct' } })
-  bench.declare({ name: 'transient exchange', exchange: { type: 'direct', durable: false } })
-  bench.declare({ name: 'durable', queue: {} })
-  bench.declare({ name: 'transient', queue: { durable: false } })
-  bench.declare(bound('durable'))
+/** Reports what survives a broker restart. */
+function inspectAfterRestart(broker: Bench) {
+  const { core } = broker
+  broker.declare({ name: 'x', exchange: { type: 'direct' } })
+  broker.declare({ name: 'transient exchange', exchange: { type: 'direct', durable: false } })
+  broker.declare({ name: 'durable', queue: {} })
+  broker.declare({ name: 'transient', queue: { durable: false } })
+  broker.declare(createBinding('durable'))
   for (const name of ['durable', 'transient']) {
     core.enqueue(messageOf('p', 'persistent', name))
     core.enqueue({ ...messageOf('t', 'transient', name), isTransient: true })
   }
   core.lose()
-  const letter = { key: '', headers: {} }
+  const message = { key: '', headers: {} }
   return {
-    'durable exchange': refusal(() => core.exchanges.route('x', letter)),
-    'transient queue': bench.declare(bound('transient')),
-    'transient exchange': refusal(() => core.exchanges.route('transient exchange', letter)),
-    'binding of durable queue to durable exchange': core.exchanges.route('x', letter).has('durable')
+    'durable exchange': refusal(() => core.exchanges.route('x', message)),
+    'transient queue': broker.declare(createBinding('transient')),
+    'transient exchange': refusal(() => core.exchanges.route('transient exchange', message)),
+    'binding of durable queue to durable exchange': core.exchanges
+      .route('x', message)
+      .has('durable')
       ? 'there'
       : 'gone',
   }
 }
 
-/** What we leave out, in the words of the page that says so, and the cases it is about. */
-const leftOut = new Map<string, readonly number[]>([
+/**
+ * The documented limitations, as worded in `patterns/simulation.md`, and the cases that they cover.
+ */
+const limitations = new Map<string, readonly number[]>([
   ['acknowledgements of several messages, from elsewhere, or of none', [3, 4, 5]],
   ['queues without a dead letter queue', [11, 31]],
   ['routing keys of dead letters', [30]],
@@ -430,16 +443,16 @@ const leftOut = new Map<string, readonly number[]>([
   ['the other order in which quorum queues take refused messages back', [62, 63, 68]],
 ])
 
-test.each(observed.cases.filter(({ id }) => plays.has(id)))(
-  'rabbitmq: $group: $about',
+test.each(observed.cases.filter(({ id }) => replays.has(id)))(
+  'matches RabbitMQ for $group: $about',
   async ({ id, saw }) => {
-    expect(saw).toMatchObject((await plays.get(id)!(new Bench())) as object)
+    expect(saw).toMatchObject((await replays.get(id)!(new Bench())) as object)
   },
 )
 
-test('rabbitmq: every other case is about something that the page says we leave out', () => {
-  const said = readFileSync(path.join(root, 'patterns', 'simulation.md'), 'utf8')
-  const others = observed.cases.map(({ id }) => id).filter((id) => !plays.has(id))
-  expect([...leftOut.values()].flat().sort((a, b) => a - b)).toEqual(others)
-  for (const words of leftOut.keys()) expect(said).toContain(words)
+test('documents a limitation for every case that is not replayed', () => {
+  const documentation = readFileSync(path.join(root, 'patterns', 'simulation.md'), 'utf8')
+  const others = observed.cases.map(({ id }) => id).filter((id) => !replays.has(id))
+  expect([...limitations.values()].flat().sort((a, b) => a - b)).toEqual(others)
+  for (const limitation of limitations.keys()) expect(documentation).toContain(limitation)
 })

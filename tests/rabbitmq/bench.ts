@@ -1,4 +1,4 @@
-/** The broker's core with consumers that keep what they are given until they are told. */
+/** Wraps the broker core with consumers that hold their messages until a test settles them. */
 
 import { BrokerCore } from '../../app/engine/broker/broker-core.ts'
 import { Refusal } from '../../app/engine/broker/broker-error.ts'
@@ -8,20 +8,20 @@ import type { Consumer, Delivery, QueuedMessage } from '../../app/engine/broker/
 
 const noLimit = Number.POSITIVE_INFINITY
 
-/** A consumer of the queue `q`, or of another: what it got, and what it does with it. */
+/** A test consumer and the deliveries that it has received. */
 export interface Client {
   readonly got: string[]
   readonly held: Delivery[]
   readonly consumer: Consumer
-  /** Done with each message as soon as it comes; null keeps them. */
+  /** Called for each delivery as it arrives. If null, deliveries stay unacknowledged. */
   each: ((delivery: Delivery) => void) | null
 }
 
-/** A message is called by its text, and `a again` when it was delivered before. */
-const nameOf = ({ message, attempt }: Delivery) =>
+/** Labels a delivery with its payload, plus ` again` if it is a redelivery. */
+const formatDelivery = ({ message, attempt }: Delivery) =>
   `${message.payload}${attempt > 1 ? ' again' : ''}`
 
-/** A broker with one queue, `q`. */
+/** A broker whose default queue is `q`. */
 export class Bench {
   readonly core: BrokerCore
   readonly #clients = new Map<unknown, Client>()
@@ -35,14 +35,14 @@ export class Bench {
       deliver: (delivery) => {
         const client = this.#clients.get(delivery.consumer.session)!
         client.held.push(delivery)
-        client.got.push(nameOf(delivery))
+        client.got.push(formatDelivery(delivery))
         client.each?.(delivery)
       },
       expireAfter: () => {},
       settled: () => {},
-      // A basic.nack with requeue knows no delay.
+      // `basic.nack` with requeue has no delay.
       retryAfter: (_us, delivery) => this.core.retry(delivery),
-      // Whose channel was closed stays away, as the clients did that were observed.
+      // The observed RabbitMQ clients did not resubscribe after their channel was closed.
       reopen: () => {},
       tookBack: () => {},
       putAside: () => {},
@@ -63,18 +63,18 @@ export class Bench {
     return client
   }
 
-  /** Has a client's connection take dead letters as well. */
+  /** Subscribes the client's connection to the dead-letter queue as well. */
   takeDead({ consumer }: Client): void {
-    const own = { ...consumer, concurrency: 1, inFlight: 0 }
-    this.core.consume(this.core.queue(`q${deadSuffix}`), own)
+    const deadLetterConsumer = { ...consumer, concurrency: 1, inFlight: 0 }
+    this.core.consume(this.core.queue(`q${deadSuffix}`), deadLetterConsumer)
   }
 
-  /** Declares something; answers why that is refused, as a RabbitMQ puts it, or `there`. */
-  declare(asked: Declaration, session: unknown = {}): string {
-    return refusal(() => declare(this.core, session, asked))
+  /** Applies a declaration. Returns RabbitMQ's error code and name, or `there` on success. */
+  declare(declaration: Declaration, session: unknown = {}): string {
+    return refusal(() => declare(this.core, session, declaration))
   }
 
-  /** The last delivery of a message to a client. */
+  /** Finds the client's latest delivery of a message. */
   #find({ held }: Client, text: string): Delivery {
     return held.findLast(({ message }) => message.payload === text)!
   }
@@ -83,7 +83,7 @@ export class Bench {
     for (const text of texts) this.core.acknowledge(this.#find(client, text))
   }
 
-  /** Refuses a message, which comes again or, tried too often, is put aside. */
+  /** Rejects messages. Each is redelivered, or dead-lettered after its last attempt. */
   nack(client: Client, ...texts: string[]): void {
     for (const text of texts) this.core.refuse(this.#find(client, text), 'refused')
   }
@@ -92,7 +92,9 @@ export class Bench {
     this.core.expire(this.#find(client, text))
   }
 
-  /** It gets nothing more, and keeps what it has: a word that services do not have. */
+  /**
+   * Stops new deliveries but keeps the unacknowledged ones. The SDK has no equivalent operation.
+   */
   cancel({ consumer }: Client): void {
     const { consumers } = this.core.queue('q')
     consumers.splice(consumers.indexOf(consumer), 1)
@@ -102,12 +104,12 @@ export class Bench {
     this.core.close(consumer.session, 'its connection broke')
   }
 
-  /** Waits in the queue. */
+  /** The number of messages that are waiting in `q`. */
   get ready(): number {
     return this.core.queue('q').waiting.length
   }
 
-  /** Reads a queue to its end, by default `q`. */
+  /** Consumes and returns all messages in a queue. */
   drain(queue = 'q'): string[] {
     const client = this.take({ queue })
     for (const delivery of client.held) this.core.acknowledge(delivery)
@@ -120,7 +122,7 @@ export class Bench {
   }
 }
 
-/** Number and name of what an attempt is refused with; `there` if it is not. */
+/** Runs an operation. Returns the code and name of its broker error, or `there` on success. */
 export function refusal(attempt: () => unknown): string {
   try {
     attempt()
@@ -131,8 +133,7 @@ export function refusal(attempt: () => unknown): string {
   }
 }
 
-/** A message for `q`, or another queue. */
 export function messageOf(id: string, payload: string, name = 'q'): QueuedMessage {
-  const nothing = { key: undefined, publishedAt: 0, span: 0, request: 0, died: undefined }
-  return { id, name, payload, attempts: 0, place: 0, ...nothing }
+  const defaults = { key: undefined, publishedAt: 0, span: 0, request: 0, died: undefined }
+  return { id, name, payload, attempts: 0, place: 0, ...defaults }
 }

@@ -1,11 +1,11 @@
-/** Exchanges beside a RabbitMQ: `routing.json` holds where that one sent messages in 69 cases. */
+/** Compares exchanges with RabbitMQ, whose observed routing in 69 cases is in `routing.json`. */
 import { expect, test } from 'vitest'
 import { fitsTopic, type Headers } from '../../app/engine/broker/binding-match.ts'
 import { Refusal } from '../../app/engine/broker/broker-error.ts'
 import { type Binding, Exchanges, type ExchangeType } from '../../app/engine/broker/exchanges.ts'
 import observed from './routing.json' with { type: 'json' }
 
-interface Bound {
+interface RecordedBinding {
   readonly from: string
   readonly toQueue?: string
   readonly toExchange?: string
@@ -21,32 +21,41 @@ interface Case {
     { type: ExchangeType; alternateExchange?: string; internal?: boolean }
   >
   readonly queues?: readonly string[]
-  readonly bindings: readonly Bound[]
-  readonly unbound?: readonly Bound[]
+  readonly bindings: readonly RecordedBinding[]
+  readonly unbound?: readonly RecordedBinding[]
   readonly publish: { exchange: string; key: string; headers?: Headers; mandatory?: boolean }
   readonly copies: Record<string, number>
   readonly returned: string | null
   readonly closed?: string
 }
 
-const bindingOf = ({ toQueue, toExchange, key, arguments: headers = {} }: Bound): Binding => {
+const toBinding = ({
+  toQueue,
+  toExchange,
+  key,
+  arguments: headers = {},
+}: RecordedBinding): Binding => {
   const to = { kind: toQueue ? 'queue' : 'exchange', name: toQueue ?? toExchange! } as const
   return { to, key, headers }
 }
 
-/** What our broker does in a case, in the words of the file. */
-function done(one: Case): Pick<Case, 'copies' | 'returned' | 'closed'> {
+/**
+ * Runs a case on the simulated exchanges and returns the result in the format of `routing.json`.
+ */
+function runCase(testCase: Case): Pick<Case, 'copies' | 'returned' | 'closed'> {
   const exchanges = new Exchanges()
-  const { exchange, key, headers = {}, mandatory } = one.publish
+  const { exchange, key, headers = {}, mandatory } = testCase.publish
   try {
-    for (const [name, { alternateExchange: alternate, ...spec }] of Object.entries(one.exchanges)) {
+    for (const [name, { alternateExchange: alternate, ...spec }] of Object.entries(
+      testCase.exchanges,
+    )) {
       exchanges.declare(name, { ...spec, ...(alternate && { alternate }) })
     }
-    for (const bound of one.bindings) exchanges.bind(bound.from, bindingOf(bound))
-    for (const bound of one.unbound ?? []) exchanges.unbind(bound.from, bindingOf(bound))
+    for (const binding of testCase.bindings) exchanges.bind(binding.from, toBinding(binding))
+    for (const binding of testCase.unbound ?? []) exchanges.unbind(binding.from, toBinding(binding))
     const queues =
       exchange === ''
-        ? (one.queues ?? []).filter((name) => name === key)
+        ? (testCase.queues ?? []).filter((name) => name === key)
         : [...exchanges.route(exchange, { key, headers })].sort()
     const copies = Object.fromEntries(queues.map((name) => [name, 1]))
     return { copies, returned: mandatory && queues.length === 0 ? '312 NO_ROUTE' : null }
@@ -56,23 +65,30 @@ function done(one: Case): Pick<Case, 'copies' | 'returned' | 'closed'> {
   }
 }
 
-/** `403 (…) with message "NAME - why in vhost '/'"` as our broker says it. */
-const refusal = (closed: string) =>
+/**
+ * Converts RabbitMQ's `403 (…) with message "NAME - reason in vhost '/'"` to the simulator's
+ * format.
+ */
+const normalizeError = (closed: string) =>
   closed.replace(/^(\d+) .* with message "(\w+) - (.*?)(?: in vhost '\/')?"$/, '$1 $2: $3')
 
 const cases = observed.cases as unknown as Case[]
-test.each(cases)('rabbitmq: $group: $about', (one) => {
-  const { copies, returned, closed } = one
-  expect(done(one)).toEqual({ copies, returned, ...(closed && { closed: refusal(closed) }) })
+test.each(cases)('matches RabbitMQ for $group: $about', (testCase) => {
+  const { copies, returned, closed } = testCase
+  expect(runCase(testCase)).toEqual({
+    copies,
+    returned,
+    ...(closed && { closed: normalizeError(closed) }),
+  })
 })
 
-test('exchanges: a pattern of many # is answered at once', () => {
+test('matches a pattern with many # wildcards without exponential backtracking', () => {
   const key = Array.from({ length: 200 }, () => 'a').join('.')
   expect(fitsTopic(`${'#.'.repeat(100)}b`, key)).toBe(false)
   expect(fitsTopic(`${'#.a.'.repeat(100)}#`, key)).toBe(true)
 })
 
-test('exchanges: declared again with another type, it is refused and stays as it was', () => {
+test('rejects a redeclaration with a different type and an unknown type', () => {
   const exchanges = new Exchanges()
   exchanges.declare('x', { type: 'topic' })
   exchanges.declare('x', { type: 'topic', internal: false })

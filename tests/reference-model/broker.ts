@@ -1,4 +1,4 @@
-/** The reference's broker: queues whose messages are each with one consumer until it answers. */
+/** The reference model's broker. A message stays with one consumer until that consumer responds. */
 import { type Connection, connectionOf } from './connection.ts'
 import type { Life } from './life.ts'
 import type { ConsumerProgram } from './program.ts'
@@ -7,7 +7,7 @@ import type { Reference } from './simulator.ts'
 interface Message {
   readonly name: string
   attempts: number
-  /** Counted in its queue, which keeps this order. */
+  /** The sequence number that orders the message in its queue. */
   readonly place: number
 }
 interface Delivery {
@@ -20,7 +20,7 @@ interface Consumer {
   readonly connection: Connection
   readonly program: ConsumerProgram
   held: Delivery[]
-  /** Its channel is closed: it hears and says nothing more. */
+  /** The consumer's channel is closed, so it can neither receive nor acknowledge. */
   isGone: boolean
 }
 interface Queue {
@@ -28,11 +28,10 @@ interface Queue {
   waiting: Message[]
   consumers: Consumer[]
   next: number
-  /** Messages ever put into it. */
+  /** The total number of messages ever added. */
   count: number
 }
 
-/** Queues, and the topics that are copied into them. */
 export class Broker {
   readonly #run: Reference
   readonly #queues: Queue[] = []
@@ -43,7 +42,7 @@ export class Broker {
   }
 
   #queue(name: string): Queue {
-    let queue = this.#queues.find((one) => one.name === name)
+    let queue = this.#queues.find((entry) => entry.name === name)
     if (queue === undefined) {
       queue = { name, waiting: [], consumers: [], next: 0, count: 0 }
       this.#queues.push(queue)
@@ -51,11 +50,11 @@ export class Broker {
     return queue
   }
 
-  /** The queue a consumer takes from; a topic's is there from then on. */
-  queueFor({ word, from }: ConsumerProgram, life: Life): Queue {
-    const isTopic = word === 'subscribe'
-    const queue = this.#queue(isTopic ? `${from}/${life.service.name}` : from)
-    if (isTopic && !this.#topics.some((one) => one.queue === queue))
+  /** Returns a consumer's queue. For a topic, this also binds the queue to the topic. */
+  queueFor({ word: operation, from }: ConsumerProgram, instance: Life): Queue {
+    const isTopic = operation === 'subscribe'
+    const queue = this.#queue(isTopic ? `${from}/${instance.service.name}` : from)
+    if (isTopic && !this.#topics.some((entry) => entry.queue === queue))
       this.#topics.push({ topic: from, queue })
     return queue
   }
@@ -63,13 +62,13 @@ export class Broker {
   consume(connection: Connection, program: ConsumerProgram): void {
     const queue = this.queueFor(program, connection.life)
     queue.consumers.push({ connection, program, held: [], isGone: false })
-    this.#serve(queue)
+    this.#dispatch(queue)
   }
 
-  /** `done` is given the failure's code, or ''. */
+  /** `done` receives the failure code, or '' on success. */
   send(
     from: Life,
-    { do: word, to, timeoutMs }: { do: 'publish' | 'enqueue'; to: string; timeoutMs: number },
+    { do: operation, to, timeoutMs }: { do: 'publish' | 'enqueue'; to: string; timeoutMs: number },
     done: (failure: string) => void,
   ): void {
     const run = this.#run
@@ -77,7 +76,7 @@ export class Broker {
     const settle = (kind: string, failure: string) => () => {
       if (isSettled) return
       isSettled = true
-      connection.unconfirmed = connection.unconfirmed.filter((one) => one !== lost)
+      connection.unconfirmed = connection.unconfirmed.filter((entry) => entry !== lost)
       run.write(kind, from.name, to)
       done(failure)
     }
@@ -87,13 +86,13 @@ export class Broker {
     run.at(run.now + (timeoutMs || 5_000) * 1000, from, settle('reject', 'timeout'))
     connection.unconfirmed.push(lost)
     const over = connection.isOpen ? 'open' : 'awaited'
-    const fate = run.network.carry(from.name, 'broker', to, over)
-    connection.notes(fate)
-    for (const time of fate.arrivals) {
+    const outcome = run.network.carry(from.name, 'broker', to, over)
+    connection.notes(outcome)
+    for (const time of outcome.arrivals) {
       run.at(time, null, () => {
         run.write('accept', 'broker', to)
         const queues =
-          word === 'enqueue'
+          operation === 'enqueue'
             ? [this.#queue(to)]
             : this.#topics.filter(({ topic }) => topic === to).map(({ queue }) => queue)
         for (const queue of queues) this.#put(queue, to)
@@ -106,10 +105,10 @@ export class Broker {
 
   #put(queue: Queue, name: string): void {
     queue.waiting.push({ name, attempts: 0, place: queue.count++ })
-    this.#serve(queue)
+    this.#dispatch(queue)
   }
 
-  #serve(queue: Queue): void {
+  #dispatch(queue: Queue): void {
     while (queue.waiting.length > 0) {
       const consumer = this.#nextConsumer(queue)
       if (consumer === undefined) return
@@ -120,10 +119,10 @@ export class Broker {
   #nextConsumer(queue: Queue): Consumer | undefined {
     const { consumers, next } = queue
     for (let tried = 0; tried < consumers.length; tried++) {
-      const at = (next + tried) % consumers.length
-      const consumer = consumers[at]!
+      const index = (next + tried) % consumers.length
+      const consumer = consumers[index]!
       if (consumer.held.length >= consumer.program.concurrency) continue
-      queue.next = (at + 1) % consumers.length
+      queue.next = (index + 1) % consumers.length
       return consumer
     }
     return undefined
@@ -132,24 +131,24 @@ export class Broker {
   #deliver(queue: Queue, consumer: Consumer, message: Message): void {
     const run = this.#run
     const { connection, program } = consumer
-    const { life } = connection
+    const { life: instance } = connection
     const attempt = ++message.attempts
     const delivery = { message, attempt, consumer, isOver: false }
     consumer.held.push(delivery)
-    const fate = run.network.carry('broker', life.name, program.from, 'open')
-    connection.notes(fate)
-    for (const time of fate.arrivals) {
-      run.at(time, life, () => {
+    const outcome = run.network.carry('broker', instance.name, program.from, 'open')
+    connection.notes(outcome)
+    for (const time of outcome.arrivals) {
+      run.at(time, instance, () => {
         if (consumer.isGone) return
-        run.write('deliver', life.name, `${program.from} ${attempt}`)
-        life.steps(program.steps, () => this.#answer(queue, delivery))
+        run.write('deliver', instance.name, `${program.from} ${attempt}`)
+        instance.steps(program.steps, () => this.#respond(queue, delivery))
       })
     }
     run.at(run.now + program.ackTimeoutMs * 1000, null, () => this.#expire(delivery))
   }
 
-  /** The handler has ended. */
-  #answer(queue: Queue, delivery: Delivery): void {
+  /** Sends an ack or a nack after the handler has finished. */
+  #respond(queue: Queue, delivery: Delivery): void {
     const run = this.#run
     const { connection, program, isGone } = delivery.consumer
     const isAck = delivery.attempt > program.failures
@@ -160,24 +159,24 @@ export class Broker {
     if (back.arrivals[0] === undefined) return
     run.at(back.arrivals[0], null, () => {
       if (isAck) this.#acknowledge(queue, delivery)
-      else this.#refuse(queue, delivery)
+      else this.#reject(queue, delivery)
     })
   }
 
-  /** False for one that is over already. */
+  /** Finishes a delivery. Returns false if it had already finished. */
   #end(delivery: Delivery): boolean {
     const { consumer, isOver } = delivery
     delivery.isOver = true
-    consumer.held = consumer.held.filter((one) => one !== delivery)
+    consumer.held = consumer.held.filter((entry) => entry !== delivery)
     return !isOver
   }
 
   #acknowledge(queue: Queue, delivery: Delivery): void {
-    if (this.#end(delivery)) this.#serve(queue)
+    if (this.#end(delivery)) this.#dispatch(queue)
   }
 
-  /** The consumer waits with its message until that is tried again. */
-  #refuse(queue: Queue, delivery: Delivery): void {
+  /** The consumer holds a rejected message until it is retried. */
+  #reject(queue: Queue, delivery: Delivery): void {
     const { attempt, consumer, isOver } = delivery
     if (isOver) return
     const run = this.#run
@@ -188,12 +187,12 @@ export class Broker {
 
   #fail(queue: Queue, delivery: Delivery): void {
     if (!this.#end(delivery)) return
-    this.#back(queue, delivery)
-    this.#serve(queue)
+    this.#requeue(queue, delivery)
+    this.#dispatch(queue)
   }
 
-  /** To its place in the queue; or, tried too often, to the queue of the dead. */
-  #back(queue: Queue, { attempt, message, consumer }: Delivery): void {
+  /** Returns a message to its position in the queue, or dead-letters it after its last attempt. */
+  #requeue(queue: Queue, { attempt, message, consumer }: Delivery): void {
     const { from, maxAttempts } = consumer.program
     const isDead = attempt >= maxAttempts
     this.#run.write(isDead ? 'deadLetter' : 'requeue', 'broker', from)
@@ -201,38 +200,40 @@ export class Broker {
     else queue.waiting = [...queue.waiting, message].sort((a, b) => a.place - b.place)
   }
 
-  /** It took too long: its consumer needs a new channel, and loses all that came over this one. */
+  /**
+   * After an acknowledgement timeout, the consumer loses its deliveries and opens a new channel.
+   */
   #expire({ isOver, consumer }: Delivery): void {
     if (isOver) return
-    this.#remove((one) => one === consumer)
-    const { life } = consumer.connection
-    if (life.alive) connectionOf(this.#run, life).join(consumer.program)
+    this.#remove((entry) => entry === consumer)
+    const { life: instance } = consumer.connection
+    if (instance.alive) connectionOf(this.#run, instance).join(consumer.program)
   }
 
-  /** A connection has ended, if there was one. Answers who consumed over it. */
+  /** Closes a connection, if there is one, and returns the programs of its consumers. */
   close(connection: Connection | null): ConsumerProgram[] {
-    return this.#remove((one) => one.connection === connection)
+    return this.#remove((entry) => entry.connection === connection)
   }
 
-  /** Consumers go, and then what they held goes back. */
-  #remove(isMeant: (consumer: Consumer) => boolean): ConsumerProgram[] {
+  /** Removes all matching consumers first, and then requeues their messages. */
+  #remove(shouldRemove: (consumer: Consumer) => boolean): ConsumerProgram[] {
     const changed: { queue: Queue; gone: Consumer[] }[] = []
     for (const queue of this.#queues) {
-      const gone = queue.consumers.filter(isMeant)
-      if (gone.length === 0) continue
-      for (const consumer of gone) consumer.isGone = true
-      queue.consumers = queue.consumers.filter((one) => !gone.includes(one))
+      const removed = queue.consumers.filter(shouldRemove)
+      if (removed.length === 0) continue
+      for (const consumer of removed) consumer.isGone = true
+      queue.consumers = queue.consumers.filter((entry) => !removed.includes(entry))
       queue.next = 0
-      changed.push({ queue, gone })
+      changed.push({ queue, gone: removed })
     }
-    for (const { queue, gone } of changed) {
-      const held = gone.flatMap((consumer) => consumer.held)
+    for (const { queue, gone: removed } of changed) {
+      const held = removed.flatMap((consumer) => consumer.held)
       for (const delivery of held.sort((a, b) => a.message.place - b.message.place)) {
         this.#end(delivery)
-        this.#back(queue, delivery)
+        this.#requeue(queue, delivery)
       }
-      this.#serve(queue)
+      this.#dispatch(queue)
     }
-    return changed.flatMap(({ gone }) => gone.map(({ program }) => program))
+    return changed.flatMap(({ gone: removed }) => removed.map(({ program }) => program))
   }
 }

@@ -1,38 +1,37 @@
-/** The reference's connections to the broker. */
 import type { Life } from './life.ts'
 import type { Fate } from './network.ts'
 import type { ConsumerProgram } from './program.ts'
 import type { Reference } from './simulator.ts'
 
-/** One connection of a life, which may have several one after the other. */
+/** A broker connection in the reference model. An instance gets a new one after each disconnect. */
 export class Connection {
   readonly #run: Reference
   readonly life: Life
   isOpen = true
   #joining: ConsumerProgram[] = []
-  /** Told when the connection is given up before the broker has said that it has their message. */
+  /** Callbacks that fail the unconfirmed publishes if the connection breaks. */
   unconfirmed: (() => void)[] = []
   #brokenAt = Number.POSITIVE_INFINITY
 
-  constructor(run: Reference, life: Life) {
+  constructor(run: Reference, instance: Life) {
     this.#run = run
-    this.life = life
+    this.life = instance
   }
 
-  #cut() {
+  #findPartition() {
     return this.#run.network.cut(this.life.name, 'broker', this.#run.now)
   }
 
-  /** Consumes now, or when the cut is over. */
+  /** Starts consuming now, or when the partition heals. */
   join(program: ConsumerProgram): void {
     this.#run.broker.queueFor(program, this.life)
-    const cut = this.#cut()
-    if (this.isOpen && cut === null) {
+    const partition = this.#findPartition()
+    if (this.isOpen && partition === null) {
       this.#run.broker.consume(this, program)
       return
     }
     this.#joining.push(program)
-    if (this.isOpen && this.#joining.length === 1) this.connectAt(cut!.until)
+    if (this.isOpen && this.#joining.length === 1) this.connectAt(partition!.until)
   }
 
   connectAt(time: number): void {
@@ -47,7 +46,7 @@ export class Connection {
     })
   }
 
-  /** Notes that something will not arrive, which ends the connection. */
+  /** Schedules a disconnect if the message cannot get through. */
   notes({ brokenAt }: Fate): void {
     if (brokenAt < 0 || brokenAt >= this.#brokenAt) return
     this.#brokenAt = brokenAt
@@ -55,28 +54,28 @@ export class Connection {
   }
 
   giveUp(): void {
-    const { life } = this
+    const { life: instance } = this
     const run = this.#run
-    if (!life.alive || life.toBroker !== this || !this.isOpen) return
-    run.write('disconnect', life.name)
-    const next = new Connection(run, life)
+    if (!instance.alive || instance.toBroker !== this || !this.isOpen) return
+    run.write('disconnect', instance.name)
+    const next = new Connection(run, instance)
     next.isOpen = false
-    life.toBroker = next
+    instance.toBroker = next
     next.#joining = [...run.broker.close(this), ...this.#joining]
-    next.connectAt(this.#cut()?.until ?? run.now)
-    for (const tell of this.unconfirmed) run.at(run.now, life, tell)
+    next.connectAt(this.#findPartition()?.until ?? run.now)
+    for (const fail of this.unconfirmed) run.at(run.now, instance, fail)
   }
 }
 
-/** The connection of a life, made when it is first needed. */
-export function connectionOf(run: Reference, life: Life): Connection {
-  if (life.toBroker !== null) return life.toBroker
-  const connection = new Connection(run, life)
-  life.toBroker = connection
-  const cut = run.network.cut(life.name, 'broker', run.now)
-  if (cut !== null) {
+/** Returns an instance's connection, creating it on first use. */
+export function connectionOf(run: Reference, instance: Life): Connection {
+  if (instance.toBroker !== null) return instance.toBroker
+  const connection = new Connection(run, instance)
+  instance.toBroker = connection
+  const partition = run.network.cut(instance.name, 'broker', run.now)
+  if (partition !== null) {
     connection.isOpen = false
-    connection.connectAt(cut.until)
+    connection.connectAt(partition.until)
   }
   return connection
 }

@@ -1,25 +1,27 @@
-/** The reference's database: statements one after the other; a transaction holds it to its end. */
+/**
+ * The reference model's database. It runs statements serially, and a transaction holds it
+ * exclusively.
+ */
 import type { Life } from './life.ts'
 import type { Reference } from './simulator.ts'
 
-/** What the engine's programs say to a real Postgres, and what the reference makes of it. */
+/** The SQL that the engine sends to PostgreSQL and that the reference model imitates. */
 export const statements = {
   read: 'select generate_series(1, $1::int)',
   insert: 'insert into t default values',
   count: 'select count(*)::int as n from t',
 } as const
-/** The table they speak of. */
+/** Creates the table that the statements use. */
 export const migration = 'create table t (id int generated always as identity)'
 
-/** One way to the database and back, and what it charges, in virtual µs. */
+/** The one-way latency to the database and the costs of its operations, in virtual µs. */
 export const prices = { linkUs: 100, statementUs: 200, rowUs: 2, commitUs: 800 } as const
 
-/** A transaction of a life. */
 export interface Transaction {
-  /** Rows inserted, seen by nobody else yet. */
+  /** The number of inserted rows that are not committed yet. */
   inserted: number
 }
-/** What is asked: a statement, or an edge of a transaction. */
+/** A statement, a transaction boundary, or a closed connection (`gone`). */
 export type Asked = keyof typeof statements | 'begin' | 'commit' | 'rollback' | 'gone'
 
 interface Job {
@@ -27,88 +29,93 @@ interface Job {
   readonly asked: Asked
   readonly n: number
   readonly transaction: Transaction | null
-  /** Given the table's rows as far as they are seen. */
+  /** Receives the number of rows that are visible to the statement. */
   readonly done: (rows: number) => void
 }
 
-const nameOf = (asked: Asked) =>
-  asked in statements
-    ? statements[asked as keyof typeof statements]
-    : asked === 'gone'
+const getStatementText = (operation: Asked) =>
+  operation in statements
+    ? statements[operation as keyof typeof statements]
+    : operation === 'gone'
       ? 'rollback'
-      : asked
+      : operation
 
-/** One database. */
 export class Database {
   readonly #run: Reference
   #rows = 0
   #holder: { life: Life; transaction: Transaction } | null = null
   #isBusy = false
   #waiting: Job[] = []
-  #inside: Job[] = []
+  #transactionJobs: Job[] = []
 
   constructor(run: Reference) {
     this.#run = run
   }
 
-  /** A life sends a statement; `done` when its answer is back. */
+  /** Sends a statement and calls `done` when its result arrives. */
   ask(
-    life: Life,
-    asked: Asked,
+    instance: Life,
+    operation: Asked,
     n: number,
     transaction: Transaction | null,
     done: Job['done'],
   ): void {
-    life.isConnected = true
-    this.#run.write('query', life.name, nameOf(asked))
-    const job = { life, asked, n, transaction, done }
+    instance.isConnected = true
+    this.#run.write('query', instance.name, getStatementText(operation))
+    const job = { life: instance, asked: operation, n, transaction, done }
     this.#run.at(this.#run.now + prices.linkUs, null, () => this.#arrive(job))
   }
 
-  /** A life ended: the news travels behind what it has sent. */
-  close(life: Life): void {
-    const job: Job = { life, asked: 'gone', n: 0, transaction: null, done: () => {} }
+  /** Closes a crashed instance's connection after the statements that it has already sent. */
+  close(instance: Life): void {
+    const job: Job = { life: instance, asked: 'gone', n: 0, transaction: null, done: () => {} }
     this.#run.at(this.#run.now + prices.linkUs, null, () => this.#close(job))
   }
 
   #arrive(job: Job): void {
     const { transaction } = job
-    if (transaction !== null && transaction === this.#holder?.transaction) this.#inside.push(job)
+    if (transaction !== null && transaction === this.#holder?.transaction)
+      this.#transactionJobs.push(job)
     else this.#waiting.push(job)
     this.#next()
   }
 
   #close(job: Job): void {
-    const { life } = job
-    this.#waiting = this.#waiting.filter((it) => it.life !== life || it.transaction === null)
-    if (this.#holder?.life === life) this.#inside = [job]
+    const { life: instance } = job
+    this.#waiting = this.#waiting.filter(
+      (queued) => queued.life !== instance || queued.transaction === null,
+    )
+    if (this.#holder?.life === instance) this.#transactionJobs = [job]
     this.#next()
   }
 
   #next(): void {
     if (this.#isBusy) return
-    const job = (this.#holder === null ? this.#waiting : this.#inside).shift()
+    const job = (this.#holder === null ? this.#waiting : this.#transactionJobs).shift()
     if (job === undefined) return
     const run = this.#run
     this.#isBusy = true
     const { rows, costUs } = this.#execute(job)
-    run.write('execute', job.life.name, nameOf(job.asked))
+    run.write('execute', job.life.name, getStatementText(job.asked))
     run.at(run.now + Math.round(costUs * job.life.slowness), null, () => {
       this.#isBusy = false
       if (job.asked !== 'gone')
         run.at(run.now + prices.linkUs, job.life, () => {
-          run.write('rows', job.life.name, nameOf(job.asked))
+          run.write('rows', job.life.name, getStatementText(job.asked))
           job.done(rows)
         })
       this.#next()
     })
   }
 
-  #execute({ life, asked, n, transaction }: Job): { rows: number; costUs: number } {
+  #execute({ life: instance, asked: operation, n, transaction }: Job): {
+    rows: number
+    costUs: number
+  } {
     const { statementUs, rowUs, commitUs } = prices
     const inserted = transaction?.inserted ?? 0
     const rows = this.#rows + inserted
-    switch (asked) {
+    switch (operation) {
       case 'read':
         return { rows, costUs: statementUs + n * rowUs }
       case 'count':
@@ -118,7 +125,7 @@ export class Database {
         else transaction.inserted++
         return { rows, costUs: statementUs + rowUs + (transaction === null ? commitUs : 0) }
       case 'begin':
-        this.#holder = { life, transaction: transaction! }
+        this.#holder = { life: instance, transaction: transaction! }
         return { rows, costUs: statementUs }
       case 'commit':
         this.#rows += inserted

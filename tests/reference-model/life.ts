@@ -1,4 +1,4 @@
-/** One life of an instance in the reference: handlers, timers and a processor, with callbacks. */
+/** Models an instance's handlers, timers, and CPU with callbacks. */
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import { type Connection, connectionOf } from './connection.ts'
 import type { Transaction } from './database.ts'
@@ -7,7 +7,7 @@ import type { PlainCall, Reference } from './simulator.ts'
 
 type Done = () => void
 
-/** A replica, whose lives follow each other. */
+/** A replica and its current instance. */
 export interface Place {
   readonly name: string
   readonly service: ServiceProgram
@@ -20,7 +20,7 @@ interface Handler {
   readonly waiting: PlainCall[]
 }
 
-/** From boot to crash. */
+/** One process lifetime, from boot to crash. */
 export class Life {
   readonly name: string
   readonly service: ServiceProgram
@@ -28,25 +28,25 @@ export class Life {
   readonly #handlers = new Map<string, Handler>()
   readonly #early: PlainCall[] = []
   readonly #backlog: { ms: number; done: Done }[] = []
-  /** Calls here, oldest first. */
+  /** Incoming calls, oldest first. */
   calls: PlainCall[] = []
-  /** Calls it has made. */
+  /** Outgoing calls. */
   readonly asked: PlainCall[] = []
   alive = true
-  /** Pauses that last: nothing happens to it before all have ended. */
+  /** The active pause faults. The instance resumes when all of them have ended. */
   pauses: Fault[] = []
-  /** What came due while it was paused; `call` where that is one which was to be received. */
+  /** Tasks that became due during a pause. `call` is set if the task receives a call. */
   putOff: { owner: Life | null; task: Done; call: PlainCall | null }[] = []
-  /** It has a connection to a database. */
+  /** Whether the instance has a database connection. */
   isConnected = false
-  /** Its connection to the broker, from its first use. */
+  /** The broker connection, created on first use. */
   toBroker: Connection | null = null
-  /** What its work and its statements take a multiple of the time by. */
+  /** The multiplier for the duration of work and statements. */
   slowness = 1
   #ready = false
   #working = false
   #isLocked = false
-  readonly #forLock: Done[] = []
+  readonly #lockWaiters: Done[] = []
 
   constructor(run: Reference, name: string, service: ServiceProgram) {
     this.#run = run
@@ -90,7 +90,7 @@ export class Life {
     const { steps, throws } = handler.program
     this.steps(steps, () => {
       run.write(throws ? 'fail' : 'reply', this.name, call.method)
-      this.calls = this.calls.filter((one) => one !== call)
+      this.calls = this.calls.filter((other) => other !== call)
       const failure = throws ? 'failed' : ''
       if (call.atTheDoor) run.settle(call, failure)
       else if (!call.isSettled) {
@@ -115,7 +115,7 @@ export class Life {
     })
   }
 
-  /** Does steps one after the other, then `done`. */
+  /** Runs the steps in sequence and then calls `done`. */
   steps(steps: readonly Step[], done: Done, transaction: Transaction | null = null): void {
     const [first, ...rest] = steps
     if (first === undefined) done()
@@ -124,7 +124,7 @@ export class Life {
 
   #step(step: Step, done: Done, transaction: Transaction | null): void {
     const run = this.#run
-    const logged = (failure: string) => {
+    const logFailure = (failure: string) => {
       if (failure !== '') run.write('log', this.name, failure)
       done()
     }
@@ -139,14 +139,14 @@ export class Life {
       case 'work':
         run.write('work', this.name)
         this.#backlog.push({ ms: step.n, done })
-        if (!this.#working) this.#workOn()
+        if (!this.#working) this.#startNextJob()
         break
       case 'call':
-        run.call(this, step, logged)
+        run.call(this, step, logFailure)
         break
       case 'publish':
       case 'enqueue':
-        run.broker.send(this, step, logged)
+        run.broker.send(this, step, logFailure)
         break
       case 'read':
       case 'insert':
@@ -200,19 +200,19 @@ export class Life {
     })
   }
 
-  #workOn(): void {
+  #startNextJob(): void {
     const job = this.#backlog.shift()
     this.#working = job !== undefined
     if (job === undefined) return
     const us = Math.round(job.ms * 1000 * this.slowness)
     this.#run.at(this.#run.now + us, this, () => {
       this.#run.write('worked', this.name)
-      this.#workOn()
+      this.#startNextJob()
       job.done()
     })
   }
 
-  /** All at once; `done` when so many have ended. */
+  /** Runs branches concurrently and calls `done` when `awaited` of them have finished. */
   #branches(branches: readonly (readonly Step[])[], awaited: number, done: Done): void {
     let ended = 0
     for (const branch of branches) {
@@ -222,16 +222,16 @@ export class Life {
     }
   }
 
-  /** Who waits for the lock goes on before who gives it up. */
+  /** The next waiter continues before the code that released the lock. */
   #locked(steps: readonly Step[], done: Done): void {
     const begin = () =>
       this.steps(steps, () => {
-        const next = this.#forLock.shift()
+        const next = this.#lockWaiters.shift()
         if (next === undefined) this.#isLocked = false
         else next()
         done()
       })
-    if (this.#isLocked) this.#forLock.push(begin)
+    if (this.#isLocked) this.#lockWaiters.push(begin)
     else {
       this.#isLocked = true
       begin()
@@ -240,14 +240,14 @@ export class Life {
 
   #every({ n, turns, steps }: Extract<Step, { do: 'every' }>): void {
     const run = this.#run
-    let left = turns
+    let remainingTurns = turns
     let isRunning = false
     const fire = () => {
-      if (left === 0) return
+      if (remainingTurns === 0) return
       run.at(run.now + n * 1000, this, fire)
       if (isRunning) return
       run.write('fire', this.name)
-      left--
+      remainingTurns--
       isRunning = true
       this.steps(steps, () => {
         isRunning = false

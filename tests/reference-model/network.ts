@@ -1,4 +1,7 @@
-/** The reference's network: one latency for all links, partitions, faults of single messages. */
+/**
+ * The reference model's network, with one latency range for all links, partitions, and message
+ * faults.
+ */
 import type { Random } from '../../app/engine/random.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import type { Program } from './program.ts'
@@ -6,33 +9,32 @@ import type { Reference } from './simulator.ts'
 
 type Partition = Extract<Fault, { kind: 'partition' }>
 
-/** A connection made for this message, one that is there, or one that is still to come. */
-type Over = 'new' | 'open' | 'awaited'
+/** Whether a message uses a new connection, an open one, or one that is waiting to open. */
+type ConnectionMode = 'new' | 'open' | 'awaited'
 
-/** What became of a message: when it arrives, or when its connection is given up. */
+/** The arrival times of a message, or the time at which its connection breaks. */
 export interface Fate {
   readonly arrivals: readonly number[]
-  /** When it gets through; Infinity: never. */
+  /** The time at which the message gets through, or Infinity if it never does. */
   readonly leaves: number
-  /** −1: nobody is told. */
+  /** −1 if the connection does not break. */
   readonly brokenAt: number
 }
 
-/** A message is tried so long after it was sent, µs; without success its connection is given up. */
-const tries = [0, 200_000, 600_000, 1_400_000, 3_000_000]
-/** And so is one over which nobody tries anything. */
+/** The offsets of the transmission attempts in µs. The connection breaks if all of them fail. */
+const attemptOffsetsUs = [0, 200_000, 600_000, 1_400_000, 3_000_000]
+/** An idle connection breaks after the same time. */
 export const lastingUs = 3_000_000
 
-/** A name in a fault means an instance, or all of a service. */
-const means = (name: string, lane: string) => name === lane || name === lane.split('#')[0]
+/** A fault target names either an instance or a whole service. */
+const matchesTarget = (name: string, lane: string) => name === lane || name === lane.split('#')[0]
 
-/** Says when messages arrive. */
 export class Network {
   readonly #run: Reference
   readonly #program: Program
   readonly #random: Random
   readonly #lastArrival = new Map<string, number>()
-  /** To or from the broker all wait for the one that is tried again. */
+  /** On a link to or from the broker, all messages wait behind a retransmitted one. */
   readonly #clearAt = new Map<string, number>()
   readonly #sent = new Map<string, number>()
 
@@ -42,19 +44,19 @@ export class Network {
     this.#random = random
   }
 
-  /** What becomes of a message sent now. */
-  carry(from: string, to: string, name: string, over: Over): Fate {
+  /** Computes the outcome of a message that is sent now. */
+  carry(from: string, to: string, name: string, mode: ConnectionMode): Fate {
     const run = this.#run
     const link = `${from} ${to}`
     const nth = (this.#sent.get(link) ?? 0) + 1
     this.#sent.set(link, nth)
     const fault = this.#program.faults.find(
-      (one) =>
-        'nth' in one &&
-        'from' in one &&
-        one.nth === nth &&
-        means(one.from, from) &&
-        means(one.to, to),
+      (candidate) =>
+        'nth' in candidate &&
+        'from' in candidate &&
+        candidate.nth === nth &&
+        matchesTarget(candidate.from, from) &&
+        matchesTarget(candidate.to, to),
     )
     if (fault?.kind === 'drop') {
       this.#arrival(from, to, run.now)
@@ -62,10 +64,10 @@ export class Network {
       return { arrivals: [], leaves: run.now, brokenAt: -1 }
     }
     const isLate = run.now < (this.#clearAt.get(link) ?? 0) || this.cut(from, to, run.now) !== null
-    const leaves = this.#leaves(from, to, over)
+    const leaves = this.#getDepartureTime(from, to, mode)
     if (typeof leaves !== 'number') {
       run.write('delay', from, name)
-      if (over !== 'new') run.at(leaves.brokenAt, null, () => run.write('drop', from, name))
+      if (mode !== 'new') run.at(leaves.brokenAt, null, () => run.write('drop', from, name))
       return leaves
     }
     const time = this.#arrival(from, to, leaves)
@@ -77,15 +79,15 @@ export class Network {
     return { arrivals: [time], leaves, brokenAt }
   }
 
-  /** When news sent now is known: it has come, or nothing has for too long. */
+  /** Returns when a notification sent now arrives, or when its connection times out. */
   news(from: string, to: string): { at: number; isBroken: boolean } {
-    const leaves = this.#leaves(from, to, 'open')
+    const leaves = this.#getDepartureTime(from, to, 'open')
     return typeof leaves === 'number'
       ? { at: this.#arrival(from, to, leaves), isBroken: false }
       : { at: leaves.brokenAt, isBroken: true }
   }
 
-  /** With jitter, but none overtakes another on its link; calls that were late do not count. */
+  /** Adds jitter but preserves the link's order. Retransmitted RPC messages are exempt. */
   #arrival(from: string, to: string, leaves: number): number {
     const link = `${from} ${to}`
     const time = leaves + this.#latency()
@@ -95,16 +97,16 @@ export class Network {
     return inOrder
   }
 
-  #leaves(from: string, to: string, over: Over): number | Fate {
+  #getDepartureTime(from: string, to: string, mode: ConnectionMode): number | Fate {
     const { now } = this.#run
     const cut = this.cut(from, to, now)
-    if (cut !== null && over === 'awaited') return cut.until
-    if (cut !== null && over === 'open' && cut.until - cut.from > lastingUs)
-      return broken(Math.max(now, cut.from + lastingUs))
+    if (cut !== null && mode === 'awaited') return cut.until
+    if (cut !== null && mode === 'open' && cut.until - cut.from > lastingUs)
+      return createBrokenOutcome(Math.max(now, cut.from + lastingUs))
     const link = `${from} ${to}`
     const first = isShared(from, to) ? Math.max(now, this.#clearAt.get(link) ?? 0) : now
-    const after = tries.find((us) => this.cut(from, to, first + us) === null)
-    if (after === undefined) return broken(first + lastingUs)
+    const after = attemptOffsetsUs.find((us) => this.cut(from, to, first + us) === null)
+    if (after === undefined) return createBrokenOutcome(first + lastingUs)
     if (isShared(from, to)) this.#clearAt.set(link, first + after)
     return first + after
   }
@@ -115,45 +117,46 @@ export class Network {
     return low * 1000 + (spread === 0 ? 0 : this.#random.below(spread + 1))
   }
 
-  /** From when to when nothing passes, all partitions taken together; null if something does. */
+  /** Returns the merged partition interval that contains a time, or null. */
   cut(from: string, to: string, at: number): { from: number; until: number } | null {
     if (from === to) return null
-    const cuts = this.#program.faults.flatMap((one) =>
-      one.kind === 'partition' &&
-      ((means(one.a, from) && means(one.b, to)) || (means(one.a, to) && means(one.b, from)))
-        ? [{ from: one.fromMs * 1000, until: one.untilMs * 1000 }]
+    const cuts = this.#program.faults.flatMap((candidate) =>
+      candidate.kind === 'partition' &&
+      ((matchesTarget(candidate.a, from) && matchesTarget(candidate.b, to)) ||
+        (matchesTarget(candidate.a, to) && matchesTarget(candidate.b, from)))
+        ? [{ from: candidate.fromMs * 1000, until: candidate.untilMs * 1000 }]
         : [],
     )
     const isCut = (time: number) => cuts.some((cut) => time >= cut.from && time < cut.until)
     if (!isCut(at)) return null
-    // Grows over whatever it meets.
-    const whole = { from: at, until: at }
+    // Extend the interval over every partition that it touches.
+    const merged = { from: at, until: at }
     for (let grew = true; grew; ) {
       grew = false
       for (const cut of cuts) {
-        if (cut.from > whole.until || cut.until < whole.from) continue
-        if (cut.from >= whole.from && cut.until <= whole.until) continue
-        whole.from = Math.min(whole.from, cut.from)
-        whole.until = Math.max(whole.until, cut.until)
+        if (cut.from > merged.until || cut.until < merged.from) continue
+        if (cut.from >= merged.from && cut.until <= merged.until) continue
+        merged.from = Math.min(merged.from, cut.from)
+        merged.until = Math.max(merged.until, cut.until)
         grew = true
       }
     }
-    return whole
+    return merged
   }
 
-  /** Does a cut that begins now last longer than connections do? */
+  /** Whether a partition that starts at `begun` outlasts the connection timeout. */
   breaks(from: string, to: string, begun: number): boolean {
     const cut = this.cut(from, to, begun)
     return cut !== null && cut.from === begun && cut.until - cut.from > lastingUs
   }
 
-  /** The row is of the first instance that is meant. */
-  tell(what: string, { a }: Partition): void {
-    this.#run.write(what, this.#run.places.get(a)![0]!.name)
+  /** Records the event for the first instance on side `a` of the partition. */
+  tell(kind: string, { a }: Partition): void {
+    this.#run.write(kind, this.#run.places.get(a)![0]!.name)
   }
 }
 
-const broken = (at: number): Fate => ({
+const createBrokenOutcome = (at: number): Fate => ({
   arrivals: [],
   leaves: Number.POSITIVE_INFINITY,
   brokenAt: at,

@@ -1,5 +1,3 @@
-/** The real Postgres behind the programs that query: one, put back to its snapshot for each. */
-
 import type { Databases } from '../../app/engine/database-port.ts'
 import type { SimulationContext } from '../../app/engine/simulation-context.ts'
 import type { PreparedDatabase } from '../../app/postgres/prepared-database.ts'
@@ -10,7 +8,9 @@ import { testImage } from '../../workers/postgres/embedded/test-fixtures.ts'
 import { migration, prices } from './database.ts'
 import { storeName } from './program.ts'
 
-/** One Postgres for many programs, one after the other. */
+/**
+ * A real PostgreSQL database that programs use in turn. It is restored to a snapshot for each one.
+ */
 export class Postgres {
   readonly #database: Database
   readonly #prepared: PreparedDatabase
@@ -20,7 +20,7 @@ export class Postgres {
     this.#prepared = prepared
   }
 
-  /** Starts it, with the programs' table. */
+  /** Starts the database and creates the programs' table. */
   static async start(): Promise<Postgres> {
     const database = await bootPostgres(await testImage())
     const plan = { name: storeName, services: [storeName], isShared: false, extensions: [] }
@@ -31,7 +31,7 @@ export class Postgres {
     return new Postgres(database, prepared)
   }
 
-  /** What the next program's simulation gets its databases from. */
+  /** Restores the snapshot and returns the database factory for the next simulation. */
   fresh(seed: number): (sim: SimulationContext) => Databases {
     if (!this.#database.restore()) throw new Error('the database could not be restored')
     this.#database.reseed(seed)
@@ -41,7 +41,6 @@ export class Postgres {
       new SimulatedDatabases(sim, { databases, costs, linkUs, history: false, owners: new Map() })
   }
 
-  /** Stops it. */
   close(): void {
     this.#database.close()
   }

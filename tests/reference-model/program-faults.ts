@@ -1,16 +1,15 @@
-/** Random faults of a program. */
 import type { Random } from '../../app/engine/random.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 
-/** One to four faults of all kinds; links to the load are left alone. */
+/** Generates one to four random faults. Links to the load generator are never affected. */
 export function faultsOf(random: Random, services: readonly string[]): Fault[] {
   const pick = (from: readonly string[]) => from[random.below(from.length)]!
   const ends = [...services, 'broker']
   return Array.from({ length: 1 + random.below(4) }, (): Fault => {
     const fromMs = random.below(40)
     const window = { fromMs, untilMs: fromMs + 1 + random.below(15) }
-    const way = [pick(services), pick(ends)] as const
-    const [from, to] = random.chance(0.5) ? way : [way[1], way[0]]
+    const endpoints = [pick(services), pick(ends)] as const
+    const [from, to] = random.chance(0.5) ? endpoints : [endpoints[1], endpoints[0]]
     const message = { from, to, nth: 1 + random.below(3) }
     switch (random.below(8)) {
       case 0:

@@ -1,60 +1,67 @@
-/** The same program in slower motion: a cut of some ms becomes one that connections feel. */
+/**
+ * Stretches a program in time, so that short partitions become long enough to affect connections.
+ */
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import type { Program, Step } from './program.ts'
 
-/** Every time in a program, so many times as long. */
-export function slowed(program: Program, by: number): Program {
+/** Multiplies every time in a program by a factor. */
+export function slowed(program: Program, factor: number): Program {
   const [low, high] = program.latencyMs
   return {
     ...program,
-    endMs: program.endMs * by,
-    latencyMs: [low * by, high * by],
-    arrivals: program.arrivals.map((one) => ({ ...one, atMs: one.atMs * by })),
-    faults: program.faults.map((fault) => slowedFault(fault, by)),
+    endMs: program.endMs * factor,
+    latencyMs: [low * factor, high * factor],
+    arrivals: program.arrivals.map((item) => ({ ...item, atMs: item.atMs * factor })),
+    faults: program.faults.map((fault) => scaleFault(fault, factor)),
     services: program.services.map((service) => ({
       ...service,
-      restartAfterMs: service.restartAfterMs < 0 ? -1 : service.restartAfterMs * by,
-      bootMs: service.bootMs * by,
-      handlers: service.handlers.map((one) => ({ ...one, steps: slowedSteps(one.steps, by) })),
-      consumers: service.consumers.map((one) => ({
-        ...one,
-        ackTimeoutMs: one.ackTimeoutMs * by,
-        retryDelayMs: one.retryDelayMs * by,
-        steps: slowedSteps(one.steps, by),
+      restartAfterMs: service.restartAfterMs < 0 ? -1 : service.restartAfterMs * factor,
+      bootMs: service.bootMs * factor,
+      handlers: service.handlers.map((item) => ({
+        ...item,
+        steps: scaleSteps(item.steps, factor),
+      })),
+      consumers: service.consumers.map((item) => ({
+        ...item,
+        ackTimeoutMs: item.ackTimeoutMs * factor,
+        retryDelayMs: item.retryDelayMs * factor,
+        steps: scaleSteps(item.steps, factor),
       })),
     })),
   }
 }
 
-const slowedSteps = (steps: readonly Step[], by: number) => steps.map((step) => slower(step, by))
+const scaleSteps = (steps: readonly Step[], factor: number) =>
+  steps.map((step) => scaleStep(step, factor))
 
-function slower(step: Step, by: number): Step {
+function scaleStep(step: Step, factor: number): Step {
   switch (step.do) {
     case 'sleep':
     case 'work':
-      return { ...step, n: step.n * by }
+      return { ...step, n: step.n * factor }
     case 'later':
     case 'every':
-      return { ...step, n: step.n * by, steps: slowedSteps(step.steps, by) }
+      return { ...step, n: step.n * factor, steps: scaleSteps(step.steps, factor) }
     case 'call':
     case 'publish':
     case 'enqueue':
-      return { ...step, timeoutMs: step.timeoutMs * by }
+      return { ...step, timeoutMs: step.timeoutMs * factor }
     case 'transaction':
     case 'locked':
-      return { ...step, steps: slowedSteps(step.steps, by) }
+      return { ...step, steps: scaleSteps(step.steps, factor) }
     case 'all':
     case 'race':
-      return { ...step, branches: step.branches.map((branch) => slowedSteps(branch, by)) }
+      return { ...step, branches: step.branches.map((branch) => scaleSteps(branch, factor)) }
     default:
       return step
   }
 }
 
-function slowedFault(fault: Fault, by: number): Fault {
+function scaleFault(fault: Fault, factor: number): Fault {
   if (fault.kind === 'crash' && 'atMs' in fault.when)
-    return { ...fault, when: { atMs: fault.when.atMs * by } }
-  if (fault.kind === 'delay') return { ...fault, byMs: fault.byMs * by }
-  if ('fromMs' in fault) return { ...fault, fromMs: fault.fromMs * by, untilMs: fault.untilMs * by }
+    return { ...fault, when: { atMs: fault.when.atMs * factor } }
+  if (fault.kind === 'delay') return { ...fault, byMs: fault.byMs * factor }
+  if ('fromMs' in fault)
+    return { ...fault, fromMs: fault.fromMs * factor, untilMs: fault.untilMs * factor }
   return fault
 }

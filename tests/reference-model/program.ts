@@ -1,42 +1,41 @@
 /**
- * Random programs: services whose handlers sleep, work, call, publish, query, race, take turns and
- * throw, under crashes, pauses, partitions and faults of single messages.
+ * Generates random programs whose handlers sleep, work, call, publish, query, race, lock, and
+ * throw, under crashes, pauses, partitions, and message faults.
  */
 import { Random } from '../../app/engine/random.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import { faultsOf } from './program-faults.ts'
 import { slowed } from './program-times.ts'
 
-/** One step of a handler. */
 export type Step =
   | { readonly do: 'log' | 'work' | 'sleep'; readonly n: number }
-  /** `timeoutMs` 0: waits for ever. */
+  /** A `timeoutMs` of 0 means no timeout. */
   | {
       readonly do: 'call'
       readonly service: string
       readonly method: string
       readonly timeoutMs: number
     }
-  /** To a topic, or `enqueue` to a queue. */
+  /** `publish` sends to a topic, and `enqueue` sends to a queue. */
   | {
       readonly do: 'publish' | 'enqueue'
       readonly to: string
       readonly timeoutMs: number
     }
-  /** A statement; `count` logs what it sees. */
+  /** A SQL statement. `count` logs its result. */
   | { readonly do: 'read' | 'insert' | 'count'; readonly n: number }
-  /** Its statements are the transaction's; when it `fails` at the end, it is rolled back. */
+  /** Runs its steps in a transaction, which is rolled back at the end if `fails` is true. */
   | { readonly do: 'transaction'; readonly fails: boolean; readonly steps: readonly Step[] }
   /**
-   * Branches side by side, each beginning with a wait; goes on when all are done, or in a `race`
-   * with the first.
+   * Runs branches concurrently, each starting with a wait. `all` continues after every branch, and
+   * `race` continues after the first.
    */
   | { readonly do: 'all' | 'race'; readonly branches: readonly (readonly Step[])[] }
-  /** One at a time in an instance, the others wait in line; the first step is a wait. */
+  /** Runs its steps under the instance's lock. The first step is a wait. */
   | { readonly do: 'locked'; readonly steps: readonly Step[] }
-  /** A timer; the handler goes on at once. */
+  /** Starts a timer. The handler continues immediately. */
   | { readonly do: 'later'; readonly n: number; readonly steps: readonly Step[] }
-  /** A timer that stops itself after so many turns; one that is due too early is left out. */
+  /** Starts a repeating timer that stops after `turns` runs. Overlapping ticks are skipped. */
   | {
       readonly do: 'every'
       readonly n: number
@@ -44,18 +43,18 @@ export type Step =
       readonly steps: readonly Step[]
     }
 
-/** A handler of calls. */
+/** An RPC handler. */
 export interface HandlerProgram {
   readonly method: string
   readonly concurrency: number
   readonly steps: readonly Step[]
-  /** After its steps. */
+  /** Whether the handler throws after its steps. */
   readonly throws: boolean
 }
 
-/** A handler of messages. */
+/** A message handler. */
 export interface ConsumerProgram {
-  /** A topic's, or a queue's. */
+  /** `subscribe` reads from a topic, and `consume` reads from a queue. */
   readonly word: 'subscribe' | 'consume'
   readonly from: string
   readonly concurrency: number
@@ -63,57 +62,55 @@ export interface ConsumerProgram {
   readonly maxAttempts: number
   readonly retryDelayMs: number
   readonly steps: readonly Step[]
-  /** Throws, after its steps, at so many first attempts. */
+  /** The number of initial attempts in which the handler throws after its steps. */
   readonly failures: number
 }
 
-/** A service of a program. */
 export interface ServiceProgram {
   readonly name: string
   readonly replicas: number
-  /** −1: stays down. */
+  /** −1 if the service is not restarted. */
   readonly restartAfterMs: number
-  /** Slept before the handlers are there. */
+  /** The time that the service sleeps before it registers its handlers. */
   readonly bootMs: number
-  /** It has a Postgres of its own. */
+  /** Whether the service has its own database. */
   readonly database: boolean
   readonly handlers: readonly HandlerProgram[]
   readonly consumers: readonly ConsumerProgram[]
 }
 
-/** A whole run. */
 export interface Program {
   readonly seed: number
   readonly endMs: number
   readonly services: readonly ServiceProgram[]
-  /** Latency of every link, uniform between the two; 0 and 0: no network. */
+  /** The uniform latency range of every link. `[0, 0]` means that there is no network delay. */
   readonly latencyMs: readonly [low: number, high: number]
   readonly arrivals: readonly { atMs: number; service: string; method: string }[]
   readonly faults: readonly Fault[]
 }
 
-/** The service that has a database, in programs that have one. */
+/** The name of the service that has a database, in programs that have one. */
 export const storeName = 'store'
 const methods = ['m0', 'm1']
 const topics = ['t0', 't1']
 const queues = ['q0', 'q0.dead', 't0/a.dead']
 
-/** The program of a seed. */
+/** Generates the program for a seed. */
 export function programOf(seed: number): Program {
   const random = new Random(seed, 77)
   const upTo = (limit: number) => random.below(limit + 1)
   const names = ['a', 'b', 'c'].slice(0, 1 + upTo(2))
-  // One in four, since each is put back to its snapshot.
+  // Only one program in four has a database, because each one requires a snapshot restore.
   const withDatabase = random.chance(0.25) ? random.below(names.length) : -1
   if (withDatabase >= 0) names[withDatabase] = storeName
-  const services = names.map((name, own): ServiceProgram => {
-    const steps = new Steps(random, names.slice(own + 1), own === withDatabase)
+  const services = names.map((name, index): ServiceProgram => {
+    const steps = new StepGenerator(random, names.slice(index + 1), index === withDatabase)
     return {
       name,
       replicas: 1 + upTo(1),
       restartAfterMs: random.chance(0.3) ? -1 : upTo(12),
       bootMs: random.chance(0.7) ? 0 : 1 + upTo(3),
-      database: own === withDatabase,
+      database: index === withDatabase,
       handlers: methods.map((method) => ({
         method,
         concurrency: random.chance(0.5) ? Number.POSITIVE_INFINITY : 1 + upTo(2),
@@ -122,7 +119,7 @@ export function programOf(seed: number): Program {
       })),
       consumers: [...topics, ...queues]
         .filter(() => random.chance(0.4))
-        .map((from) => consumerOf(random, from, steps.ofConsumer())),
+        .map((from) => generateConsumer(random, from, steps.ofConsumer())),
     }
   })
   const pick = () => names[random.below(names.length)]!
@@ -135,13 +132,14 @@ export function programOf(seed: number): Program {
   const latencyMs = [low, low === 0 ? 0 : low + upTo(3)] as const
   const faults = random.chance(0.7) ? faultsOf(random, names) : []
   const program = { seed, endMs: 150, services, latencyMs, arrivals, faults }
-  // Cuts of up to 15 ms are over before anything is sent again, those of up to 0.6 s make late, and
-  // those of up to 9 s break connections. A database refuses who waits for seconds.
-  const slowest = withDatabase < 0 ? 600 : 40
-  return slowed(program, [1, 40, slowest, slowest][random.below(4)]!)
+  // Partitions of up to 15 ms end before a retransmission, those of up to 0.6 s delay messages, and
+  // those of up to 9 s break connections. Programs with a database are scaled less, because the
+  // database rejects statements that wait for seconds.
+  const maxFactor = withDatabase < 0 ? 600 : 40
+  return slowed(program, [1, 40, maxFactor, maxFactor][random.below(4)]!)
 }
 
-function consumerOf(random: Random, from: string, steps: readonly Step[]): ConsumerProgram {
+function generateConsumer(random: Random, from: string, steps: readonly Step[]): ConsumerProgram {
   return {
     word: topics.includes(from) ? 'subscribe' : 'consume',
     from,
@@ -154,16 +152,16 @@ function consumerOf(random: Random, from: string, steps: readonly Step[]): Consu
   }
 }
 
-/** Draws what the handlers of one service do. */
-class Steps {
+/** Generates the steps for one service's handlers. */
+class StepGenerator {
   readonly #random: Random
-  /** Calls go forward only, or a program might call itself without end. */
-  readonly #later: readonly string[]
+  /** A service calls only later services, which prevents infinite recursion. */
+  readonly #callableServices: readonly string[]
   readonly #hasDatabase: boolean
 
-  constructor(random: Random, later: readonly string[], hasDatabase: boolean) {
+  constructor(random: Random, callableServices: readonly string[], hasDatabase: boolean) {
     this.#random = random
-    this.#later = later
+    this.#callableServices = callableServices
     this.#hasDatabase = hasDatabase
   }
 
@@ -171,12 +169,12 @@ class Steps {
     return this.#random.below(limit + 1)
   }
 
-  /** Up to three steps; those of some depth have no others within. */
+  /** Generates up to three steps. Steps at depth 2 contain no nested steps. */
   some(depth: number): Step[] {
-    return Array.from({ length: this.#upTo(3) }, () => this.#one(depth))
+    return Array.from({ length: this.#upTo(3) }, () => this.#generateStep(depth))
   }
 
-  #one(depth: number): Step {
+  #generateStep(depth: number): Step {
     const random = this.#random
     if (this.#hasDatabase && random.chance(0.5)) {
       if (depth < 2 && random.chance(0.3)) {
@@ -185,7 +183,7 @@ class Steps {
       return this.#statement()
     }
     const draw = random.below(13)
-    if (draw < 3 && this.#later.length > 0) return this.#call()
+    if (draw < 3 && this.#callableServices.length > 0) return this.#call()
     if (draw < 4) return { do: 'work', n: this.#upTo(4) }
     if (draw < 6) return { do: 'sleep', n: this.#upTo(4) }
     if (draw < 8) {
@@ -198,7 +196,7 @@ class Steps {
     return depth < 2 && draw < 12 ? this.#compound(depth) : { do: 'log', n: random.below(100) }
   }
 
-  /** Steps that have others within. */
+  /** Generates a step that contains other steps. */
   #compound(depth: number): Step {
     const random = this.#random
     const draw = random.below(depth === 0 ? 5 : 4)
@@ -211,11 +209,14 @@ class Steps {
       const turns = 1 + this.#upTo(2)
       return { do: 'every', n: 1 + this.#upTo(3), turns, steps: this.some(depth + 1) }
     }
-    // Nothing within takes the same lock.
+    // At depth 2, no nested step can take the same lock.
     return { do: 'locked', steps: this.#waiting(2) }
   }
 
-  /** What did not wait would end at a depth of microtasks that only V8 knows. */
+  /**
+   * The steps start with a wait, because otherwise their order would depend on V8's microtask
+   * counts.
+   */
   #waiting(depth: number): Step[] {
     const first = this.#random.chance(0.5) ? 'sleep' : 'work'
     return [{ do: first, n: this.#upTo(4) }, ...this.some(depth)]
@@ -223,33 +224,33 @@ class Steps {
 
   #call(): Step {
     const random = this.#random
-    const service = this.#later[random.below(this.#later.length)]!
+    const service = this.#callableServices[random.below(this.#callableServices.length)]!
     const timeoutMs = random.chance(0.4) ? 1 + this.#upTo(8) : 0
     return { do: 'call', service, method: methods[random.below(2)]!, timeoutMs }
   }
 
   #statement(): Step {
-    const word = (['read', 'insert', 'count'] as const)[this.#random.below(3)]!
-    return { do: word, n: this.#random.below(20) }
+    const operation = (['read', 'insert', 'count'] as const)[this.#random.below(3)]!
+    return { do: operation, n: this.#random.below(20) }
   }
 
-  /** One after the other: it is one connection. */
+  /** The steps are sequential, because a transaction has one connection. */
   #inTransaction(): Step[] {
     const random = this.#random
     return Array.from({ length: random.below(4) }, (): Step => {
       if (random.chance(0.6)) return this.#statement()
-      if (this.#later.length > 0 && random.chance(0.3)) return this.#call()
+      if (this.#callableServices.length > 0 && random.chance(0.3)) return this.#call()
       return { do: random.chance(0.5) ? 'sleep' : 'log', n: random.below(4) }
     })
   }
 
-  /** Consumers publish and call nothing, or messages might breed. */
+  /** Consumers do not publish or call, which prevents messages from multiplying without bound. */
   ofConsumer(): Step[] {
     const random = this.#random
     return Array.from({ length: random.below(3) }, (): Step => {
       if (this.#hasDatabase && random.chance(0.5)) return this.#statement()
-      const word = (['sleep', 'sleep', 'work', 'log'] as const)[random.below(4)]!
-      return { do: word, n: random.below(5) }
+      const operation = (['sleep', 'sleep', 'work', 'log'] as const)[random.below(4)]!
+      return { do: operation, n: random.below(5) }
     })
   }
 }

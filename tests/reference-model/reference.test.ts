@@ -1,6 +1,6 @@
 /**
- * The engine against a simulator too simple to be wrong in the same way: what happens, when, where
- * and in which order has to be equal in every program.
+ * Compares the engine with a much simpler, independent simulator. Every random program must produce
+ * the same events at the same times and in the same order.
  */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Simulation } from '../../app/engine/simulation.ts'
@@ -11,11 +11,11 @@ import { programOf } from './program.ts'
 import { setupOf } from './services.ts'
 import { Reference } from './simulator.ts'
 
-/** `npm run test:deep` tries them all. */
+/** `npm run test:deep` runs the full set. */
 const programs = isDeep ? 10_000 : 2_500
 
-/** What has to happen, and in how many of ten thousand programs at least. */
-const wanted = new Map([
+/** The minimum number of programs, out of 10,000, in which each event must occur. */
+const requiredEvents = new Map([
   [' crash ', 3_000],
   [' query ', 1_500],
   [' execute store rollback', 150],
@@ -41,54 +41,58 @@ beforeAll(async () => {
 }, 120_000)
 afterAll(() => postgres.close())
 
-/** What the engine did, in the reference's words. */
-function linesOf(sim: Simulation): string[] {
+/** Formats the engine's trace in the reference model's line format. */
+function formatTrace(sim: Simulation): string[] {
   const trace = readerOf(sim)
   const lines: string[] = []
   for (let row = 1; row <= trace.count; row++) {
     const kind = trace.kindName(row)
     const name = kind === 'deliver' ? `${trace.name(row)} ${trace.value(row)}` : trace.name(row)
-    const what = kind === 'log' ? String(trace.payload(row)) : name
-    const who = trace.lane(trace.instance(row)).name
-    lines.push(`${trace.time(row)} ${kind} ${who} ${what}`.trimEnd())
+    const text = kind === 'log' ? String(trace.payload(row)) : name
+    const lane = trace.lane(trace.instance(row)).name
+    lines.push(`${trace.time(row)} ${kind} ${lane} ${text}`.trimEnd())
   }
   return lines
 }
 
-async function engineLines(seed: number, drive = advance): Promise<string[]> {
+async function runEngine(seed: number, drive = advance): Promise<string[]> {
   const program = programOf(seed)
   const queries = program.services.some(({ database }) => database)
   const sim = simulationOf(setupOf(program, queries ? postgres.fresh(seed) : null))
   await drive(sim)
-  return linesOf(sim)
+  return formatTrace(sim)
 }
 
-test(`reference: ${programs} random programs happen in the same order`, {
+test(`matches the reference model on ${programs} random programs`, {
   timeout: 600_000,
 }, async () => {
   const counts = new Map<string, number>()
-  const count = (what: string, by = 1) => counts.set(what, (counts.get(what) ?? 0) + by)
-  const parted: string[] = []
+  const count = (text: string, by = 1) => counts.set(text, (counts.get(text) ?? 0) + by)
+  const divergences: string[] = []
   for (let seed = 1; seed <= programs; seed++) {
     const expected = new Reference(programOf(seed)).run()
-    const lines = await engineLines(seed)
+    const lines = await runEngine(seed)
     count('rows', lines.length)
-    for (const what of wanted.keys()) if (lines.some((line) => line.includes(what))) count(what)
-    const at = lines.findIndex((line, index) => line !== expected[index])
-    if (at >= 0 || lines.length !== expected.length) {
-      const row = at < 0 ? lines.length : at
-      parted.push(`program ${seed}, row ${row + 1}: '${lines[row]}', expected '${expected[row]}'`)
+    for (const text of requiredEvents.keys())
+      if (lines.some((line) => line.includes(text))) count(text)
+    const mismatchIndex = lines.findIndex((line, index) => line !== expected[index])
+    if (mismatchIndex >= 0 || lines.length !== expected.length) {
+      const row = mismatchIndex < 0 ? lines.length : mismatchIndex
+      divergences.push(
+        `program ${seed}, row ${row + 1}: '${lines[row]}', expected '${expected[row]}'`,
+      )
     }
   }
-  expect(parted).toEqual([])
-  // The programs have to be about something.
+  expect(divergences).toEqual([])
+  // Guards against generated programs that exercise too little.
   const share = programs / 10_000
   expect(counts.get('rows')).toBeGreaterThan(1_000_000 * share)
-  for (const [what, least] of wanted) expect(counts.get(what), what).toBeGreaterThan(least * share)
+  for (const [text, minimum] of requiredEvents)
+    expect(counts.get(text), text).toBeGreaterThan(minimum * share)
 })
 
-/** Wrong on purpose: goes on to the next event after so few turns of the microtask queue. */
-const hasty = (turns: number) => async (sim: Simulation) => {
+/** A deliberately incorrect driver that runs only a few microtask turns between events. */
+const createIncompleteDriver = (turns: number) => async (sim: Simulation) => {
   while (!sim.finished) {
     if (!sim.step()) continue
     for (let turn = 0; turn < turns; turn++) await null
@@ -98,12 +102,16 @@ const hasty = (turns: number) => async (sim: Simulation) => {
 test.each([
   { drain: 'one await', turns: 1, caught: 90 },
   { drain: 'three awaits', turns: 3, caught: 20 },
-])('reference: a drain of $drain is found out', { timeout: 120_000 }, async ({ turns, caught }) => {
-  let found = 0
-  for (let seed = 1; seed <= 100; seed++) {
-    const lines = await engineLines(seed, hasty(turns))
-    const expected = new Reference(programOf(seed)).run()
-    if (lines.join('\n') !== expected.join('\n')) found++
-  }
-  expect(found).toBeGreaterThanOrEqual(caught)
-})
+])(
+  'detects an incomplete microtask drain of $drain',
+  { timeout: 120_000 },
+  async ({ turns, caught }) => {
+    let found = 0
+    for (let seed = 1; seed <= 100; seed++) {
+      const lines = await runEngine(seed, createIncompleteDriver(turns))
+      const expected = new Reference(programOf(seed)).run()
+      if (lines.join('\n') !== expected.join('\n')) found++
+    }
+    expect(found).toBeGreaterThanOrEqual(caught)
+  },
+)

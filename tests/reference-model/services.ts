@@ -1,4 +1,6 @@
-/** A random program as services of the engine: ordinary async code over the SDK's words. */
+/**
+ * Turns a random program into engine services, written as ordinary async code that uses the SDK.
+ */
 
 import type { Message } from '../../app/sdk/orrery.d.ts'
 import type { ServiceSetup, Setup, Words } from '../engine/harness.ts'
@@ -8,13 +10,13 @@ import type { Program, ServiceProgram, Step } from './program.ts'
 
 type Queryable = Pick<Words['db'], 'query'>
 
-/** What a step may use: the words, and the one lock of the instance. */
-interface Own {
+/** The SDK and the instance's single lock. */
+interface StepContext {
   readonly words: Words
   readonly lock: Lock
 }
 
-/** Lets one in at a time, at once where it is free. */
+/** A FIFO mutex that is acquired synchronously when it is free. */
 class Lock {
   #isTaken = false
   readonly #waiting: (() => void)[] = []
@@ -30,59 +32,59 @@ class Lock {
 }
 
 async function runSteps(
-  own: Own,
+  context: StepContext,
   steps: readonly Step[],
-  db: Queryable = own.words.db,
+  db: Queryable = context.words.db,
 ): Promise<void> {
   for (const step of steps) {
-    const waiting = runStep(own, step, db)
+    const waiting = runStep(context, step, db)
     if (waiting !== undefined) await waiting
   }
 }
 
-const timeoutOf = (timeoutMs: number) => (timeoutMs === 0 ? {} : { timeoutMs })
+const toTimeoutOptions = (timeoutMs: number) => (timeoutMs === 0 ? {} : { timeoutMs })
 
-/** Does a step; undefined when there is nothing to wait for. */
-function runStep(own: Own, step: Step, db: Queryable): Promise<unknown> | undefined {
-  const { words, lock } = own
-  const logged = (error: { code: string }) => words.log(error.code)
+/** Runs a step. Returns undefined if there is nothing to await. */
+function runStep(context: StepContext, step: Step, db: Queryable): Promise<unknown> | undefined {
+  const { words: sdk, lock } = context
+  const logFailure = (error: { code: string }) => sdk.log(error.code)
   switch (step.do) {
     case 'log':
-      words.log(step.n)
+      sdk.log(step.n)
       return undefined
     case 'sleep':
-      return words.sleep(step.n)
+      return sdk.sleep(step.n)
     case 'work':
-      return words.work(step.n)
+      return sdk.work(step.n)
     case 'call':
-      return words
-        .call(step.service, step.method, undefined, timeoutOf(step.timeoutMs))
-        .catch(logged)
+      return sdk
+        .call(step.service, step.method, undefined, toTimeoutOptions(step.timeoutMs))
+        .catch(logFailure)
     case 'publish':
     case 'enqueue':
-      return words[step.do](step.to, undefined, timeoutOf(step.timeoutMs)).catch(logged)
+      return sdk[step.do](step.to, undefined, toTimeoutOptions(step.timeoutMs)).catch(logFailure)
     case 'read':
       return db.query(statements.read, [step.n])
     case 'insert':
       return db.query(statements.insert)
     case 'count':
-      return db.query<{ n: number }>(statements.count).then(({ rows }) => words.log(rows[0]!.n))
+      return db.query<{ n: number }>(statements.count).then(({ rows }) => sdk.log(rows[0]!.n))
     case 'transaction':
-      return transaction(own, step)
+      return transaction(context, step)
     case 'all':
-      return Promise.all(step.branches.map((branch) => runSteps(own, branch)))
+      return Promise.all(step.branches.map((branch) => runSteps(context, branch)))
     case 'race':
-      return Promise.race(step.branches.map((branch) => runSteps(own, branch)))
+      return Promise.race(step.branches.map((branch) => runSteps(context, branch)))
     case 'locked':
-      return lock.hold(() => runSteps(own, step.steps))
+      return lock.hold(() => runSteps(context, step.steps))
     case 'later':
-      words.setTimeout(() => runSteps(own, step.steps), step.n)
+      sdk.setTimeout(() => runSteps(context, step.steps), step.n)
       return undefined
     case 'every': {
-      let left = step.turns
-      const timer = words.every(step.n, () => {
-        if (--left === 0) timer.stop()
-        return runSteps(own, step.steps)
+      let remainingTurns = step.turns
+      const timer = sdk.every(step.n, () => {
+        if (--remainingTurns === 0) timer.stop()
+        return runSteps(context, step.steps)
       })
       return undefined
     }
@@ -90,40 +92,44 @@ function runStep(own: Own, step: Step, db: Queryable): Promise<unknown> | undefi
 }
 
 async function transaction(
-  own: Own,
+  context: StepContext,
   { steps, fails }: Extract<Step, { do: 'transaction' }>,
 ): Promise<void> {
   const body = async (tx: Queryable) => {
-    await runSteps(own, steps, tx)
+    await runSteps(context, steps, tx)
     if (fails) throw new Error('changed my mind')
   }
-  await own.words.db.transaction(body).catch(() => {})
+  await context.words.db.transaction(body).catch(() => {})
 }
 
-function codeOf(program: ServiceProgram) {
-  return async (words: Words) => {
-    if (program.bootMs > 0) await words.sleep(program.bootMs)
-    const own = { words, lock: new Lock() }
+function createServiceCode(program: ServiceProgram) {
+  return async (sdk: Words) => {
+    if (program.bootMs > 0) await sdk.sleep(program.bootMs)
+    const context = { words: sdk, lock: new Lock() }
     const run = async (steps: readonly Step[], throws: boolean) => {
-      await runSteps(own, steps)
+      await runSteps(context, steps)
       if (throws) throw new Error('no')
     }
     for (const { method, concurrency, steps, throws } of program.handlers)
-      words.handle(method, () => run(steps, throws), { concurrency })
+      sdk.handle(method, () => run(steps, throws), { concurrency })
     for (const { word, from, steps, failures, ...options } of program.consumers) {
       const handler = (_: unknown, { attempt }: Message) => run(steps, attempt <= failures)
-      if (word === 'subscribe') words.subscribe(from, options, handler)
-      else words.consume(from, options, handler)
+      if (word === 'subscribe') sdk.subscribe(from, options, handler)
+      else sdk.consume(from, options, handler)
     }
   }
 }
 
-/** What the harness needs to run a program. */
+/** Converts a program to a setup for the test harness. */
 export function setupOf(program: Program, databases: Setup['databases'] = null): Setup {
   const services: Record<string, ServiceSetup> = {}
   for (const service of program.services) {
     const { name, replicas, restartAfterMs } = service
-    const base = { replicas, code: codeOf(service), database: service.database ? name : null }
+    const base = {
+      replicas,
+      code: createServiceCode(service),
+      database: service.database ? name : null,
+    }
     services[name] = restartAfterMs < 0 ? base : { ...base, restartAfterMs }
   }
   const { seed, endMs, latencyMs } = program

@@ -1,6 +1,6 @@
 /**
- * The same semantics once more, as plainly as can be: callbacks instead of promises, a list that
- * is searched for the next event, no pools, nothing shared with the engine but its dice.
+ * A minimal second implementation of the engine's semantics. It uses callbacks instead of promises,
+ * finds the next event by linear search, has no pools, and shares only the PRNG with the engine.
  */
 import { Random, streams } from '../../app/engine/random.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
@@ -11,30 +11,30 @@ import { lastingUs, Network } from './network.ts'
 import type { Program, Step } from './program.ts'
 
 type Task = () => void
-/** One life, or null for what belongs to nobody. */
+/** The instance that owns an event, or null for an engine event. */
 type Owner = Life | null
 
-/** A call under way. */
+/** A call in flight. */
 export interface PlainCall {
   readonly from: Owner
   readonly fromName: string
   readonly place: Place | null
   readonly method: string
-  /** From the load, with no network between: the reply is the end. */
+  /** Whether a load started the call inline, without the network. The reply then ends it. */
   readonly atTheDoor: boolean
-  /** The caller knows how it ended, or has given up. */
+  /** Whether the caller knows the outcome or has timed out. */
   isSettled: boolean
   readonly done: (failure: string) => void
-  /** Its request's, and that of a second copy: when it gets through, unless it is given up. */
+  /** When the request gets through and whether it was abandoned. A duplicate shares this state. */
   readonly way: { leaves: number; isOver: boolean }
 }
 
-/** Runs a program and writes down what happens, a line an event. */
+/** Runs a program and records one line per event. */
 export class Reference {
   readonly lines: string[] = []
   readonly places = new Map<string, Place[]>()
   readonly broker = new Broker(this)
-  /** Of the one service that has one. */
+  /** At most one service has a database. */
   readonly database = new Database(this)
   readonly network: Network
   readonly #program: Program
@@ -47,21 +47,21 @@ export class Reference {
     this.#program = program
     this.network = new Network(this, program, new Random(program.seed, streams.network))
     for (const service of program.services) {
-      const places = Array.from({ length: service.replicas }, (_, index): Place => {
+      const replicas = Array.from({ length: service.replicas }, (_, index): Place => {
         const name = service.replicas === 1 ? service.name : `${service.name}#${index + 1}`
         return { name, service, life: new Life(this, name, service) }
       })
-      this.places.set(service.name, places)
+      this.places.set(service.name, replicas)
     }
-    for (const places of this.places.values()) {
-      for (const { life } of places) this.at(0, life, () => life.boot())
+    for (const replicas of this.places.values()) {
+      for (const { life: instance } of replicas) this.at(0, instance, () => instance.boot())
     }
-    for (const fault of program.faults) this.#plan(fault)
+    for (const fault of program.faults) this.#scheduleFault(fault)
     for (const { atMs, service, method } of program.arrivals)
       this.at(atMs * 1000, null, () => this.#arrive(service, method))
   }
 
-  /** The whole run. */
+  /** Runs the program to its end and returns the recorded lines. */
   run(): readonly string[] {
     for (;;) {
       let next = this.#events[0]
@@ -78,24 +78,25 @@ export class Reference {
     }
   }
 
-  #plan(fault: Fault): void {
+  #scheduleFault(fault: Fault): void {
     switch (fault.kind) {
       case 'crash':
         if ('atMs' in fault.when) {
           this.at(fault.when.atMs * 1000, null, () => {
-            for (const place of this.places.get(fault.target)!) this.#crash(place)
+            for (const replica of this.places.get(fault.target)!) this.#crash(replica)
           })
         }
         break
       case 'pause':
         this.at(fault.fromMs * 1000, null, () => {
-          for (const { life } of this.places.get(fault.target)!) {
-            life.pauses.push(fault)
-            if (life.pauses.length === 1) this.write('pause', life.name)
+          for (const { life: instance } of this.places.get(fault.target)!) {
+            instance.pauses.push(fault)
+            if (instance.pauses.length === 1) this.write('pause', instance.name)
           }
         })
         this.at(fault.untilMs * 1000, null, () => {
-          for (const { life } of this.places.get(fault.target)!) this.#unpause(life, fault)
+          for (const { life: instance } of this.places.get(fault.target)!)
+            this.#unpause(instance, fault)
         })
         break
       case 'slow':
@@ -105,39 +106,41 @@ export class Reference {
       case 'partition':
         this.at(fault.fromMs * 1000, null, () => {
           this.network.tell('partition', fault)
-          this.at(this.now + lastingUs, null, () => this.#silence(fault.fromMs * 1000))
+          this.at(this.now + lastingUs, null, () =>
+            this.#breakTimedOutConnections(fault.fromMs * 1000),
+          )
         })
         this.at(fault.untilMs * 1000, null, () => this.network.tell('heal', fault))
         break
     }
   }
 
-  #slow({ target }: { target: string }, by: number, what: string): void {
-    for (const { life } of this.places.get(target)!) {
-      life.slowness *= by
-      this.write(what, life.name)
+  #slow({ target }: { target: string }, by: number, text: string): void {
+    for (const { life: instance } of this.places.get(target)!) {
+      instance.slowness *= by
+      this.write(text, instance.name)
     }
   }
 
-  #unpause(life: Life, fault: Fault): void {
-    if (!life.pauses.includes(fault)) return
-    life.pauses = life.pauses.filter((one) => one !== fault)
-    if (life.pauses.length > 0) return
-    this.write('unpause', life.name)
-    for (const { owner, task } of life.putOff.splice(0)) this.at(this.now, owner, task)
+  #unpause(instance: Life, fault: Fault): void {
+    if (!instance.pauses.includes(fault)) return
+    instance.pauses = instance.pauses.filter((other) => other !== fault)
+    if (instance.pauses.length > 0) return
+    this.write('unpause', instance.name)
+    for (const { owner, task } of instance.putOff.splice(0)) this.at(this.now, owner, task)
   }
 
-  /** Who has heard nothing since then gives up what they have with the other side. */
-  #silence(begun: number): void {
-    for (const { name, life } of [...this.places.values()].flat()) {
-      if (!life.alive) continue
-      const unnoticed = life.putOff.flatMap(({ call }) => (call === null ? [] : [call]))
-      for (const call of [...life.calls, ...unnoticed]) {
+  /** Breaks the connections across a partition that has lasted since `begun`. */
+  #breakTimedOutConnections(begun: number): void {
+    for (const { name, life: instance } of [...this.places.values()].flat()) {
+      if (!instance.alive) continue
+      const deferredCalls = instance.putOff.flatMap(({ call }) => (call === null ? [] : [call]))
+      for (const call of [...instance.calls, ...deferredCalls]) {
         if (!call.isSettled && this.network.breaks(name, call.fromName, begun))
           this.at(this.now, call.from, () => this.settle(call, 'lost'))
       }
-      if (life.toBroker !== null && this.network.breaks(name, 'broker', begun))
-        life.toBroker.giveUp()
+      if (instance.toBroker !== null && this.network.breaks(name, 'broker', begun))
+        instance.toBroker.giveUp()
     }
   }
 
@@ -146,8 +149,8 @@ export class Reference {
     if (time <= this.#program.endMs * 1000) this.#events.push(event)
   }
 
-  write(kind: string, who: string, what = ''): void {
-    this.lines.push(`${this.now} ${kind} ${who} ${what}`.trimEnd())
+  write(kind: string, lane: string, text = ''): void {
+    this.lines.push(`${this.now} ${kind} ${lane} ${text}`.trimEnd())
   }
 
   get hasNetwork(): boolean {
@@ -155,74 +158,74 @@ export class Reference {
   }
 
   #pick(service: string): Place | null {
-    const places = this.places.get(service)!
-    if (places.length === 1) return places[0]!
-    for (let tried = 0; tried < places.length; tried++) {
-      const turn = (this.#turns.get(service) ?? 0) % places.length
+    const replicas = this.places.get(service)!
+    if (replicas.length === 1) return replicas[0]!
+    for (let tried = 0; tried < replicas.length; tried++) {
+      const turn = (this.#turns.get(service) ?? 0) % replicas.length
       this.#turns.set(service, turn + 1)
-      if (places[turn]!.life.alive) return places[turn]!
+      if (replicas[turn]!.life.alive) return replicas[turn]!
     }
     return null
   }
 
   #arrive(service: string, method: string): void {
-    const place = this.#pick(service)
+    const replica = this.#pick(service)
     const atTheDoor =
-      !this.hasNetwork && place?.life.alive === true && place.life.pauses.length === 0
+      !this.hasNetwork && replica?.life.alive === true && replica.life.pauses.length === 0
     this.write(atTheDoor ? 'arrive' : 'send', 'clients', method)
     const done = (failure: string) => {
       if (!atTheDoor || failure === 'lost')
         this.write(failure === '' ? 'resume' : 'reject', 'clients', method)
     }
-    const who = { from: null, fromName: 'clients', place, method }
+    const who = { from: null, fromName: 'clients', place: replica, method }
     const way = { leaves: 0, isOver: false }
     const call = { ...who, atTheDoor, isSettled: false, done, way }
-    if (atTheDoor) place.life.receive(call)
-    else this.#carry(call)
+    if (atTheDoor) replica.life.receive(call)
+    else this.#sendRequest(call)
   }
 
-  /** A call between services; `done` is given the failure's code, or ''. */
+  /** Makes a call between services. `done` receives the failure code, or '' on success. */
   call(from: Life, step: Extract<Step, { do: 'call' }>, done: (failure: string) => void): void {
-    const place = this.#pick(step.service)
+    const replica = this.#pick(step.service)
     this.write('send', from.name, step.method)
     const { method } = step
-    const told = (failure: string) => {
+    const onOutcome = (failure: string) => {
       this.write(failure === '' ? 'resume' : 'reject', from.name, method)
       done(failure)
     }
-    const who = { from, fromName: from.name, place, method }
+    const who = { from, fromName: from.name, place: replica, method }
     const way = { leaves: 0, isOver: false }
-    const call = { ...who, atTheDoor: false, isSettled: false, done: told, way }
+    const call = { ...who, atTheDoor: false, isSettled: false, done: onOutcome, way }
     from.asked.push(call)
-    const giveUp = () => {
+    const onTimeout = () => {
       if (!call.isSettled) this.abandon(call)
       this.settle(call, 'timeout')
     }
-    if (step.timeoutMs > 0) this.at(this.now + step.timeoutMs * 1000, from, giveUp)
-    this.#carry(call)
+    if (step.timeoutMs > 0) this.at(this.now + step.timeoutMs * 1000, from, onTimeout)
+    this.#sendRequest(call)
   }
 
-  /** Tells the caller, who hears it once. */
+  /** Passes the outcome to the caller, at most once. */
   settle(call: PlainCall, failure: string): void {
     if (call.isSettled) return
     call.isSettled = true
     call.done(failure)
   }
 
-  /** A request that has not got through by now never will. */
+  /** Drops a request that has not gotten through yet. */
   abandon({ way, fromName, method }: PlainCall): void {
     if (way.isOver || way.leaves <= this.now) return
     way.isOver = true
     this.write('drop', fromName, method)
   }
 
-  #carry(call: PlainCall): void {
-    const { place, fromName, method } = call
-    if (place === null) {
+  #sendRequest(call: PlainCall): void {
+    const { place: replica, fromName, method } = call
+    if (replica === null) {
       this.bounce(call, fromName, 'refused')
       return
     }
-    const { arrivals, brokenAt, leaves } = this.network.carry(fromName, place.name, method, 'new')
+    const { arrivals, brokenAt, leaves } = this.network.carry(fromName, replica.name, method, 'new')
     call.way.leaves = leaves
     const [first, second] = arrivals
     const breaks = () => {
@@ -230,49 +233,49 @@ export class Reference {
       this.settle(call, 'lost')
     }
     if (brokenAt >= 0) this.at(brokenAt, call.from, breaks)
-    if (first !== undefined) this.at(first, null, () => this.#receive(call, place))
-    // Nobody waits for the answer to a second copy.
-    const twin = { ...call, from: null, isSettled: true }
-    if (second !== undefined) this.at(second, null, () => this.#receive(twin, place))
+    if (first !== undefined) this.at(first, null, () => this.#receive(call, replica))
+    // The response to a duplicate is discarded.
+    const duplicate = { ...call, from: null, isSettled: true }
+    if (second !== undefined) this.at(second, null, () => this.#receive(duplicate, replica))
   }
 
-  #receive(call: PlainCall, place: Place): void {
+  #receive(call: PlainCall, replica: Place): void {
     if (call.way.isOver) return
-    const { life, name } = place
-    if (!life.alive) this.bounce(call, name, 'refused')
-    else if (life.pauses.length > 0) {
-      life.putOff.push({ owner: null, task: () => this.#receive(call, place), call })
+    const { life: instance, name } = replica
+    if (!instance.alive) this.bounce(call, name, 'refused')
+    else if (instance.pauses.length > 0) {
+      instance.putOff.push({ owner: null, task: () => this.#receive(call, replica), call })
     } else {
       this.write('receive', name, call.method)
-      life.receive(call)
+      instance.receive(call)
     }
   }
 
-  /** News of a failure travels as messages do, but is none. */
+  /** A failure notification travels like a message but is not counted as one. */
   bounce(call: PlainCall, by: string, failure: string): void {
     const { at, isBroken } = this.network.news(by, call.fromName)
     this.at(at, call.from, () => this.settle(call, isBroken ? 'lost' : failure))
   }
 
-  #crash(place: Place): void {
-    const { life, name, service } = place
-    if (!life.alive) return
-    life.alive = false
+  #crash(replica: Place): void {
+    const { life: instance, name, service } = replica
+    if (!instance.alive) return
+    instance.alive = false
     this.write('crash', name)
-    for (const call of life.asked) this.abandon(call)
-    for (const call of life.calls) if (!call.isSettled) this.bounce(call, name, 'lost')
-    for (const { call } of life.putOff)
+    for (const call of instance.asked) this.abandon(call)
+    for (const call of instance.calls) if (!call.isSettled) this.bounce(call, name, 'lost')
+    for (const { call } of instance.putOff)
       if (call !== null && !call.isSettled) this.bounce(call, name, 'lost')
-    life.putOff = []
-    this.at(this.network.news(name, 'broker').at, null, () => this.broker.close(life.toBroker))
-    if (life.isConnected) this.database.close(life)
+    instance.putOff = []
+    this.at(this.network.news(name, 'broker').at, null, () => this.broker.close(instance.toBroker))
+    if (instance.isConnected) this.database.close(instance)
     if (service.restartAfterMs < 0) return
     this.at(this.now + service.restartAfterMs * 1000, null, () => {
-      if (place.life.alive) return
+      if (replica.life.alive) return
       this.write('restart', name)
       const next = new Life(this, name, service)
-      next.slowness = life.slowness
-      place.life = next
+      next.slowness = instance.slowness
+      replica.life = next
       this.at(this.now, next, () => next.boot())
     })
   }

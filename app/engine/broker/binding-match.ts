@@ -1,55 +1,58 @@
-/** Does a binding want a message? As RabbitMQ answers it, for each type of exchange. */
+/** Matches messages against bindings, following RabbitMQ's rules for each exchange type. */
 import { toText } from '../../trace/text/safe-to-string.ts'
 
-/** What a header or a condition on it may be. */
+/** The value of a message header or of a binding's header condition. */
 export type HeaderValue = string | number | boolean | null
-/** A message's headers; `CC` and `BCC` hold further keys. */
+/** Message headers. `CC` and `BCC` contain additional routing keys. */
 export type Headers = Readonly<Record<string, HeaderValue | readonly string[]>>
 
-/** Words of a key: the empty key has none, and `a..b` has three. */
-const wordsOf = (key: string): string[] => (key === '' ? [] : key.split('.'))
+/** Splits a routing key into words. The empty key has no words, and `a..b` has three. */
+const splitKey = (key: string): string[] => (key === '' ? [] : key.split('.'))
 
-/** Does a pattern fit a key? `*` is exactly one word, `#` any number of them, also none. */
+/** Tests a routing key against a pattern. `*` matches one word, and `#` matches zero or more. */
 export function fitsTopic(pattern: string, key: string): boolean {
-  const [wanted, words] = [wordsOf(toText(pattern)), wordsOf(toText(key))]
-  let at = 0
-  let word = 0
-  // Where the last `#` stood, and how many words it has swallowed: only that one is tried again.
-  let hash = -1
-  let swallowed = 0
-  while (word < words.length) {
-    if (wanted[at] === '#') {
-      hash = at++
-      swallowed = word
-    } else if (at < wanted.length && (wanted[at] === '*' || wanted[at] === words[word])) {
-      at++
-      word++
-    } else if (hash >= 0) {
-      at = hash + 1
-      word = ++swallowed
+  const [patternWords, words] = [splitKey(toText(pattern)), splitKey(toText(key))]
+  let patternIndex = 0
+  let wordIndex = 0
+  // The position of the last `#` and the end of its match. Only the last `#` needs backtracking.
+  let hashIndex = -1
+  let hashMatchEnd = 0
+  while (wordIndex < words.length) {
+    if (patternWords[patternIndex] === '#') {
+      hashIndex = patternIndex++
+      hashMatchEnd = wordIndex
+    } else if (
+      patternIndex < patternWords.length &&
+      (patternWords[patternIndex] === '*' || patternWords[patternIndex] === words[wordIndex])
+    ) {
+      patternIndex++
+      wordIndex++
+    } else if (hashIndex >= 0) {
+      patternIndex = hashIndex + 1
+      wordIndex = ++hashMatchEnd
     } else return false
   }
-  while (wanted[at] === '#') at++
-  return at === wanted.length
+  while (patternWords[patternIndex] === '#') patternIndex++
+  return patternIndex === patternWords.length
 }
 
 /**
- * Do headers fulfil the conditions of a binding? `x-match` says whether all must hold (the usual)
- * or any; conditions beginning with `x-` count only for its forms `…-with-x`. One without a value
- * asks only that the header is there.
+ * Tests headers against the conditions of a binding. `x-match` specifies whether all conditions
+ * (the default) or any condition must hold. Conditions that start with `x-` apply only in the
+ * `…-with-x` modes. A condition without a value requires only that the header is present.
  */
 export function fitsHeaders(conditions: Headers, headers: Headers): boolean {
   const match = toText(conditions['x-match'] ?? 'all')
-  const counts = (name: string) =>
+  const applies = (name: string) =>
     match.endsWith('-with-x') ? name !== 'x-match' : !name.startsWith('x-')
-  const asked = Object.entries(conditions).filter(([name]) => counts(name))
-  const holds = ([name, value]: (typeof asked)[number]) =>
+  const applicable = Object.entries(conditions).filter(([name]) => applies(name))
+  const holds = ([name, value]: (typeof applicable)[number]) =>
     Object.hasOwn(headers, name) && (value === null || headers[name] === value)
-  return match.startsWith('any') ? asked.some(holds) : asked.every(holds)
+  return match.startsWith('any') ? applicable.some(holds) : applicable.every(holds)
 }
 
-/** All keys a message goes by: its own, and those its headers `CC` and `BCC` add. */
+/** Returns the message's routing key, followed by any keys in its `CC` and `BCC` headers. */
 export function keysOf(key: string, headers: Headers): readonly string[] {
-  const more = ['CC', 'BCC'].flatMap((name) => headers[name] ?? [])
-  return more.length === 0 ? [key] : [key, ...more.map(toText)]
+  const extraKeys = ['CC', 'BCC'].flatMap((name) => headers[name] ?? [])
+  return extraKeys.length === 0 ? [key] : [key, ...extraKeys.map(toText)]
 }

@@ -1,6 +1,6 @@
 /**
- * The broker's core under any order of what can happen to it, beside a ledger that knows of every
- * copy of every message where it must be.
+ * Applies random sequences of operations to the broker core and compares it with a ledger that
+ * tracks every copy of every message.
  */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
@@ -10,8 +10,8 @@ import type { Consumer, Delivery, Queue, QueuedMessage } from './queue-types.ts'
 
 const groups = ['mail', 'stock']
 
-/** What may happen next; numbers choose among what is there. */
-const happening = fc.oneof(
+/** A random operation. Its numbers select among the existing groups, consumers, or deliveries. */
+const operationArbitrary = fc.oneof(
   { weight: 5, arbitrary: fc.record({ do: fc.constant('publish' as const) }) },
   { weight: 2, arbitrary: fc.record({ do: fc.constant('enqueue' as const) }) },
   {
@@ -32,16 +32,18 @@ const happening = fc.oneof(
   },
   { weight: 1, arbitrary: fc.record({ do: fc.constant('close' as const), which: fc.nat(1_000) }) },
 )
-const histories = fc.array(happening, { minLength: 20, maxLength: 120, size: 'max' })
-type Happening = typeof happening extends fc.Arbitrary<infer T> ? T : never
+const histories = fc.array(operationArbitrary, { minLength: 20, maxLength: 120, size: 'max' })
+type Operation = typeof operationArbitrary extends fc.Arbitrary<infer T> ? T : never
 
-/** A broker, all that its host was asked for, and what must be true at every instant. */
+/** Wraps a broker, records its calls to the host, and checks its invariants. */
 class Ledger {
   readonly core: BrokerCore
   readonly delivered: Delivery[] = []
   readonly retries = new Set<Delivery>()
   readonly consumers: Consumer[] = []
-  /** Copies put in, by queue; each is done, dead, or still in its queue. */
+  /**
+   * The number of copies added to each queue. Each is acknowledged, dead-lettered, or still queued.
+   */
   readonly put = new Map<string, number>()
   readonly done = new Set<QueuedMessage>()
   readonly buried: { queue: string; attempts: number }[] = []
@@ -84,8 +86,8 @@ class Ledger {
     return { id, name, payload: this.#ids, attempts: 0, ...rest }
   }
 
-  happen(what: Happening): void {
-    switch (what.do) {
+  happen(operation: Operation): void {
+    switch (operation.do) {
       case 'publish':
         for (const group of groups) this.#count(`paid/${group}`)
         expect(this.core.publish(this.#message('paid'))).toBe(groups.length)
@@ -95,15 +97,15 @@ class Ledger {
         this.core.enqueue(this.#message('jobs'))
         break
       case 'join':
-        this.#join(what.group, what.concurrency, what.maxAttempts)
+        this.#join(operation.group, operation.concurrency, operation.maxAttempts)
         break
       case 'close': {
-        const consumer = this.consumers[what.which % Math.max(1, this.consumers.length)]
+        const consumer = this.consumers[operation.which % Math.max(1, this.consumers.length)]
         if (consumer !== undefined) this.core.close(consumer.session, 'it died')
         break
       }
       default:
-        this.#settle(what.do, what.which)
+        this.#settle(operation.do, operation.which)
     }
   }
 
@@ -118,10 +120,11 @@ class Ledger {
   }
 
   #settle(how: string, which: number): void {
-    const open = this.delivered.filter((it) => !it.settled && !this.retries.has(it))
-    const over = this.delivered.filter((it) => it.settled)
-    const of = <T>(list: readonly T[]) => list[which % Math.max(1, list.length)]
-    const delivery = how === 'late' ? of(over) : how === 'retry' ? of([...this.retries]) : of(open)
+    const open = this.delivered.filter((entry) => !entry.settled && !this.retries.has(entry))
+    const settled = this.delivered.filter((entry) => entry.settled)
+    const pick = <T>(list: readonly T[]) => list[which % Math.max(1, list.length)]
+    const delivery =
+      how === 'late' ? pick(settled) : how === 'retry' ? pick([...this.retries]) : pick(open)
     if (delivery === undefined) return
     if (how === 'acknowledge') this.done.add(delivery.message)
     if (how === 'acknowledge' || how === 'late') this.core.acknowledge(delivery)
@@ -133,7 +136,7 @@ class Ledger {
     }
   }
 
-  /** What is true at every instant. */
+  /** Checks the invariants that must hold after every operation. */
   check(): void {
     for (const queue of this.core.queues.values()) {
       const waiting = queue.waiting.list()
@@ -142,62 +145,64 @@ class Ledger {
       expect(places).toEqual(places.toSorted((a, b) => a - b))
       const held = [...queue.unacknowledged].map(({ message }) => message)
       const inside = [...waiting, ...held]
-      // Nothing is there twice, and nothing that is done is there at all.
+      // No message appears twice, and no acknowledged message remains.
       expect(new Set(inside).size).toBe(inside.length)
       expect(inside.some((message) => this.done.has(message))).toBe(false)
       const isDead = queue.name.endsWith(deadSuffix)
-      const buried = this.buried.filter(({ queue: from }) => from === queue.name).length
+      const deadLettered = this.buried.filter(({ queue: from }) => from === queue.name).length
       const arrived = isDead
         ? this.buried.filter(({ queue: from }) => from + deadSuffix === queue.name).length
         : (this.put.get(queue.name) ?? 0)
-      const done = this.delivered.filter((it) => it.queue === queue && this.done.has(it.message))
+      const done = this.delivered.filter(
+        (entry) => entry.queue === queue && this.done.has(entry.message),
+      )
       const acknowledged = new Set(done.map(({ message }) => message)).size
-      // Put in = still there + acknowledged + put aside: nothing is lost, nothing is made.
-      expect(inside.length + acknowledged + buried).toBe(arrived)
+      // Every added message is still queued, acknowledged, or dead-lettered.
+      expect(inside.length + acknowledged + deadLettered).toBe(arrived)
       for (const consumer of queue.consumers) {
-        const own = [...queue.unacknowledged].filter((it) => it.consumer === consumer)
+        const own = [...queue.unacknowledged].filter((entry) => entry.consumer === consumer)
         expect(consumer.inFlight).toBe(own.length)
         expect(consumer.inFlight).toBeLessThanOrEqual(consumer.concurrency)
       }
-      // Who has a hand free and something waiting would have been given it.
-      const isFree = queue.consumers.some((it) => it.inFlight < it.concurrency)
+      // Messages must not wait while a consumer has spare capacity.
+      const isFree = queue.consumers.some((entry) => entry.inFlight < entry.concurrency)
       expect(isFree && waiting.length > 0).toBe(false)
     }
   }
 }
 
-test('broker: nothing is lost, made up, or done twice, whatever happens in whatever order', () => {
+test('never loses, invents, or redelivers an acknowledged message in any order of operations', () => {
   let deliveries = 0
-  let buried = 0
+  let deadLettered = 0
   fc.assert(
-    fc.property(histories, (happenings) => {
+    fc.property(histories, (operations) => {
       const ledger = new Ledger()
-      for (const what of happenings) {
-        ledger.happen(what)
+      for (const operation of operations) {
+        ledger.happen(operation)
         ledger.check()
       }
       deliveries += ledger.delivered.length
-      buried += ledger.buried.length
+      deadLettered += ledger.buried.length
     }),
     { seed: 20260101, numRuns: 120 },
   )
-  // The histories have to be about something.
+  // Guards against generated histories that exercise too little.
   expect(deliveries).toBeGreaterThan(2_000)
-  expect(buried).toBeGreaterThan(100)
+  expect(deadLettered).toBeGreaterThan(100)
 })
 
-test('broker: one consumer at a time keeps the order in which messages came, whoever dies', () => {
+test('preserves message order with one consumer at a time, even when consumers crash', () => {
   fc.assert(
-    fc.property(histories, (happenings) => {
+    fc.property(histories, (operations) => {
       const ledger = new Ledger()
       const first = new Map<number, number>()
-      const one = { concurrency: 1, maxAttempts: 1_000, group: 2 }
-      for (const what of happenings) {
-        if (what.do === 'join') {
-          // At most one at a time: the former goes first.
+      const singleConsumer = { concurrency: 1, maxAttempts: 1_000, group: 2 }
+      for (const operation of operations) {
+        if (operation.do === 'join') {
+          // Close the previous consumer first, so that at most one is active.
           for (const { session } of ledger.consumers) ledger.core.close(session, 'it was replaced')
-          ledger.happen({ do: 'join', ...one })
-        } else ledger.happen(what)
+          ledger.happen({ do: 'join', ...singleConsumer })
+        } else ledger.happen(operation)
       }
       for (const { queue, message } of ledger.delivered) {
         const payload = message.payload as number

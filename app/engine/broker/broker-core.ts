@@ -1,19 +1,18 @@
 /**
- * The broker's core: a state machine that is told what happens and the time, and says what to do
- * next through its host. Topics copy a message into one queue a group, exchanges into those that
- * their bindings name, and logs keep it for whoever reads them.
+ * The broker core is a state machine without a clock. It receives operations and the time, and it
+ * performs side effects through its host. A topic copies a message to one queue per group, an
+ * exchange copies it to the queues with matching bindings, and a log retains it for its readers.
  */
 import { Consuming } from './consumer-dispatch.ts'
 import { TopicLog, type TopicPlan } from './partitioned-log.ts'
 import type { QueuedMessage } from './queue-types.ts'
 
-/** Topics, queues, consumers and what is delivered to whom. */
 export class BrokerCore extends Consuming {
-  #messages = 0
+  #messageCount = 0
 
-  /** An id for a message whose sender gave none. */
+  /** Generates an ID for a message whose sender did not specify one. */
   nextId(): string {
-    return `m-${++this.#messages}`
+    return `m-${++this.#messageCount}`
   }
 
   enqueue(message: QueuedMessage): void {
@@ -21,8 +20,8 @@ export class BrokerCore extends Consuming {
   }
 
   /**
-   * Copies a message to every group and by every binding; returns how many copies that were.
-   * Throws a refusal for an exchange that takes nothing from outside.
+   * Copies a message to every group and matching binding, and returns the number of copies. Throws
+   * a broker error if the exchange is internal.
    */
   publish(message: QueuedMessage): number {
     const { name, key = '' } = message
@@ -39,7 +38,7 @@ export class BrokerCore extends Consuming {
     return queues.length + (routed?.size ?? 0)
   }
 
-  /** Makes a topic a log. */
+  /** Declares a topic as a partitioned log. */
   keep(topic: TopicPlan): void {
     this.logs.set(topic.name, new TopicLog(topic))
   }
@@ -48,19 +47,19 @@ export class BrokerCore extends Consuming {
     const record = log.append(message)
     const partition = record.partition!
     this.host.routed(record, `${log.name}[${partition}]`)
-    if (log.partitions[partition]!.records.length === 1) this.#awaitEnd(log, partition)
+    if (log.partitions[partition]!.records.length === 1) this.#scheduleRetention(log, partition)
     for (const { parts } of log.groups) this.put(parts[partition]!, { ...record })
     return log.groups.length
   }
 
-  /** Has the oldest record of a partition go when it has been kept long enough. */
-  #awaitEnd(log: TopicLog, partition: number): void {
+  /** Schedules the deletion of the partition's oldest record at the end of its retention period. */
+  #scheduleRetention(log: TopicLog, partition: number): void {
     const { records } = log.partitions[partition]!
     if (log.retentionUs === Number.POSITIVE_INFINITY || records.length === 0) return
     this.host.forgetAt(records.at(0).publishedAt + log.retentionUs, log, partition)
   }
 
-  /** Forgets the records of a partition that are old enough, whether they have been read or not. */
+  /** Deletes a partition's expired records, whether or not they have been read. */
   forget(log: TopicLog, partition: number, now: number): void {
     for (let old = log.expired(partition, now); old; old = log.expired(partition, now)) {
       const next = old.offset! + 1
@@ -70,10 +69,10 @@ export class BrokerCore extends Consuming {
         if (group.dropExpired(part)) this.host.moved(part.name, next)
       }
     }
-    this.#awaitEnd(log, partition)
+    this.#scheduleRetention(log, partition)
   }
 
-  /** It has died, after all connections: what was not meant to last is gone. */
+  /** Discards non-durable state after a crash. All connections must already be closed. */
   lose(): void {
     this.exchanges.lose()
     for (const queue of this.queues.values()) {

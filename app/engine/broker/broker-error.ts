@@ -1,6 +1,6 @@
-/** What the broker refuses, in RabbitMQ's numbers and names. */
+/** RabbitMQ's reply codes and their names. */
 
-const names = {
+const replyNames = {
   312: 'NO_ROUTE',
   403: 'ACCESS_REFUSED',
   404: 'NOT_FOUND',
@@ -8,12 +8,12 @@ const names = {
   406: 'PRECONDITION_FAILED',
 } as const
 
-/** Thrown for what a service asks of the broker and may not have; nothing has been changed. */
+/** Thrown when the broker rejects an operation. The broker's state is unchanged. */
 export class Refusal extends Error {
-  readonly code: keyof typeof names
+  readonly code: keyof typeof replyNames
 
-  constructor(code: keyof typeof names, why: string) {
-    super(`${code} ${names[code]}: ${why}`)
+  constructor(code: keyof typeof replyNames, reason: string) {
+    super(`${code} ${replyNames[code]}: ${reason}`)
     this.name = 'Refusal'
     this.code = code
   }

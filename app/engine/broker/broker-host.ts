@@ -1,27 +1,26 @@
-/** What the broker's core asks of whoever drives it. */
 import type { TopicLog } from './partitioned-log.ts'
 import type { Delivery, Place, Queue, QueuedMessage } from './queue-types.ts'
 
-/** What the core asks of whoever drives it. */
+/** The side effects that the broker core delegates to its host. */
 export interface BrokerHost {
-  /** Carry this to its consumer. */
+  /** Sends the message to its consumer. */
   deliver(delivery: Delivery): void
-  /** Call {@link BrokerCore.expire} after this long. */
+  /** Schedules a call to {@link BrokerCore.expire} after the delay. */
   expireAfter(us: number, delivery: Delivery): void
-  /** A delivery has ended and need not expire. */
+  /** Cancels the acknowledgement timeout of a finished delivery. */
   settled(delivery: Delivery): void
-  /** Call {@link BrokerCore.retry} after this long. */
+  /** Schedules a call to {@link BrokerCore.retry} after the delay. */
   retryAfter(us: number, delivery: Delivery): void
-  /** A consumer's channel was closed: have it consume again when it has opened another. */
-  reopen(place: Place): void
-  tookBack(delivery: Delivery, why: string): void
-  putAside(delivery: Delivery, because: string): void
-  /** An exchange gives a copy to a queue, or a log has it in a partition, which `to` names. */
+  /** Resubscribes a consumer on a new channel after its previous channel was closed. */
+  reopen(subscription: Place): void
+  tookBack(delivery: Delivery, reason: string): void
+  putAside(delivery: Delivery, reason: string): void
+  /** Reports that a message was copied to the queue or log partition named by `to`. */
   routed(message: QueuedMessage, to: string): void
-  /** A group has done with a partition's records up to `offset`; or the log has forgotten them. */
-  moved(place: string, offset: number): void
-  /** A member of a group reads this partition from now on. */
+  /** Reports that a group's offset, or the start of a log partition, has advanced to `offset`. */
+  moved(partitionName: string, offset: number): void
+  /** Reports that a partition was assigned to a different group member. */
   assigned(part: Queue): void
-  /** Call {@link BrokerCore.forget} then. */
+  /** Schedules a call to {@link BrokerCore.deleteExpiredRecords} at the given time. */
   forgetAt(time: number, log: TopicLog, partition: number): void
 }

@@ -1,11 +1,14 @@
-/** What cuts do to calls, publishers and consumers: short ones make late, long ones break. */
+/**
+ * Tests calls, publishers, and consumers during network partitions. A short partition delays
+ * messages, and a long one breaks connections.
+ */
 import { expect, test } from 'vitest'
 import { once, run, type Words } from '../../../tests/engine/harness.ts'
 import { constant, crash, partition } from '../../../tests/engine/lab-words.ts'
 
 const links = [{ from: '*', to: '*', latencyMs: 1 }]
 
-/** Sends numbered jobs, and says how each ended. */
+/** Enqueues numbered jobs and logs the outcome of each. */
 const sender = ({ handle, enqueue, log }: Words) =>
   handle('send', ({ n }) =>
     enqueue('jobs', n, { timeoutMs: 10_000 }).then(
@@ -13,7 +16,7 @@ const sender = ({ handle, enqueue, log }: Words) =>
       ({ code, message }) => log(`${n} ${code}: ${message}`),
     ),
   )
-/** Takes so many jobs at once, each for a time. */
+/** Consumes jobs with the given concurrency and processing time. */
 const worker =
   (concurrency: number, ms: number) =>
   ({ consume, sleep, log, self }: Words) =>
@@ -22,26 +25,27 @@ const worker =
       await sleep(ms)
     })
 
-test('connections: a cut of 0.5 s between a service and the broker: 20 of 20 arrive, late', async () => {
-  const ran = await run({
+test('delays but delivers all 20 messages across a 0.5 s partition from the broker', async () => {
+  const result = await run({
     links,
     endMs: 5_000,
     services: { sender, worker: worker(1, 1) },
     loads: [constant({ to: 'sender', method: 'send', rate: 50, count: 20 })],
     faults: [partition('sender', 'broker').from(100).until(600)],
   })
-  const worked = ran.logged.filter((line) => line.includes('worker'))
+  const worked = result.logged.filter((line) => line.includes('worker'))
   expect(worked.map((line) => line.split(' ')[2])).toEqual(
     Array.from({ length: 20 }, (_, i) => `${i + 1}`),
   )
-  // The fifth, sent at 100, is tried again at 300 and 700; whatever came after it goes with it.
+  // The fifth job, sent at 100 ms, is retransmitted at 300 and 700 ms. Later jobs queue behind it.
   expect(worked.slice(3, 6)).toEqual(['83 worker 4 (1)', '703 worker 5 (1)', '706 worker 6 (1)'])
-  expect(ran.logged.filter((line) => line.endsWith('sent'))).toHaveLength(20)
+  expect(result.logged.filter((line) => line.endsWith('sent'))).toHaveLength(20)
 })
 
-test('connections: a long cut breaks the consumer’s, and others get at once what it held', async () => {
-  // Cut at 100, broken at 3,100: far before the 30 s that an acknowledgement may take.
-  const ran = await run({
+test("requeues a consumer's messages as soon as a long partition breaks its connection", async () => {
+  // The partition starts at 100 ms and breaks the connection at 3,100 ms, well before the 30 s
+  // acknowledgement timeout.
+  const result = await run({
     links,
     endMs: 8_000,
     services: { sender, worker: { replicas: 2, code: worker(1, 4_000) } },
@@ -49,7 +53,7 @@ test('connections: a long cut breaks the consumer’s, and others get at once wh
     faults: [partition('worker#1', 'broker').from(100).until(5_000)],
   })
   expect(
-    ran.text('partition', 'heal', 'disconnect', 'connect', 'requeue', 'deliver', 'ack'),
+    result.text('partition', 'heal', 'disconnect', 'connect', 'requeue', 'deliver', 'ack'),
   ).toMatchInlineSnapshot(`
     "
     0.013 000 s  worker#1  deliver  ← broker jobs 1
@@ -65,15 +69,15 @@ test('connections: a long cut breaks the consumer’s, and others get at once wh
   `)
 })
 
-test('connections: the publisher learns that it does not know, and sends again later', async () => {
-  const ran = await run({
+test('fails unconfirmed publishes when the connection breaks and publishes again after reconnecting', async () => {
+  const result = await run({
     links,
     endMs: 8_000,
     services: { sender, worker: worker(1, 1) },
     loads: [constant({ to: 'sender', method: 'send', rate: 1, count: 5 })],
     faults: [partition('sender', 'broker').from(1_500).until(5_500)],
   })
-  expect(ran.logged).toMatchInlineSnapshot(`
+  expect(result.logged).toMatchInlineSnapshot(`
     [
       "1003 worker 1 (1)",
       "1003 1 sent",
@@ -86,9 +90,12 @@ test('connections: the publisher learns that it does not know, and sends again l
   `)
 })
 
-/** How a call of `web` to `store`, sent at 2 and at work until 102, ends under faults. */
-async function outcome(faults: Parameters<typeof run>[0]['faults'], timeoutMs?: number) {
-  const ran = await run({
+/**
+ * Returns the log of a call from `web` to `store` under faults. Without faults, the call is sent at
+ * 2 ms and processed until 102 ms.
+ */
+async function runCall(faults: Parameters<typeof run>[0]['faults'], timeoutMs?: number) {
+  const result = await run({
     links,
     endMs: 20_000,
     services: {
@@ -111,46 +118,47 @@ async function outcome(faults: Parameters<typeof run>[0]['faults'], timeoutMs?: 
     loads: [once('web', 'page', { startMs: 1 })],
     faults: faults!,
   })
-  return ran.logged
+  return result.logged
 }
 
-test('connections: a call across a cut is late, or lost after 3 s', async () => {
+test('delays a call during a partition and fails it after 3 s', async () => {
   const cut = (from: number, until: number) => [partition('web', 'store').from(from).until(until)]
-  expect(await outcome(cut(0, 500))).toMatchInlineSnapshot(`
+  expect(await runCall(cut(0, 500))).toMatchInlineSnapshot(`
     [
       "703 done",
       "704 found",
     ]
   `)
-  expect(await outcome(cut(50, 500))).toMatchInlineSnapshot(`
+  expect(await runCall(cut(50, 500))).toMatchInlineSnapshot(`
     [
       "103 done",
       "704 found",
     ]
   `)
-  // The request never leaves; the answer does not; the work takes longer than the connection.
-  expect(await outcome(cut(0, 4_000))).toMatchInlineSnapshot(`
+  // In the first case the request never arrives. In the second case the response never arrives.
+  expect(await runCall(cut(0, 4_000))).toMatchInlineSnapshot(`
     [
       "3002 lost: nothing got through to store for 3 s: connection lost",
     ]
   `)
-  expect(await outcome(cut(50, 4_000))).toMatchInlineSnapshot(`
+  expect(await runCall(cut(50, 4_000))).toMatchInlineSnapshot(`
     [
       "103 done",
       "3050 lost: nothing got through to store for 3 s: connection lost",
     ]
   `)
-  // Who gives up before the request got through has asked nothing.
-  expect(await outcome(cut(0, 500), 20)).toMatchInlineSnapshot(`
+  // If the caller times out before the request gets through, the request is never delivered.
+  expect(await runCall(cut(0, 500), 20)).toMatchInlineSnapshot(`
     [
       "22 timeout: no answer to get from store within 20 ms",
     ]
   `)
 })
 
-test('connections: what a broken connection had in it is lost, and a row says so', async () => {
-  // Cut from 5: the answer to the first page, the second job; then a page whose request waits.
-  const ran = await run({
+test('records a drop event for each message lost with a broken connection', async () => {
+  // The partitions block the response to the first page request, the second job, and the request
+  // for the second page.
+  const result = await run({
     links,
     endMs: 6_000,
     services: {
@@ -169,7 +177,7 @@ test('connections: what a broken connection had in it is lost, and a row says so
       crash('web').at(3_200),
     ],
   })
-  expect(ran.text('drop', 'accept')).toMatchInlineSnapshot(`
+  expect(result.text('drop', 'accept')).toMatchInlineSnapshot(`
     "
     0.012 000 s  broker   accept   ← sender jobs 1
     3.005 000 s  store    drop     → web get its connection broke
@@ -179,29 +187,29 @@ test('connections: what a broken connection had in it is lost, and a row says so
   `)
 })
 
-test('connections: news of a crash travels as messages do', async () => {
+test('delays a crash notification during a partition like any other message', async () => {
   const cut = (until: number) => partition('web', 'store').from(5).until(until)
-  expect(await outcome([cut(500), crash('store').at(10)])).toMatchInlineSnapshot(`
+  expect(await runCall([cut(500), crash('store').at(10)])).toMatchInlineSnapshot(`
     [
       "611 lost: store crashed: connection lost",
     ]
   `)
-  expect(await outcome([cut(9_000), crash('store').at(10)])).toMatchInlineSnapshot(`
+  expect(await runCall([cut(9_000), crash('store').at(10)])).toMatchInlineSnapshot(`
     [
       "3005 lost: nothing got through to store for 3 s: connection lost",
     ]
   `)
 })
 
-test('connections: who starts while it is cut off joins when the cut is over', async () => {
-  const ran = await run({
+test('connects an instance that starts during a partition when the partition heals', async () => {
+  const result = await run({
     links,
     endMs: 8_000,
     services: { sender, worker: { restartAfterMs: 50, code: worker(1, 1) } },
     loads: [once('sender', 'send', { startMs: 200 })],
     faults: [crash('worker').at(100), partition('worker', 'broker').from(110).until(1_000)],
   })
-  expect(ran.logged).toMatchInlineSnapshot(`
+  expect(result.logged).toMatchInlineSnapshot(`
     [
       "203 1 sent",
       "1001 worker 1 (1)",
@@ -209,8 +217,8 @@ test('connections: who starts while it is cut off joins when the cut is over', a
   `)
 })
 
-test('connections: not acknowledged in time, the whole channel is taken back', async () => {
-  const ran = await run({
+test("requeues all of a channel's deliveries when one acknowledgement times out", async () => {
+  const result = await run({
     links,
     endMs: 1_000,
     services: {
@@ -223,7 +231,7 @@ test('connections: not acknowledged in time, the whole channel is taken back', a
     },
     loads: [constant({ to: 'sender', method: 'send', rate: 20, count: 2 })],
   })
-  expect(ran.text('deliver', 'requeue', 'ack')).toMatchInlineSnapshot(`
+  expect(result.text('deliver', 'requeue', 'ack')).toMatchInlineSnapshot(`
     "
     0.053 000 s  worker   deliver  ← broker jobs 1
     0.103 000 s  worker   deliver  ← broker jobs 2

@@ -1,6 +1,6 @@
 /**
- * Connections to the broker, one an instance: made when first used, given up by both ends when
- * nothing gets through any more, and made anew as soon as that is possible.
+ * Each instance has one broker connection, which is opened on first use. Both ends abandon the
+ * connection when nothing gets through, and the instance reconnects as soon as it can.
  */
 import { EventKind } from '../../trace/format.ts'
 import type { Instance } from '../instances/instance.ts'
@@ -15,12 +15,11 @@ import { GroupRemarks } from './consumer-group-warnings.ts'
 import { type Broker, carryOut, type Declaring } from './declarations.ts'
 import type { Subscriber } from './subscriber.ts'
 
-/** The connections of all instances. */
 export class Connections {
   readonly groupRemarks = new GroupRemarks()
   readonly #sim: SimulationContext
   readonly #broker: Broker
-  /** Of those who have used one: their present connection. */
+  /** The current connection of each instance that has used the broker. */
   readonly #open = new Map<Instance, Connection>()
   /** Consumers that were removed from a group and cannot rejoin until their handlers return. */
   readonly #busyMembers = new Map<Subscriber, Joining>()
@@ -30,29 +29,31 @@ export class Connections {
     this.#broker = broker
   }
 
-  /** An instance's connection; one that is cut off when it first asks has to wait for it. */
+  /**
+   * Returns the instance's connection. One that is created during a partition opens when it heals.
+   */
   of(instance: Instance): Connection {
     const open = this.#open.get(instance)
     if (open !== undefined) return open
-    const cut = this.#cut(instance)
-    const connection = new Connection(instance, cut === null && !this.#broker.core.isDown)
+    const partition = this.#findPartition(instance)
+    const connection = new Connection(instance, partition === null && !this.#broker.core.isDown)
     this.#open.set(instance, connection)
-    if (cut !== null) this.#await(connection, cut.until, 0)
+    if (partition !== null) this.#scheduleConnect(connection, partition.until, 0)
     return connection
   }
 
-  /** Makes an instance a consumer, now or when nothing is cut. */
+  /** Registers a consumer now, or when the partition heals. */
   join(instance: Instance, joining: Joining): void {
     this.groupRemarks.addSubscription(joining)
     const connection = this.of(instance)
-    const cut = this.#cut(instance)
-    if (connection.isOpen && cut === null) {
+    const partition = this.#findPartition(instance)
+    if (connection.isOpen && partition === null) {
       this.#consume(connection, joining)
       return
     }
     connection.joining.push(joining)
     if (connection.isOpen && connection.joining.length === 1) {
-      this.#await(connection, cut!.until, 0)
+      this.#scheduleConnect(connection, partition!.until, 0)
     }
   }
 
@@ -78,15 +79,18 @@ export class Connections {
     if (reachableAt <= this.#sim.now && !connection.instance.paused) return false
     connection.joining.push(joining)
     // The event belongs to the instance, so it is held for as long as the instance is paused.
-    this.#await(connection, reachableAt, 0)
+    this.#scheduleConnect(connection, reachableAt, 0)
     return true
   }
 
-  /** After a partition heals, a connection stays blocked until its next retransmission, µs. */
+  /**
+   * Returns when the broker is next reachable, in µs. After a partition heals, a connection stays
+   * blocked until its next retransmission.
+   */
   #findReachableTime(instance: Instance): number {
     const { network, now } = this.#sim
     return Math.max(
-      this.#cut(instance)?.until ?? now,
+      this.#findPartition(instance)?.until ?? now,
       network.link(instance.lane, this.#broker.lane).transmission.clearAt,
       network.link(this.#broker.lane, instance.lane).transmission.clearAt,
     )
@@ -96,37 +100,40 @@ export class Connections {
     const { queue, consumer } = joining
     if (queue.group !== null && this.#deferUntilPoll(session, joining)) return
     const { core } = this.#broker
-    // Gone with its last consumer, or with the broker: as its instance declared it.
-    if (!core.queues.has(queue.name)) this.#tell(session, 0)
+    // The queue was deleted with its last consumer or in a broker crash, so redeclare it.
+    if (!core.queues.has(queue.name)) this.#applyDeclarations(session, 0)
     // Handlers and prefetched messages of the previous channel must not occupy the new one.
     const ahead = (consumer as Subscriber).ahead === null ? null : new Deque()
-    const anew = { ...consumer, session, inFlight: 0, closed: false, working: 0, ahead }
+    const renewed = { ...consumer, session, inFlight: 0, closed: false, working: 0, ahead }
     try {
-      core.consume(core.queue(queue.name), anew)
+      core.consume(core.queue(queue.name), renewed)
     } catch (error) {
       this.#sim.uncaught(error, session.instance)
     }
   }
 
-  /** Has the broker make something, now or when nothing is cut. */
-  declare(instance: Instance, declaring: Declaring): void {
+  /** Sends a declaration to the broker now, or when the partition heals. */
+  declare(instance: Instance, declaration: Declaring): void {
     const connection = this.of(instance)
-    connection.declared.push(declaring)
-    const cut = this.#cut(instance)
-    if (connection.isOpen && cut === null) this.#tell(connection, connection.told)
-    else if (connection.isOpen) this.#await(connection, cut!.until, 0)
+    connection.declared.push(declaration)
+    const partition = this.#findPartition(instance)
+    if (connection.isOpen && partition === null)
+      this.#applyDeclarations(connection, connection.told)
+    else if (connection.isOpen) this.#scheduleConnect(connection, partition!.until, 0)
   }
 
-  /** Tells the broker what has been declared, from the n-th on. */
-  #tell(connection: Connection, from: number): void {
+  /** Applies the connection's declarations, starting at index `from`. */
+  #applyDeclarations(connection: Connection, from: number): void {
     const { declared } = connection
     connection.told = declared.length
-    for (const declaring of declared.slice(from)) {
-      carryOut(this.#sim, this.#broker, connection, declaring)
+    for (const declaration of declared.slice(from)) {
+      carryOut(this.#sim, this.#broker, connection, declaration)
     }
   }
 
-  /** Does a message arrive? If its connection is given up instead, both ends will know when. */
+  /**
+   * Returns whether a message arrives. If the connection breaks instead, schedules the disconnect.
+   */
   carries(connection: Connection, { arrival, brokenAt }: SendOutcome, row: number): boolean {
     if (arrival >= 0) return true
     if (brokenAt >= 0 && brokenAt < connection.brokenAt) {
@@ -136,7 +143,9 @@ export class Connections {
     return false
   }
 
-  /** Its instance is being stopped: it keeps what it has, and gets no more. */
+  /**
+   * Stops new deliveries to an instance that is shutting down. It keeps the messages that it has.
+   */
   retire(instance: Instance): void {
     const session = this.#open.get(instance)
     if (session === undefined) return
@@ -146,7 +155,7 @@ export class Connections {
     }
   }
 
-  /** Its instance has died: the broker learns of it as of everything else. */
+  /** Notifies the broker, over the network, that the instance has exited. */
   end(instance: Instance, row: number): void {
     const { agenda, network, now } = this.#sim
     const { arrival, brokenAt } = network.news(now, instance.lane, this.#broker.lane)
@@ -156,14 +165,17 @@ export class Connections {
     agenda.add(at, ActionCode.closeSession, null, connection, null, row, 0)
   }
 
-  /** Event: the broker learns that the instance behind a connection has exited. */
+  /** Handles the event in which the broker learns that a connection's instance has exited. */
   close(connection: Connection | null): void {
-    for (const place of this.#broker.core.close(connection, 'its consumer died')) {
-      this.groupRemarks.addExit(place)
+    for (const subscription of this.#broker.core.close(connection, 'its consumer died')) {
+      this.groupRemarks.addExit(subscription)
     }
   }
 
-  /** A cut that began at `from` has lasted too long for an instance's connection. */
+  /**
+   * Breaks the connection if the partition that began at `from` has outlasted the connection
+   * timeout.
+   */
   silence(instance: Instance, from: number, span: number): void {
     const connection = this.#open.get(instance)
     const link = this.#sim.network.link(instance.lane, this.#broker.lane)
@@ -172,67 +184,82 @@ export class Connections {
     }
   }
 
-  /** Both ends give a connection up, because of what a row tells. */
+  /** Abandons a connection at both ends. `span` is the trace row that caused it. */
   giveUp(
     connection: Connection,
     span: number,
-    why = `nothing got through for ${givenUpAfterUs / 1e6} s`,
+    reason = `nothing got through for ${givenUpAfterUs / 1e6} s`,
   ): void {
     const sim = this.#sim
     const { instance, isOpen, joining, unconfirmed } = connection
-    // Of a death, or of an earlier end, the broker is told otherwise.
+    // The broker is notified separately of an instance exit or of an earlier disconnect.
     if (!instance.alive || this.#open.get(instance) !== connection || !isOpen) return
     const row = sim.record(EventKind.disconnect, instance.lane, this.#broker.lane, 0, 0, span, 0, 0)
-    sim.payload(why)
+    sim.payload(reason)
     const next = new Connection(instance, false)
     this.#open.set(instance, next)
     next.declared.push(...connection.declared)
-    const gone = this.#broker.core.close(connection, 'its connection broke')
-    if (!instance.isLeaving) next.joining.push(...gone, ...joining)
+    const closedConsumers = this.#broker.core.close(connection, 'its connection broke')
+    if (!instance.isLeaving) next.joining.push(...closedConsumers, ...joining)
     this.#reconnect(next, row)
-    const message = `${why}: connection to the broker lost`
+    const message = `${reason}: connection to the broker lost`
     const failure: CallFailure = { code: 'lost', message }
-    for (const out of unconfirmed) {
-      sim.agenda.add(sim.now, ActionCode.unconfirmed, instance, out, failure, out.row, out.request)
+    for (const outgoing of unconfirmed) {
+      sim.agenda.add(
+        sim.now,
+        ActionCode.unconfirmed,
+        instance,
+        outgoing,
+        failure,
+        outgoing.row,
+        outgoing.request,
+      )
     }
   }
 
-  /** The broker has died: all connections break. */
+  /** Breaks all connections after a broker crash. */
   breakAll(row: number): void {
     for (const connection of [...this.#open.values()]) {
       this.giveUp(connection, row, 'the broker died')
     }
   }
 
-  /** The broker is back: whoever lives connects again. */
+  /** Reconnects all running instances after a broker restart. */
   renewAll(row: number): void {
     for (const connection of this.#open.values()) this.#reconnect(connection, row)
   }
 
   #reconnect(connection: Connection, row: number): void {
-    this.#await(connection, this.#cut(connection.instance)?.until ?? this.#sim.now, row)
+    this.#scheduleConnect(
+      connection,
+      this.#findPartition(connection.instance)?.until ?? this.#sim.now,
+      row,
+    )
   }
 
-  #await(connection: Connection, until: number, row: number): void {
+  #scheduleConnect(connection: Connection, until: number, row: number): void {
     this.#sim.agenda.add(until, ActionCode.connect, connection.instance, connection, null, row, 0)
   }
 
-  /** Event: nothing is cut any more. True when somebody has waited for it. */
+  /**
+   * Handles a connection attempt. Returns true if it applied declarations that code may be
+   * awaiting.
+   */
   connect({ subject, span }: ScheduledEvent): boolean {
     const connection = subject as Connection
     const { instance, isOpen, joining } = connection
-    // Back from its death, the broker has everybody connect again.
+    // If the broker is down, its restart triggers another attempt.
     if (this.#open.get(instance) !== connection || this.#broker.core.isDown) return false
     if (!isOpen)
       this.#sim.record(EventKind.connect, instance.lane, this.#broker.lane, 0, 0, span, 0, 0)
     connection.isOpen = true
-    const hasTold = connection.told < connection.declared.length
-    this.#tell(connection, connection.told)
-    for (const one of joining.splice(0)) this.#consume(connection, one)
-    return hasTold
+    const hasPendingDeclarations = connection.told < connection.declared.length
+    this.#applyDeclarations(connection, connection.told)
+    for (const pending of joining.splice(0)) this.#consume(connection, pending)
+    return hasPendingDeclarations
   }
 
-  #cut({ lane }: Instance): Cut | null {
+  #findPartition({ lane }: Instance): Cut | null {
     return this.#sim.network.link(lane, this.#broker.lane).transmission.cutAt(this.#sim.now)
   }
 }

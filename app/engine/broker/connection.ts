@@ -1,29 +1,27 @@
-/** An instance's connection to the broker. */
-
 import type { Instance } from '../instances/instance.ts'
 import type { Declaring } from './declarations.ts'
 import type { Consumer, Queue } from './queue-types.ts'
 
-/** Who wants to consume from what: a consumer as its channel will make it. */
+/** A request to consume from a queue. The consumer is created when its channel opens. */
 export interface Joining {
   readonly queue: Queue
   readonly consumer: Omit<Consumer, 'session' | 'inFlight' | 'closed'>
 }
 
-/** One connection; to the broker its consumers' session. */
+/** An instance's connection to the broker. The broker core uses it as the consumers' session. */
 export class Connection {
   readonly instance: Instance
-  /** Not only awaited. */
+  /** False while the instance is waiting to connect. */
   isOpen: boolean
-  /** What its instance has declared: the broker may have to be told again. */
+  /** The instance's declarations, saved so that they can be repeated after a reconnect. */
   readonly declared: Declaring[] = []
-  /** How many of those it has been told. */
+  /** The number of declarations that the broker has received on this connection. */
   told = 0
-  /** Consumers that wait until nothing is cut; an event will come for them. */
+  /** Consumers that are waiting for a scheduled connection attempt. */
   readonly joining: Joining[] = []
-  /** Sent over it and not yet confirmed. */
+  /** Published messages that the broker has not confirmed yet. */
   readonly unconfirmed = new Set<{ readonly row: number; readonly request: number }>()
-  /** When it will be given up because of something that did not get through, µs. */
+  /** The time at which an undeliverable message will break the connection, in µs. */
   brokenAt = Number.POSITIVE_INFINITY
 
   constructor(instance: Instance, isOpen: boolean) {

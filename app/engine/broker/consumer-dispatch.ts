@@ -1,23 +1,22 @@
 /**
- * Queues hand their messages to consumers, and keep each until it is acknowledged. As in RabbitMQ,
- * a message taken back has its old place in the queue, and a consumer that does not acknowledge in
- * time loses its channel, with all that was delivered over it.
+ * Dispatches messages to consumers and retains each message until it is acknowledged. As in
+ * RabbitMQ, a requeued message returns to its original position, and a consumer that does not
+ * acknowledge in time loses its channel and every delivery on that channel.
  */
 import type { BrokerHost } from './broker-host.ts'
 import { heldByGone, nextConsumer } from './consumer-selection.ts'
 import type { Consumer, Delivery, Group, Place, Queue, QueuedMessage } from './queue-types.ts'
 import { Routing } from './routing.ts'
 
-/** Suffix of the queue that gets messages delivered too often. */
+/** The suffix that turns a queue's name into the name of its dead-letter queue. */
 export const deadSuffix = '.dead'
 
-/** Was this its consumer's last try? A message that kills its consumer is worn out as well. */
-const worn = ({ attempt, consumer }: Delivery) => attempt >= consumer.maxAttempts
+/** A delivery that crashes its consumer also counts as an attempt. */
+const isLastAttempt = ({ attempt, consumer }: Delivery) => attempt >= consumer.maxAttempts
 
-/** Consumers, and what is delivered to whom. */
 export class Consuming extends Routing {
   protected readonly host: BrokerHost
-  /** Nothing is given out. */
+  /** While the broker is down, it dispatches no messages. */
   isDown = false
 
   constructor(host: BrokerHost) {
@@ -30,38 +29,41 @@ export class Consuming extends Routing {
     this.serve(queue)
   }
 
-  /** Throws a refusal where the queue is another connection's. */
+  /** Adds a consumer. Throws a broker error if the queue is exclusive to another connection. */
   consume(queue: Queue, consumer: Consumer): void {
     this.mayUse(queue, consumer.session)
     queue.consumers.push(consumer)
-    this.#deal(queue.group)
+    this.#rebalance(queue.group)
     this.serve(queue)
   }
 
-  /** Members of a log's group have come or gone. */
-  #deal(group: Group | null): void {
+  /** Reassigns partitions after the membership of a consumer group has changed. */
+  #rebalance(group: Group | null): void {
     for (const part of group?.deal() ?? []) this.host.assigned(part)
   }
 
-  /** Consumers take turns; one with its hands full is passed over. */
+  /**
+   * Dispatches waiting messages round robin, skipping consumers that are at their concurrency
+   * limit.
+   */
   protected serve(queue: Queue): void {
     if (this.isDown) return
     const { group, waiting } = queue
     if (group !== null) {
       for (const part of group.resetOffsets()) this.#reportOffset(part)
       for (let part = group.next(); part !== null; part = group.next()) {
-        this.#hand(part, part.consumers[0]!)
+        this.#dispatchTo(part, part.consumers[0]!)
       }
       return
     }
     while (waiting.length > 0) {
       const consumer = nextConsumer(queue)
       if (consumer === null) return
-      this.#hand(queue, consumer)
+      this.#dispatchTo(queue, consumer)
     }
   }
 
-  #hand(queue: Queue, consumer: Consumer): void {
+  #dispatchTo(queue: Queue, consumer: Consumer): void {
     const message = queue.waiting.shift()!
     const attempt = ++message.attempts
     const delivery: Delivery = {
@@ -79,7 +81,9 @@ export class Consuming extends Routing {
     this.host.expireAfter(consumer.ackTimeoutUs, delivery)
   }
 
-  /** Ends a delivery once; false when it had ended already (a late acknowledgement). */
+  /**
+   * Finishes a delivery. Returns false if it had already finished, as with a late acknowledgement.
+   */
   #settle(delivery: Delivery): boolean {
     if (delivery.settled) return false
     delivery.settled = true
@@ -91,12 +95,12 @@ export class Consuming extends Routing {
 
   acknowledge(delivery: Delivery): void {
     if (!this.#settle(delivery)) return
-    this.#pass(delivery)
+    this.#commitOffset(delivery)
     this.serve(delivery.queue)
   }
 
-  /** A record is done with: its group's place in the partition is behind it. */
-  #pass({ queue }: Delivery): void {
+  /** Advances the group's offset past a finished log record. */
+  #commitOffset({ queue }: Delivery): void {
     if (queue.group !== null) this.#reportOffset(queue)
   }
 
@@ -105,97 +109,105 @@ export class Consuming extends Routing {
   }
 
   /**
-   * The handler threw. The consumer's place stays taken until the retry, so that order is kept.
-   * `isFinal`: it never wants the message again.
+   * Handles an exception from the handler. The delivery occupies its slot until the retry, which
+   * preserves message order. If `isFinal` is true, the message is dead-lettered without a retry.
    */
-  refuse(delivery: Delivery, because: string, isFinal = false): void {
+  refuse(delivery: Delivery, reason: string, isFinal = false): void {
     if (delivery.settled) return
-    if (isFinal || worn(delivery)) this.#giveUp(delivery, because)
+    if (isFinal || isLastAttempt(delivery)) this.#settleAndDeadLetter(delivery, reason)
     else this.host.retryAfter(delivery.consumer.retryDelayUs, delivery)
   }
 
-  #giveUp(delivery: Delivery, because: string): void {
+  #settleAndDeadLetter(delivery: Delivery, reason: string): void {
     if (!this.#settle(delivery)) return
-    this.#bury(delivery, because)
+    this.#deadLetter(delivery, reason)
     this.serve(delivery.queue)
   }
 
-  #bury(delivery: Delivery, because: string): void {
+  #deadLetter(delivery: Delivery, reason: string): void {
     const { attempt: attempts, message, queue } = delivery
-    this.host.putAside(delivery, because)
-    this.#pass(delivery)
+    this.host.putAside(delivery, reason)
+    this.#commitOffset(delivery)
     const { name } = queue.group?.whole ?? queue
-    const died = { queue: name, attempts, because }
+    const died = { queue: name, attempts, because: reason }
     this.put(this.queue(name + deadSuffix), { ...message, attempts: 0, died })
   }
 
   retry(delivery: Delivery): void {
-    this.#takeBack(delivery, 'its handler threw')
+    this.#settleAndRequeue(delivery, 'its handler threw')
   }
 
   /**
-   * Not acknowledged in time: the consumer's channel is closed, and what came over it is taken
-   * back. Over the next one it cannot acknowledge that any more.
+   * Handles an acknowledgement timeout by closing the consumer's channel and requeuing its
+   * deliveries. The consumer cannot acknowledge those deliveries on its next channel.
    */
   expire(delivery: Delivery): void {
     if (delivery.settled) return
     const { consumer } = delivery
     const queue = delivery.queue.group?.whole ?? delivery.queue
-    const place = { consumer, queue }
-    this.#dismiss([place], (held) =>
-      held === delivery
+    const subscription = { consumer, queue }
+    this.#removeConsumers([subscription], (unacknowledged) =>
+      unacknowledged === delivery
         ? 'it was not acknowledged in time'
         : 'its channel was closed: another was not acknowledged in time',
     )
-    this.host.reopen(place)
+    this.host.reopen(subscription)
   }
 
-  #takeBack(delivery: Delivery, why: string): void {
+  #settleAndRequeue(delivery: Delivery, reason: string): void {
     if (!this.#settle(delivery)) return
-    this.#return(delivery, why)
+    this.#requeue(delivery, reason)
     this.serve(delivery.queue)
   }
 
-  #return(delivery: Delivery, why: string): void {
-    this.host.tookBack(delivery, why)
+  #requeue(delivery: Delivery, reason: string): void {
+    this.host.tookBack(delivery, reason)
     const { queue, message } = delivery
     queue.waiting.giveBack(message)
     // Retention may have deleted the record while the consumer held it.
     if (queue.group?.dropExpired(queue)) this.#reportOffset(queue)
   }
 
-  /** A connection closed: its consumers go, and what they held comes back. Answers who went. */
-  close(session: unknown, why: string): readonly Place[] {
-    const gone: Place[] = []
+  /**
+   * Removes a closed connection's consumers, requeues their messages, and returns those consumers.
+   */
+  close(session: unknown, reason: string): readonly Place[] {
+    const removed: Place[] = []
     for (const queue of this.queues.values()) {
       if (queue.group !== null && queue.group.whole !== queue) continue
       for (const consumer of queue.consumers) {
-        if (consumer.session === session) gone.push({ queue, consumer })
+        if (consumer.session === session) removed.push({ queue, consumer })
       }
     }
-    this.#dismiss(gone, () => why)
+    this.#removeConsumers(removed, () => reason)
     for (const queue of this.queues.values()) {
       const { owner } = queue.properties
       if (owner !== null && owner === session) this.remove(queue)
     }
-    return gone
+    return removed
   }
 
-  /** All go before any message looks for somebody else: a dead letter must not find the dead. */
-  #dismiss(gone: readonly Place[], whyOf: (held: Delivery) => string): void {
-    for (const { queue, consumer } of gone) {
+  /**
+   * Removes all the consumers before it requeues any message, so that a dead-lettered message
+   * cannot be dispatched to a consumer that is about to be removed.
+   */
+  #removeConsumers(
+    removed: readonly Place[],
+    getReason: (unacknowledged: Delivery) => string,
+  ): void {
+    for (const { queue, consumer } of removed) {
       consumer.closed = true
       queue.consumers.splice(queue.consumers.indexOf(consumer), 1)
       queue.next = 0
     }
-    for (const queue of new Set(gone.map((one) => one.queue))) {
+    for (const queue of new Set(removed.map((subscription) => subscription.queue))) {
       for (const delivery of heldByGone(queue)) {
         this.#settle(delivery)
-        const why = whyOf(delivery)
-        if (worn(delivery)) this.#bury(delivery, why)
-        else this.#return(delivery, why)
+        const reason = getReason(delivery)
+        if (isLastAttempt(delivery)) this.#deadLetter(delivery, reason)
+        else this.#requeue(delivery, reason)
       }
-      this.#deal(queue.group)
+      this.#rebalance(queue.group)
       if (queue.properties.isAutoDeleted && queue.consumers.length === 0) this.remove(queue)
       this.serve(queue)
     }

@@ -29,7 +29,7 @@ export class GroupRemarks {
     this.#addRemoval('timeout', member, message)
   }
 
-  /** Only crashes are reported, because Kafka also removes a member at once when it shuts down. */
+  /** Only crashes are reported, because Kafka also removes a member as soon as it shuts down. */
   addExit({ queue, consumer }: Place): void {
     const member = consumer as Subscriber
     if (queue.group === null || member.instance.isLeaving) return
@@ -43,17 +43,17 @@ export class GroupRemarks {
   list(): RunWarning[] {
     const losses = [...this.#subscriptions]
       .filter(([group]) => group.expiredCount > 0)
-      .map(([group, subscription]) => createRemark(subscription, describeLoss(group)))
+      .map(([group, subscription]) => createWarning(subscription, describeLoss(group)))
     return [...losses, ...this.#removals.values()]
   }
 
   #addRemoval(cause: string, member: Subscription, message: string): void {
     const key = `${cause} ${member.instance.program}:${member.line}`
-    if (!this.#removals.has(key)) this.#removals.set(key, createRemark(member, message))
+    if (!this.#removals.has(key)) this.#removals.set(key, createWarning(member, message))
   }
 }
 
-function createRemark({ instance, line }: Subscription, message: string): RunWarning {
+function createWarning({ instance, line }: Subscription, message: string): RunWarning {
   return { message, file: `${instance.program}.ts`, line, service: instance.service.name }
 }
 

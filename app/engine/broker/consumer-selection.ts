@@ -1,7 +1,6 @@
-/** Whose turn it is to be given a message, and in which order messages come back. */
 import type { Consumer, Delivery, Queue } from './queue-types.ts'
 
-/** The next consumer with a hand free, in turn; null for none. */
+/** Selects the next consumer with spare capacity, round robin. Returns null if there is none. */
 export function nextConsumer(queue: Queue): Consumer | null {
   const { consumers } = queue
   for (let tried = 0; tried < consumers.length; tried++) {
@@ -12,11 +11,11 @@ export function nextConsumer(queue: Queue): Consumer | null {
   return null
 }
 
-/** What a queue's consumers held that are closed now, in its order. */
+/** Returns the unacknowledged deliveries of closed consumers, in queue order. */
 export function heldByGone(queue: Queue): Delivery[] {
   const queues = queue.group?.parts ?? [queue]
-  const held = queues.flatMap(({ unacknowledged }) => [...unacknowledged])
-  return held
+  const deliveries = queues.flatMap(({ unacknowledged }) => [...unacknowledged])
+  return deliveries
     .filter(({ consumer }) => consumer.closed)
     .sort((a, b) => a.message.place - b.message.place)
 }

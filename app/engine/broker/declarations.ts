@@ -1,4 +1,4 @@
-/** What services ask the broker to have: exchanges, queues, and bindings between them. */
+/** Applies the exchange, queue, and binding declarations that services send to the broker. */
 
 import { EventKind } from '../../trace/format.ts'
 import type { Instance } from '../instances/instance.ts'
@@ -9,25 +9,25 @@ import type { BrokerCore } from './broker-core.ts'
 import { Refusal } from './broker-error.ts'
 import type { ExchangeSpec, Target } from './exchanges.ts'
 
-/** A queue as a service declares it. */
+/** The options of a queue declaration. */
 export interface QueueSpec {
   readonly durable?: boolean
   readonly exclusive?: boolean
   readonly autoDelete?: boolean
 }
-/** What a binding asks for. */
+/** The routing key and header conditions of a binding. */
 export interface BindingSpec {
   readonly key?: string
   readonly headers?: Headers
 }
-/** One declaration, as plain data; `name` is what is declared, or bound. */
+/** A declaration as plain data. `name` is the exchange or queue being declared or bound. */
 export type Declaration =
   | { readonly name: string; readonly exchange: ExchangeSpec }
   | { readonly name: string; readonly queue: QueueSpec }
   | { readonly name: string; readonly bind: string; readonly by: BindingSpec }
   | { readonly name: string; readonly unbind: string; readonly by: BindingSpec }
 
-/** A declaration from a line of a service, and who waits for it. */
+/** A declaration, its source line, and the callbacks that settle the service's promise. */
 export interface Declaring {
   readonly asked: Declaration
   readonly line: number
@@ -35,23 +35,25 @@ export interface Declaring {
   readonly reject: (failure: CallFailure) => void
 }
 
-/** Has the broker do as it is asked. Throws a refusal, or a TypeError for what makes no sense. */
-export function declare(core: BrokerCore, session: unknown, asked: Declaration): void {
-  const { name } = asked
-  if ('exchange' in asked) core.exchanges.declare(name, asked.exchange)
-  else if ('queue' in asked) {
-    const { durable = true, exclusive = false, autoDelete = false } = asked.queue
+/**
+ * Applies a declaration. Throws a broker error if it is rejected, or a TypeError if it is invalid.
+ */
+export function declare(core: BrokerCore, session: unknown, declaration: Declaration): void {
+  const { name } = declaration
+  if ('exchange' in declaration) core.exchanges.declare(name, declaration.exchange)
+  else if ('queue' in declaration) {
+    const { durable = true, exclusive = false, autoDelete = false } = declaration.queue
     const owner = exclusive ? session : null
     core.declareQueue(name, { isDurable: durable, isAutoDeleted: autoDelete, owner }, session)
   } else {
-    const { key = '', headers = {} } = asked.by
-    const binding = { to: targetOf(core, session, name), key, headers }
-    if ('bind' in asked) core.exchanges.bind(asked.bind, binding)
-    else core.exchanges.unbind(asked.unbind, binding)
+    const { key = '', headers = {} } = declaration.by
+    const binding = { to: resolveTarget(core, session, name), key, headers }
+    if ('bind' in declaration) core.exchanges.bind(declaration.bind, binding)
+    else core.exchanges.unbind(declaration.unbind, binding)
   }
 }
 
-function targetOf(core: BrokerCore, session: unknown, name: string): Target {
+function resolveTarget(core: BrokerCore, session: unknown, name: string): Target {
   const queue = core.queues.get(name)
   if (queue !== undefined) {
     core.mayUse(queue, session)
@@ -61,31 +63,33 @@ function targetOf(core: BrokerCore, session: unknown, name: string): Target {
   throw new Refusal(404, `no queue '${name}'`)
 }
 
-/** The broker, as whoever is connected to it sees it. */
+/** The broker as its connections see it. */
 export interface Broker {
   readonly core: BrokerCore
-  /** Its lane in the trace. */
+  /** The broker's lane in the trace. */
   readonly lane: number
 }
 
-/** Carries out a declaration of a connection's instance; tells its code, if that still waits. */
+/**
+ * Applies a declaration, records it in the trace, and settles the promise if it is still pending.
+ */
 export function carryOut(
   sim: SimulationContext,
   broker: Broker,
   connection: { readonly instance: Instance },
-  { asked, line, resolve, reject }: Declaring,
+  { asked: declaration, line, resolve, reject }: Declaring,
 ): void {
-  const { name, ...what } = asked
+  const { name, ...details } = declaration
   let refused: string | undefined
   try {
-    declare(broker.core, connection, asked)
+    declare(broker.core, connection, declaration)
   } catch (error) {
     refused = (error as Error).message
   }
   const { lane } = connection.instance
   const nameId = sim.recorder.nameOf(name)
   sim.record(EventKind.declare, lane, broker.lane, nameId, line, sim.span, 0, 0)
-  sim.payload(refused === undefined ? what : { ...what, refused })
+  sim.payload(refused === undefined ? details : { ...details, refused })
   if (refused === undefined) resolve(undefined)
   else reject({ code: 'refused', message: refused })
 }

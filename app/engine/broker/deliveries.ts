@@ -1,4 +1,3 @@
-/** Messages from the broker to their consumers, and what becomes of them. */
 import { EventKind } from '../../trace/format.ts'
 import { leaveWhenDone } from '../instances/shutdown.ts'
 import { copy } from '../network/clone-payload.ts'
@@ -12,10 +11,12 @@ import type { Delivery, Place } from './queue-types.ts'
 import type { Subscriber } from './subscriber.ts'
 import { BrokerRows } from './trace-writer.ts'
 
-/** Payload of an acknowledgement that reaches nobody. */
-const tooLate = 'too late: the broker has taken it back'
+/** The trace payload of an acknowledgement on a closed channel. */
+const lateAckPayload = 'too late: the broker has taken it back'
 
-/** Carries out what the broker's core decides. */
+/**
+ * Implements the broker host by sending deliveries and acknowledgements over the simulated network.
+ */
 export class Deliveries extends BrokerRows implements BrokerHost {
   readonly #sim: SimulationContext
   readonly #connections: Connections
@@ -26,14 +27,13 @@ export class Deliveries extends BrokerRows implements BrokerHost {
     this.#connections = connections
   }
 
-  /** Sends a message to its consumer. */
   deliver(delivery: Delivery): void {
     const sim = this.#sim
     const { message } = delivery
     const { instance, nameId, session } = delivery.consumer as Subscriber
-    const decision = sim.carry(this.lane, instance.lane, 0, nameId, message.span, message.request)
-    if (!this.#connections.carries(session, decision, message.span)) return
-    const { arrival, second } = decision
+    const outcome = sim.carry(this.lane, instance.lane, 0, nameId, message.span, message.request)
+    if (!this.#connections.carries(session, outcome, message.span)) return
+    const { arrival, second } = outcome
     sim.agenda.add(
       arrival,
       ActionCode.deliver,
@@ -55,7 +55,7 @@ export class Deliveries extends BrokerRows implements BrokerHost {
       )
   }
 
-  /** Event: a message reaches its consumer, whose handler begins. */
+  /** Handles a message's arrival at its consumer. Returns true if the handler was started. */
   arrive(event: ScheduledEvent): boolean {
     const sim = this.#sim
     const delivery = event.subject as Delivery
@@ -84,7 +84,7 @@ export class Deliveries extends BrokerRows implements BrokerHost {
     const deliveredAt = sim.now
     instance.messageCount++
     const settle = (error: unknown, failed: boolean) => {
-      this.#handled(delivery, row, deliveredAt, error, failed)
+      this.#finishHandler(delivery, row, deliveredAt, error, failed)
     }
     try {
       sim.begins(subscriber.nameId, subscriber.line)
@@ -111,7 +111,7 @@ export class Deliveries extends BrokerRows implements BrokerHost {
     return true
   }
 
-  #handled(
+  #finishHandler(
     delivery: Delivery,
     row: number,
     deliveredAt: number,
@@ -124,37 +124,29 @@ export class Deliveries extends BrokerRows implements BrokerHost {
     if (!instance.alive) return
     instance.messageCount--
     if (instance.isLeaving) leaveWhenDone(sim, instance)
-    this.#goOn(subscriber)
+    this.#startNextPrefetched(subscriber)
     const { request } = delivery.message
     const kind = failed ? EventKind.nack : EventKind.ack
-    const took = sim.now - deliveredAt
-    const answered = sim.record(kind, instance.lane, this.lane, nameId, 0, sim.span, request, row)
+    const durationUs = sim.now - deliveredAt
+    const ackRow = sim.record(kind, instance.lane, this.lane, nameId, 0, sim.span, request, row)
     const thrown = failed ? sim.thrown(error, instance, delivery.message.name) : null
     if (thrown !== null) sim.payload(thrown)
-    else if (closed) sim.payload(tooLate)
+    else if (closed) sim.payload(lateAckPayload)
     sim.metrics
       .distribution(`${instance.service.name}.${delivery.message.name}`, 'latency')
-      .step.record(took)
-    // Only the channel it came over could carry the answer.
+      .step.record(durationUs)
+    // An acknowledgement is valid only on the channel that delivered the message.
     if (closed) {
       this.#connections.rejoinIfIdle(subscriber)
       return
     }
-    const decision = sim.carry(instance.lane, this.lane, 0, nameId, answered, request)
-    if (!this.#connections.carries(session, decision, answered)) return
-    sim.agenda.add(
-      decision.arrival,
-      ActionCode.acknowledge,
-      null,
-      delivery,
-      thrown,
-      answered,
-      request,
-    )
+    const outcome = sim.carry(instance.lane, this.lane, 0, nameId, ackRow, request)
+    if (!this.#connections.carries(session, outcome, ackRow)) return
+    sim.agenda.add(outcome.arrival, ActionCode.acknowledge, null, delivery, thrown, ackRow, request)
   }
 
-  /** A handler has ended: on to what was sent ahead. */
-  #goOn(subscriber: Subscriber): void {
+  /** Releases a handler slot and schedules the next prefetched message, if there is one. */
+  #startNextPrefetched(subscriber: Subscriber): void {
     subscriber.working--
     const next = subscriber.ahead?.shift()
     if (next === undefined) return
@@ -176,10 +168,10 @@ export class Deliveries extends BrokerRows implements BrokerHost {
     agenda.add(agenda.now + us, ActionCode.retry, null, delivery, null, 0, delivery.message.request)
   }
 
-  reopen(place: Place): void {
-    const { instance } = place.consumer as Subscriber
-    this.#connections.groupRemarks.addTimeout(place)
-    if (instance.alive && !instance.isLeaving) this.#connections.join(instance, place)
+  reopen(subscription: Place): void {
+    const { instance } = subscription.consumer as Subscriber
+    this.#connections.groupRemarks.addTimeout(subscription)
+    if (instance.alive && !instance.isLeaving) this.#connections.join(instance, subscription)
   }
 
   forgetAt(time: number, log: TopicLog, partition: number): void {

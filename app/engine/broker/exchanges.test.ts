@@ -5,8 +5,8 @@ import { crash, restart } from '../../../tests/engine/lab-words.ts'
 const sendAt = (startMs: number, payload: unknown) =>
   once('shop', 'send', { startMs, payload: () => payload })
 
-test('exchanges: a copy for each queue whose binding fits; the others hear nothing', async () => {
-  const ran = await run({
+test('copies a message only to queues with a matching binding', async () => {
+  const result = await run({
     links: [{ from: '*', to: 'broker', latencyMs: 1 }],
     services: {
       shop: async ({ exchange, handle, publish }) => {
@@ -22,7 +22,7 @@ test('exchanges: a copy for each queue whose binding fits; the others hear nothi
     },
     loads: [sendAt(10, { key: 'order.created' }), sendAt(20, { key: 'order.created.eu' })],
   })
-  expect(ran.text()).toMatchInlineSnapshot(`
+  expect(result.text()).toMatchInlineSnapshot(`
     "
     0.000 000 s  shop     declare  · broker events exchange of type topic
     0.000 000 s  books    declare  · broker events exchange of type topic
@@ -46,9 +46,9 @@ test('exchanges: a copy for each queue whose binding fits; the others hear nothi
   `)
 })
 
-test('exchanges: who may declare what, and what is published for nobody', async () => {
-  const tell = (log: (text: string) => void, asked: Promise<void>) =>
-    asked.then(
+test('rejects conflicting declarations and unroutable mandatory messages', async () => {
+  const logOutcome = (log: (text: string) => void, operation: Promise<void>) =>
+    operation.then(
       () => log('done'),
       ({ code, message }) => log(`${code}: ${message}`),
     )
@@ -59,11 +59,11 @@ test('exchanges: who may declare what, and what is published for nobody', async 
         await queue('mine', { exclusive: true })
       },
       second: async ({ exchange, queue, bind, publish, log }) => {
-        await tell(log, exchange('events', { type: 'fanout' }))
-        await tell(log, queue('mine'))
-        await tell(log, bind('nobody', 'events'))
-        await tell(log, publish('events', 1, { key: 'a' }))
-        await tell(log, publish('events', 1, { key: 'a', mandatory: true }))
+        await logOutcome(log, exchange('events', { type: 'fanout' }))
+        await logOutcome(log, queue('mine'))
+        await logOutcome(log, bind('nobody', 'events'))
+        await logOutcome(log, publish('events', 1, { key: 'a' }))
+        await logOutcome(log, publish('events', 1, { key: 'a', mandatory: true }))
       },
     },
   })
@@ -78,7 +78,7 @@ test('exchanges: who may declare what, and what is published for nobody', async 
   `)
 })
 
-test('exchanges: queues outlive whoever dies without having used the broker', async () => {
+test('keeps queues when an instance that never used the broker crashes', async () => {
   const { logged } = await run({
     services: {
       shop: ({ handle, enqueue }) => handle('send', (text) => enqueue('jobs', text)),
@@ -91,7 +91,7 @@ test('exchanges: queues outlive whoever dies without having used the broker', as
   expect(logged).toEqual(['10 after'])
 })
 
-test('exchanges: an auto-delete queue goes with its last consumer, an exclusive one with its own', async () => {
+test('deletes an auto-delete queue with its last consumer and an exclusive queue with its owner', async () => {
   const { sim } = await run({
     services: {
       shop: ({ exchange }) => exchange('news', { type: 'fanout' }),
@@ -108,8 +108,10 @@ test('exchanges: an auto-delete queue goes with its last consumer, an exclusive 
   expect([...sim.messaging.core.queues.keys()]).toEqual([])
 })
 
-/** Letters of two kinds wait in queues of two kinds while the broker dies. */
-const dying: Setup = {
+/**
+ * Persistent and transient messages wait in durable and non-durable queues during a broker crash.
+ */
+const brokerCrashSetup: Setup = {
   services: {
     shop: async ({ exchange, queue, bind, handle, publish, log }) => {
       await exchange('events', { type: 'fanout' })
@@ -135,9 +137,12 @@ const dying: Setup = {
   ],
 }
 
-test('broker: after its death there is what was durable, and declarations are made again', async () => {
-  const ran = await run({ ...dying, faults: [crash('broker').at(10, { restartAfterMs: 10 })] })
-  expect(ran.logged).toMatchInlineSnapshot(`
+test('keeps durable state and repeats declarations after a broker crash', async () => {
+  const result = await run({
+    ...brokerCrashSetup,
+    faults: [crash('broker').at(10, { restartAfterMs: 10 })],
+  })
+  expect(result.logged).toMatchInlineSnapshot(`
     [
       "15 while it is down refused",
       "50 lasting kept",
@@ -145,7 +150,7 @@ test('broker: after its death there is what was durable, and declarations are ma
       "50 lasting after",
     ]
   `)
-  expect(ran.text('crash', 'disconnect', 'restart', 'connect')).toMatchInlineSnapshot(`
+  expect(result.text('crash', 'disconnect', 'restart', 'connect')).toMatchInlineSnapshot(`
     "
     0.010 000 s  broker   crash    at 10 ms
     0.010 000 s  shop     disconnect · broker the broker died
@@ -153,12 +158,15 @@ test('broker: after its death there is what was durable, and declarations are ma
     0.020 000 s  shop     connect  · broker connected
     "
   `)
-  const later = await run({ ...dying, faults: [crash('broker').at(10), restart('broker').at(20)] })
-  expect(later.logged).toEqual(ran.logged)
+  const later = await run({
+    ...brokerCrashSetup,
+    faults: [crash('broker').at(10), restart('broker').at(20)],
+  })
+  expect(later.logged).toEqual(result.logged)
 })
 
-test('consume: one thing at a time, though more is sent ahead; a Nack is final', async () => {
-  const ran = await run({
+test('handles prefetched messages one at a time and does not retry after a Nack', async () => {
+  const result = await run({
     services: {
       jobs: {
         replicas: 2,
@@ -176,7 +184,7 @@ test('consume: one thing at a time, though more is sent ahead; a Nack is final',
     loads: [once('shop', 'send', { size: 8 })],
     faults: [crash('jobs#2').at(15)],
   })
-  expect(ran.logged).toMatchInlineSnapshot(`
+  expect(result.logged).toMatchInlineSnapshot(`
     [
       "10 jobs#1 1 1",
       "10 2 {"queue":"jobs","attempts":1,"because":"no such thing"}",

@@ -1,38 +1,38 @@
-/** Exchanges and bindings: which queues get a copy of a message. Knows queues by name only. */
+/**
+ * Exchanges and bindings determine which queues receive a message. They refer to queues by name.
+ */
 import { fitsHeaders, fitsTopic, type Headers, keysOf } from './binding-match.ts'
 import { Refusal } from './broker-error.ts'
 
-/** How an exchange chooses among its bindings. */
 export const exchangeTypes = ['direct', 'topic', 'fanout', 'headers'] as const
-/** One of {@link exchangeTypes}. */
 export type ExchangeType = (typeof exchangeTypes)[number]
 
-/** An exchange as it was declared. */
+/** The options of an exchange declaration. */
 export interface ExchangeSpec {
   readonly type: ExchangeType
-  /** Exchange that gets what no binding takes. */
+  /** The exchange that receives messages that match no binding. */
   readonly alternate?: string | undefined
-  /** Takes messages from other exchanges only. */
+  /** An internal exchange accepts messages only from other exchanges. */
   readonly internal?: boolean
-  /** It outlives the broker, as it does unless this is false. */
+  /** Whether the exchange survives a broker crash. Defaults to true. */
   readonly durable?: boolean
 }
 
-/** Where a binding leads. */
+/** The destination of a binding. */
 export interface Target {
   readonly kind: 'queue' | 'exchange'
   readonly name: string
 }
 
-/** A target takes from an exchange what fits. */
+/** Routes matching messages from an exchange to a destination. */
 export interface Binding {
   readonly to: Target
   readonly key: string
-  /** Conditions on headers; a fanout, direct or topic exchange ignores them. */
+  /** Header conditions. Fanout, direct, and topic exchanges ignore them. */
   readonly headers: Headers
 }
 
-/** What decides a message's way. */
+/** The parts of a message that determine its route. */
 export interface Letter {
   readonly key: string
   readonly headers: Headers
@@ -42,18 +42,19 @@ interface Exchange extends ExchangeSpec {
   readonly bindings: Map<string, Binding>
 }
 
-const fits: Record<ExchangeType, (binding: Binding, letter: Letter) => boolean> = {
+const matchers: Record<ExchangeType, (binding: Binding, message: Letter) => boolean> = {
   fanout: () => true,
-  direct: ({ key }, letter) => keysOf(letter.key, letter.headers).includes(key),
-  topic: ({ key }, letter) => keysOf(letter.key, letter.headers).some((one) => fitsTopic(key, one)),
-  headers: ({ headers }, letter) => fitsHeaders(headers, letter.headers),
+  direct: ({ key }, message) => keysOf(message.key, message.headers).includes(key),
+  topic: ({ key }, message) =>
+    keysOf(message.key, message.headers).some((routingKey) => fitsTopic(key, routingKey)),
+  headers: ({ headers }, message) => fitsHeaders(headers, message.headers),
 }
 
-/** Two bindings are one if nothing tells them apart. */
-const identity = ({ to, key, headers }: Binding): string =>
+/** Bindings with the same destination, key, and headers are the same binding. */
+const getBindingId = ({ to, key, headers }: Binding): string =>
   JSON.stringify([to.kind, to.name, key, Object.entries(headers).sort()])
 
-/** All exchanges but the one without a name, which reaches every queue by the queue's. */
+/** Holds all exchanges except the default exchange, which routes to a queue by its name. */
 export class Exchanges {
   readonly #exchanges = new Map<string, Exchange>()
 
@@ -61,53 +62,53 @@ export class Exchanges {
     return this.#exchanges.has(name)
   }
 
-  /** Makes an exchange; one that is there must have been made alike. */
+  /** Creates an exchange. If it already exists, its settings must match. */
   declare(name: string, spec: ExchangeSpec): void {
-    if (name === '') throw refusedForDefault()
+    if (name === '') throw createDefaultExchangeError()
     if (!exchangeTypes.includes(spec.type)) {
       const types = exchangeTypes.join(', ')
       throw new TypeError(`exchange '${name}': its type is one of ${types}, not '${spec.type}'`)
     }
     const { type, alternate, internal = false, durable = true } = spec
-    const there = this.#exchanges.get(name)
-    if (there === undefined) {
+    const existing = this.#exchanges.get(name)
+    if (existing === undefined) {
       const bindings = new Map<string, Binding>()
       this.#exchanges.set(name, { type, alternate, internal, durable, bindings })
       return
     }
-    for (const [what, was, now] of [
-      ['type', there.type, type],
-      ['alternate', there.alternate, alternate],
-      ['internal', there.internal, internal],
-      ['durable', there.durable, durable],
+    for (const [setting, current, requested] of [
+      ['type', existing.type, type],
+      ['alternate', existing.alternate, alternate],
+      ['internal', existing.internal, internal],
+      ['durable', existing.durable, durable],
     ]) {
-      if (was === now) continue
-      const why = `exchange '${name}' is there with ${what} '${was}', not '${now}'`
-      throw new Refusal(406, why)
+      if (current === requested) continue
+      const reason = `exchange '${name}' is there with ${setting} '${current}', not '${requested}'`
+      throw new Refusal(406, reason)
     }
   }
 
   bind(from: string, binding: Binding): void {
-    this.#bound(from, binding).bindings.set(identity(binding), binding)
+    this.#getSourceExchange(from, binding).bindings.set(getBindingId(binding), binding)
   }
 
   unbind(from: string, binding: Binding): void {
-    this.#bound(from, binding).bindings.delete(identity(binding))
+    this.#getSourceExchange(from, binding).bindings.delete(getBindingId(binding))
   }
 
-  #bound(from: string, { to }: Binding): Exchange {
-    if (from === '') throw refusedForDefault()
-    if (to.kind === 'exchange') this.#existing(to.name)
-    return this.#existing(from)
+  #getSourceExchange(from: string, { to }: Binding): Exchange {
+    if (from === '') throw createDefaultExchangeError()
+    if (to.kind === 'exchange') this.#getExchange(to.name)
+    return this.#getExchange(from)
   }
 
-  #existing(name: string): Exchange {
+  #getExchange(name: string): Exchange {
     const exchange = this.#exchanges.get(name)
     if (exchange === undefined) throw new Refusal(404, `no exchange '${name}'`)
     return exchange
   }
 
-  /** A queue is gone, and with it what led there. */
+  /** Removes the bindings to a deleted queue. */
   forget(queue: string): void {
     for (const { bindings } of this.#exchanges.values()) {
       for (const [key, { to }] of bindings) {
@@ -116,30 +117,34 @@ export class Exchanges {
     }
   }
 
-  /** The broker has died: what was not durable is gone. */
+  /** Discards non-durable exchanges after a broker crash. */
   lose(): void {
     for (const [name, { durable }] of this.#exchanges) if (!durable) this.#exchanges.delete(name)
   }
 
   /**
-   * Queues that get a copy, one each, however many ways lead there. What an exchange gives to
-   * nobody goes to its alternate; an exchange is asked once, so that a ring ends.
+   * Returns the queues that receive a copy. Each queue appears once, even if several routes reach
+   * it. A message that matches no binding goes to the alternate exchange. Each exchange is visited
+   * only once, so cycles terminate.
    */
-  route(name: string, letter: Letter): ReadonlySet<string> {
-    if (this.#existing(name).internal) {
+  route(name: string, message: Letter): ReadonlySet<string> {
+    if (this.#getExchange(name).internal) {
       throw new Refusal(403, `cannot publish to internal exchange '${name}'`)
     }
     const queues = new Set<string>()
-    const asked = new Set([name])
-    for (const at of asked) {
-      const exchange = this.#exchanges.get(at)
+    const visited = new Set([name])
+    for (const exchangeName of visited) {
+      const exchange = this.#exchanges.get(exchangeName)
       if (exchange === undefined) continue
-      const taking = [...exchange.bindings.values()].filter((it) => fits[exchange.type](it, letter))
-      for (const { to } of taking) (to.kind === 'queue' ? queues : asked).add(to.name)
-      if (taking.length === 0 && exchange.alternate !== undefined) asked.add(exchange.alternate)
+      const matching = [...exchange.bindings.values()].filter((binding) =>
+        matchers[exchange.type](binding, message),
+      )
+      for (const { to } of matching) (to.kind === 'queue' ? queues : visited).add(to.name)
+      if (matching.length === 0 && exchange.alternate !== undefined) visited.add(exchange.alternate)
     }
     return queues
   }
 }
 
-const refusedForDefault = () => new Refusal(403, 'operation not permitted on the default exchange')
+const createDefaultExchangeError = () =>
+  new Refusal(403, 'operation not permitted on the default exchange')

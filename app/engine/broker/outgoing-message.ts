@@ -1,29 +1,27 @@
-/** What services send to the broker. */
-
 import type { Instance } from '../instances/instance.ts'
 import type { CallFailure } from '../rpc/call-types.ts'
 import type { Awaited } from '../scheduler/event.ts'
 import type { Headers } from './binding-match.ts'
 import type { Connection } from './connection.ts'
 
-/** What a service asks to be sent. */
+/** A service's request to publish or enqueue a message. */
 export interface Sending {
   readonly name: string
-  /** A queue's, not a topic's. */
+  /** True if `name` is a queue rather than a topic. */
   readonly queue: boolean
   readonly payload: unknown
   readonly key?: string | undefined
   readonly headers?: Headers | undefined
-  /** Whether it is to be told that nobody gets a copy. */
+  /** Whether the publish fails if no queue receives the message. */
   readonly mandatory?: boolean | undefined
-  /** False: gone when the broker dies. */
+  /** If false, the message is lost when the broker crashes. */
   readonly persistent?: boolean | undefined
   readonly id?: string | undefined
   readonly timeoutMs?: number | undefined
   readonly line: number
 }
 
-/** A message on its way to the broker. */
+/** A message that has been sent to the broker and is waiting for confirmation. */
 export interface Outgoing extends Awaited {
   readonly instance: Instance
   readonly connection: Connection
@@ -31,7 +29,7 @@ export interface Outgoing extends Awaited {
   readonly name: string
   readonly nameId: number
   readonly sent: Sending
-  /** A copy, made when it left. */
+  /** A copy of the payload, made when the message was sent. */
   readonly payload: unknown
   readonly row: number
   readonly request: number

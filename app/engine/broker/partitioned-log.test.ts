@@ -8,10 +8,10 @@ const bank: Setup['services'] = {
   bank: ({ handle, publish }) =>
     handle('move', ({ n }) => publish('moves', n, { key: `account ${n % 4}` })),
 }
-const reader = (more = {}): Setup['services'][string] => ({
+const reader = (options = {}): Setup['services'][string] => ({
   replicas: 2,
   code: ({ subscribe, sleep, log, self }) =>
-    subscribe('moves', more, async (n, { partition, offset, attempt }) => {
+    subscribe('moves', options, async (n, { partition, offset, attempt }) => {
       await sleep(4)
       log(`${self.instance} ${n} at ${partition}:${offset}${attempt > 1 ? ' again' : ''}`)
     }),
@@ -25,13 +25,13 @@ const moves = (count: number, startMs = 0) => ({
   startMs,
 })
 
-test('logs: a key keeps its order, and each partition has one reader of a group', async () => {
-  const ran = await run({
+test('preserves the order of each key and assigns each partition to one group member', async () => {
+  const result = await run({
     topics: [topic],
     services: { ...bank, reader: reader() },
     loads: [moves(8)],
   })
-  expect(ran.text('route', 'deliver', 'offset', 'assign')).toMatchInlineSnapshot(`
+  expect(result.text('route', 'deliver', 'offset', 'assign')).toMatchInlineSnapshot(`
     "
     0.000 000 s  reader#1  assign   · broker moves/reader[0] reads on from record 0
     0.000 000 s  reader#1  assign   · broker moves/reader[1] reads on from record 0
@@ -65,7 +65,7 @@ test('logs: a key keeps its order, and each partition has one reader of a group'
   `)
 })
 
-test('logs: a new group reads what is still there, or only what comes', async () => {
+test('starts a new group at the oldest retained record or at the end of the log', async () => {
   const late = (from: 'start' | 'end') => ({
     code: (({ subscribe, log, sleep }) => {
       sleep(100).then(() => subscribe('moves', { from }, (n) => log(`${from} ${n}`)))
@@ -73,8 +73,8 @@ test('logs: a new group reads what is still there, or only what comes', async ()
   })
   const services = { ...bank, first: late('start'), last: late('end') }
   const loads = [moves(6), moves(1, 150)]
-  const kept = await run({ topics: [topic], services, loads })
-  expect(kept.logged).toMatchInlineSnapshot(`
+  const retained = await run({ topics: [topic], services, loads })
+  expect(retained.logged).toMatchInlineSnapshot(`
     [
       "100 start 1",
       "100 start 2",
@@ -86,10 +86,10 @@ test('logs: a new group reads what is still there, or only what comes', async ()
       "160 end 1",
     ]
   `)
-  // Kept for 70 ms: at 100 those of the first 30 are gone.
-  const forgetting = { ...topic, retentionUs: 70_000 }
-  const cut = await run({ topics: [forgetting], services, loads })
-  expect(cut.logged).toMatchInlineSnapshot(`
+  // With a retention of 70 ms, the records from the first 30 ms have expired at 100 ms.
+  const shortRetention = { ...topic, retentionUs: 70_000 }
+  const truncated = await run({ topics: [shortRetention], services, loads })
+  expect(truncated.logged).toMatchInlineSnapshot(`
     [
       "100 start 5",
       "100 start 4",
@@ -98,7 +98,7 @@ test('logs: a new group reads what is still there, or only what comes', async ()
       "160 end 1",
     ]
   `)
-  expect(cut.text('offset')).toMatchInlineSnapshot(`
+  expect(truncated.text('offset')).toMatchInlineSnapshot(`
     "
     0.080 000 s  broker   offset   moves[0] begins at record 1 now
     0.090 000 s  broker   offset   moves[2] begins at record 1 now
@@ -117,14 +117,14 @@ test('logs: a new group reads what is still there, or only what comes', async ()
   `)
 })
 
-test('logs: partitions move when a reader dies and when another comes', async () => {
-  const ran = await run({
+test('reassigns partitions when a reader crashes and when another joins', async () => {
+  const result = await run({
     topics: [topic],
     services: { ...bank, reader: reader() },
     loads: [moves(12)],
     faults: [crash('reader#1').at(32), start('reader').at(70)],
   })
-  expect(ran.text('assign', 'crash', 'requeue')).toMatchInlineSnapshot(`
+  expect(result.text('assign', 'crash', 'requeue')).toMatchInlineSnapshot(`
     "
     0.000 000 s  reader#1  assign   · broker moves/reader[0] reads on from record 0
     0.000 000 s  reader#1  assign   · broker moves/reader[1] reads on from record 0
@@ -136,15 +136,15 @@ test('logs: partitions move when a reader dies and when another comes', async ()
     0.070 000 s  reader#3  assign   · broker moves/reader[2] reads on from record 4
     "
   `)
-  const read = ran.logged.map((line) => Number(line.split(' ')[2]))
+  const read = result.logged.map((line) => Number(line.split(' ')[2]))
   expect(new Set(read).size).toBe(12)
   for (const key of [0, 1, 2, 3]) {
-    const own = read.filter((n) => n % 4 === key)
-    expect(own).toEqual(own.toSorted((a, b) => a - b))
+    const keyRecords = read.filter((n) => n % 4 === key)
+    expect(keyRecords).toEqual(keyRecords.toSorted((a, b) => a - b))
   }
 })
 
-test('logs: what was tried too often is put aside, and its partition goes on', async () => {
+test('dead-letters a record after its last attempt and continues with the partition', async () => {
   const { logged } = await run({
     topics: [{ ...topic, partitions: 1 }],
     services: {

@@ -1,35 +1,35 @@
 /**
- * Topics that are logs: they keep their records, in partitions, and each group reads them at its
- * own pace. A group has a queue a partition, and each is read by one member at a time, a record
- * after the other: that keeps the order.
+ * A log topic retains its records in partitions, and each consumer group reads them at its own
+ * pace. A group has one queue per partition. One member at a time reads that queue, one record at a
+ * time, which preserves the order.
  */
 
 import { Deque } from '../scheduler/deque.ts'
 import { dealt, partitionOf } from './partitioner.ts'
 import type { Group, Queue, QueuedMessage } from './queue-types.ts'
 
-/** A topic that is a log, as it is planned. */
+/** The configuration of a log topic. */
 export interface TopicPlan {
   readonly name: string
   readonly partitions: number
-  /** How long a record is kept, µs; Infinity: to the end. */
+  /** The retention period in µs. Infinity retains records for the whole run. */
   readonly retentionUs: number
 }
 
-/** One partition: the records it still has, and the number of the next. */
+/** A partition's retained records and the offset of its next record. */
 interface Partition {
   readonly records: Deque<QueuedMessage>
   end: number
 }
 
-/** A log and who reads it. */
+/** A partitioned log and its consumer groups. */
 export class TopicLog {
   readonly name: string
-  /** How long a record is kept, µs; Infinity: to the end. */
+  /** The retention period in µs. Infinity retains records for the whole run. */
   readonly retentionUs: number
   readonly partitions: readonly Partition[]
   readonly groups: LogGroup[] = []
-  #turn = 0
+  #nextPartition = 0
 
   constructor({ name, partitions, retentionUs }: TopicPlan) {
     this.name = name
@@ -37,18 +37,20 @@ export class TopicLog {
     this.partitions = Array.from({ length: partitions }, () => ({ records: new Deque(), end: 0 }))
   }
 
-  /** Puts a record at the end of its key's partition; without a key partitions take turns. */
+  /** Appends a record to its key's partition. Records without a key are distributed round robin. */
   append(message: QueuedMessage): QueuedMessage {
     const { length } = this.partitions
     const partition =
-      (message.key ?? null) === null ? this.#turn++ % length : partitionOf(message.key!, length)
+      (message.key ?? null) === null
+        ? this.#nextPartition++ % length
+        : partitionOf(message.key!, length)
     const { records } = this.partitions[partition]!
     const record = { ...message, partition, offset: this.partitions[partition]!.end++ }
     records.push(record)
     return record
   }
 
-  /** The oldest record of a partition, if it has been kept long enough. */
+  /** Removes and returns the partition's oldest record if it has expired. */
   expired(partition: number, now: number): QueuedMessage | undefined {
     const { records } = this.partitions[partition]!
     if (records.length === 0 || records.at(0).publishedAt + this.retentionUs > now) return undefined
@@ -56,7 +58,7 @@ export class TopicLog {
   }
 }
 
-/** How a group reads a log. */
+/** A consumer group's position in each partition of a log. */
 export class LogGroup implements Group {
   readonly whole: Queue
   readonly parts: readonly Queue[]
@@ -65,13 +67,13 @@ export class LogGroup implements Group {
   readonly #log: TopicLog
   /** Partitions in which retention has passed the group's offset since the last fetch. */
   readonly #outOfRange = new Set<Queue>()
-  #turn = 0
+  #nextPartition = 0
 
-  /** `queueOf` makes its queue, and that of a partition. */
-  constructor(log: TopicLog, queueOf: (group: LogGroup, partition?: number) => Queue) {
+  /** `createQueue` creates the group's own queue or, given a partition, that partition's queue. */
+  constructor(log: TopicLog, createQueue: (group: LogGroup, partition?: number) => Queue) {
     this.#log = log
-    this.whole = queueOf(this)
-    this.parts = log.partitions.map((_, partition) => queueOf(this, partition))
+    this.whole = createQueue(this)
+    this.parts = log.partitions.map((_, partition) => createQueue(this, partition))
     log.groups.push(this)
   }
 
@@ -113,14 +115,14 @@ export class LogGroup implements Group {
   }
 
   nextOf(part: Queue): number {
-    const [held] = part.unacknowledged
-    const next = held?.message ?? part.waiting.first
+    const [inFlight] = part.unacknowledged
+    const next = inFlight?.message ?? part.waiting.first
     return next?.offset ?? this.#log.partitions[this.parts.indexOf(part)]!.end
   }
 
   next(): Queue | null {
     for (let tried = 0; tried < this.parts.length; tried++) {
-      const part = this.parts[this.#turn++ % this.parts.length]!
+      const part = this.parts[this.#nextPartition++ % this.parts.length]!
       if (part.waiting.length > 0 && canFetch(part)) return part
     }
     return null

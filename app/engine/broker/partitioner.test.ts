@@ -2,8 +2,8 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { dealt, murmur2, partitionOf } from './partitioner.ts'
 
-test('partitions: a key has the hash that Kafka gives it', () => {
-  // Values of the tests of Kafka's own clients.
+test('hashes keys as Kafka does', () => {
+  // The expected values come from the tests of Kafka's own clients.
   expect(['21', 'foobar', 'a-little-bit-long-string', 'abc'].map(murmur2)).toEqual([
     -973932308, -790332482, -985981536, 479470107,
   ])
@@ -13,7 +13,7 @@ test('partitions: a key has the hash that Kafka gives it', () => {
   expect(['k1', 'k2', 'é'].every((key) => [0, 1, 2].includes(partitionOf(key, 3)))).toBe(true)
 })
 
-test('partitions: who joins gets a fair share, and nothing else moves', () => {
+test('gives a new member a fair share without moving other partitions', () => {
   expect(dealt([null, null, null], ['a'])).toEqual(['a', 'a', 'a'])
   expect(dealt(['a', 'a', 'a'], ['a', 'b'])).toEqual(['a', 'a', 'b'])
   expect(dealt(['a', 'a', 'b'], ['a', 'b', 'c', 'd'])).toEqual(['a', 'c', 'b'])
@@ -21,7 +21,7 @@ test('partitions: who joins gets a fair share, and nothing else moves', () => {
   expect(dealt(['a', 'b'], [])).toEqual([null, null])
 })
 
-test('partitions: dealt out evenly, whoever comes and goes', () => {
+test('keeps the assignment balanced as members join and leave', () => {
   const groups = fc.array(fc.uniqueArray(fc.integer({ min: 0, max: 9 })), { maxLength: 8 })
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 12 }), groups, (partitions, steps) => {
@@ -35,15 +35,17 @@ test('partitions: dealt out evenly, whoever comes and goes', () => {
         }
         const counts = members.map((member) => owners.filter((owner) => owner === member).length)
         expect(Math.max(...counts) - Math.min(...counts)).toBeLessThanOrEqual(1)
-        // Whoever stays loses only what is above the fair share.
-        const most = Math.ceil(partitions / members.length)
+        // A remaining member loses only the partitions above its fair share.
+        const maxShare = Math.ceil(partitions / members.length)
         for (const member of members) {
-          const had = before.filter((owner) => owner === member).length
-          const kept = owners.filter((owner, i) => owner === member && before[i] === member).length
-          expect(kept).toBeGreaterThanOrEqual(
-            Math.min(had, Math.floor(partitions / members.length)),
+          const previousCount = before.filter((owner) => owner === member).length
+          const retainedCount = owners.filter(
+            (owner, i) => owner === member && before[i] === member,
+          ).length
+          expect(retainedCount).toBeGreaterThanOrEqual(
+            Math.min(previousCount, Math.floor(partitions / members.length)),
           )
-          expect(kept).toBeLessThanOrEqual(most)
+          expect(retainedCount).toBeLessThanOrEqual(maxShare)
         }
       }
     }),

@@ -1,60 +1,59 @@
-/** What the broker's queues hold. */
-
 import type { Awaited } from '../scheduler/event.ts'
 import type { Headers } from './binding-match.ts'
 import type { Waiting } from './ready-queue.ts'
 
-/** A message in a queue. */
 export interface QueuedMessage {
   readonly id: string
   readonly key: string | undefined
   readonly headers?: Headers | undefined
-  /** Topic or queue it was sent to. */
+  /** The topic or queue that the message was sent to. */
   readonly name: string
   readonly payload: unknown
   readonly publishedAt: number
-  /** Row where the broker took it, and the request it belongs to. */
+  /**
+   * The trace row at which the broker accepted the message. `request` is the request it belongs to.
+   */
   readonly span: number
   readonly request: number
-  /** Deliveries so far. */
+  /** The number of deliveries so far. */
   attempts: number
-  /** Where it stands in its queue, which says so when it is put there. */
+  /** The message's sequence number in its queue, assigned when it is enqueued. */
   place: number
-  /** In a dead letter queue: how it came there. */
+  /** For a message in a dead-letter queue, the reason that it is there. */
   readonly died: Died | undefined
-  /** Gone when the broker dies. */
+  /** Whether the message is lost when the broker crashes. */
   readonly isTransient?: boolean
-  /** Of a record in a log: its partition, and its number there, both from 0. */
+  /** For a log record, its partition and its offset in that partition. Both start at 0. */
   readonly partition?: number | undefined
   readonly offset?: number | undefined
 }
 
-/** Why a message was put aside. */
+/** Describes why a message was dead-lettered. */
 export interface Died {
-  /** The queue that gave it up, and after how many deliveries. */
+  /** The queue that the message came from. `attempts` is its number of deliveries there. */
   readonly queue: string
   readonly attempts: number
-  /** What went wrong with the last one. */
+  /** The reason that the last delivery failed. */
   readonly because: string
 }
 
-/** One instance taking messages from one queue, over a channel of its own. */
+/** One instance's subscription to one queue. Each consumer has its own channel. */
 export interface Consumer {
-  /** Identity of the connection; all its consumers go when it closes. */
+  /** Identifies the connection. Closing a connection removes all of its consumers. */
   readonly session: unknown
-  /** 0 once its instance is being stopped: it gets no more. */
+  /** Set to 0 when the instance starts to shut down, so that it receives no more messages. */
   concurrency: number
   readonly ackTimeoutUs: number
   readonly maxAttempts: number
   readonly retryDelayUs: number
   /** Whether it resumes at the oldest record, instead of the end, when its offset has expired. */
   readonly fromStart?: boolean
-  /** Messages delivered and not yet acknowledged. */
+  /** The number of messages delivered and not yet acknowledged. */
   inFlight: number
   closed: boolean
 }
 
-/** A message on its way to, or at, a consumer. */
+/** A message that is in transit to a consumer or being processed by it. */
 export interface Delivery extends Awaited {
   readonly message: QueuedMessage
   readonly queue: Queue
@@ -63,21 +62,24 @@ export interface Delivery extends Awaited {
   settled: boolean
 }
 
-/** What a queue was declared with. */
+/** The settings that a queue was declared with. */
 export interface QueueProperties {
-  /** It outlives the broker, with its messages. */
+  /** Whether the queue and its messages survive a broker crash. */
   readonly isDurable: boolean
-  /** It goes with its last consumer. */
+  /** Whether the queue is deleted when its last consumer leaves. */
   readonly isAutoDeleted: boolean
-  /** The connection that alone may use it, and that it goes with; null: anybody may. */
+  /**
+   * The connection that owns an exclusive queue, or null. The queue is deleted when its owner
+   * closes.
+   */
   readonly owner: unknown
 }
 
-/** Instances that read a log together: a queue a partition, and each with one reader. */
+/** A consumer group of a log. It has one queue per partition, and each queue has one reader. */
 export interface Group {
-  /** Where its members consume; it holds nothing itself. */
+  /** The queue that members subscribe to. It holds no messages itself. */
   readonly whole: Queue
-  /** What each partition still has for this group. */
+  /** The group's unread records, in one queue per partition. */
   readonly parts: readonly Queue[]
   /** Records that retention deleted before the group had acknowledged them. */
   readonly expiredCount: number
@@ -87,19 +89,22 @@ export interface Group {
   dropExpired(part: Queue): boolean
   /** Resets each expired offset whose reader can fetch. Returns the partitions that skipped. */
   resetOffsets(): readonly Queue[]
-  /** Members have come or gone: deals the partitions out again. Answers which have a new reader. */
+  /**
+   * Reassigns partitions after a membership change. Returns the partitions that have a new reader.
+   */
   deal(): readonly Queue[]
-  /** The record of a partition that the group has not done with yet. */
+  /** Returns the offset of the first record in the partition that the group has not finished. */
   nextOf(part: Queue): number
-  /** The next partition, in turn, whose reader has a hand free for a record of it. */
+  /**
+   * Selects, round robin, a partition that has a waiting record and a reader with spare capacity.
+   */
   next(): Queue | null
 }
 
-/** Messages waiting for consumers, and those delivered but not yet acknowledged. */
 export interface Queue {
   readonly name: string
   readonly properties: QueueProperties
-  /** The readers of a log, where this is their queue or that of one partition. */
+  /** The consumer group, if this is a group's own queue or one of its partition queues. */
   readonly group: Group | null
   readonly waiting: Waiting<QueuedMessage>
   readonly consumers: Consumer[]
@@ -107,7 +112,7 @@ export interface Queue {
   next: number
 }
 
-/** A consumer and where it takes its messages from. */
+/** A consumer and the queue that it consumes from. */
 export interface Place {
   readonly queue: Queue
   readonly consumer: Consumer

@@ -1,61 +1,63 @@
-/** Messages that wait in a queue: in the order they came, also those that were given back. */
 import { Deque } from '../scheduler/deque.ts'
 
-/** What stands in a queue: its place is given to it here. */
-interface Placed {
+/** `place` is the sequence number that the queue assigns when the message is pushed. */
+interface Sequenced {
   place: number
 }
 
-/** A queue's line. What is given back stands where it stood, not in front of what came before. */
-export class Waiting<M extends Placed> {
-  /** Never delivered, and so behind everything that was. */
+/**
+ * Holds messages that are ready for delivery, in arrival order. A requeued message returns to its
+ * original position.
+ */
+export class Waiting<M extends Sequenced> {
+  /** Messages that were never delivered. They come after all requeued messages. */
   readonly #fresh = new Deque<M>()
-  /** Given back, by place; the first in line is the last here. */
-  readonly #returned: M[] = []
-  #places = 0
+  /** Requeued messages in descending order of `place`, so the next message is the last element. */
+  readonly #requeued: M[] = []
+  #lastSequence = 0
 
   get length(): number {
-    return this.#fresh.length + this.#returned.length
+    return this.#fresh.length + this.#requeued.length
   }
 
   push(message: M): void {
-    message.place = ++this.#places
+    message.place = ++this.#lastSequence
     this.#fresh.push(message)
   }
 
   giveBack(message: M): void {
-    const returned = this.#returned
+    const requeued = this.#requeued
     let low = 0
-    let high = returned.length
+    let high = requeued.length
     while (low < high) {
       const middle = (low + high) >> 1
-      if (returned[middle]!.place > message.place) low = middle + 1
+      if (requeued[middle]!.place > message.place) low = middle + 1
       else high = middle
     }
-    returned.splice(low, 0, message)
+    requeued.splice(low, 0, message)
   }
 
-  /** Takes the first in line. */
+  /** Removes and returns the next message. */
   shift(): M | undefined {
-    return this.#returned.length > 0 ? this.#returned.pop() : this.#fresh.shift()
+    return this.#requeued.length > 0 ? this.#requeued.pop() : this.#fresh.shift()
   }
 
-  /** The first in line, which stays. */
+  /** The next message, without removing it. */
   get first(): M | undefined {
-    return this.#returned.at(-1) ?? (this.#fresh.length > 0 ? this.#fresh.at(0) : undefined)
+    return this.#requeued.at(-1) ?? (this.#fresh.length > 0 ? this.#fresh.at(0) : undefined)
   }
 
-  /** Takes out those that are lost; the others keep their places. */
-  lose(isLost: (message: M) => boolean): void {
-    const kept = this.list().filter((message) => !isLost(message))
-    if (kept.length === this.length) return
+  /** Removes the matching messages and preserves the order of the others. */
+  lose(shouldRemove: (message: M) => boolean): void {
+    const remaining = this.list().filter((message) => !shouldRemove(message))
+    if (remaining.length === this.length) return
     while (this.shift() !== undefined);
-    for (const message of kept) this.#returned.unshift(message)
+    for (const message of remaining) this.#requeued.unshift(message)
   }
 
-  /** All of them, the first in line first. */
+  /** Returns all messages in delivery order. */
   list(): M[] {
-    const fresh = Array.from({ length: this.#fresh.length }, (_, at) => this.#fresh.at(at))
-    return [...this.#returned.toReversed(), ...fresh]
+    const fresh = Array.from({ length: this.#fresh.length }, (_, index) => this.#fresh.at(index))
+    return [...this.#requeued.toReversed(), ...fresh]
   }
 }

@@ -1,27 +1,25 @@
-/** The queues there are, and which of them get a copy of what is published. */
-
 import { Refusal } from './broker-error.ts'
 import { Exchanges } from './exchanges.ts'
 import { LogGroup, type TopicLog } from './partitioned-log.ts'
 import type { Delivery, Group, Queue, QueuedMessage, QueueProperties } from './queue-types.ts'
 import { Waiting } from './ready-queue.ts'
 
-/** Of a queue that was not declared. */
-const usual: QueueProperties = { isDurable: true, isAutoDeleted: false, owner: null }
+/** The properties of a queue that was created implicitly. */
+const defaultProperties: QueueProperties = { isDurable: true, isAutoDeleted: false, owner: null }
 
-/** Queues and topics by name; both are there as soon as somebody speaks of them. */
+/** Holds queues and topics by name. Both are created on first use. */
 export class Routing {
   readonly queues = new Map<string, Queue>()
   readonly exchanges = new Exchanges()
-  /** Topics that keep what was published. */
+  /** Topics that retain their messages. */
   readonly logs = new Map<string, TopicLog>()
   readonly #topics = new Map<string, Queue[]>()
 
   queue(name: string): Queue {
-    return this.queues.get(name) ?? this.#make(name, usual, null)
+    return this.queues.get(name) ?? this.#createQueue(name, defaultProperties, null)
   }
 
-  #make(name: string, properties: QueueProperties, group: Group | null): Queue {
+  #createQueue(name: string, properties: QueueProperties, group: Group | null): Queue {
     const unacknowledged = new Set<Delivery>()
     const rest = { waiting: new Waiting<QueuedMessage>(), consumers: [], unacknowledged, next: 0 }
     const queue = { name, properties, group, ...rest }
@@ -29,15 +27,17 @@ export class Routing {
     return queue
   }
 
-  /** Makes a queue; one that is there must have been made alike, and be open to `session`. */
+  /**
+   * Creates a queue. If it already exists, its settings must match and `session` must have access.
+   */
   declareQueue(name: string, properties: QueueProperties, session: unknown): void {
-    const there = this.queues.get(name)
-    if (there === undefined) {
-      this.#make(name, properties, null)
+    const existing = this.queues.get(name)
+    if (existing === undefined) {
+      this.#createQueue(name, properties, null)
       return
     }
-    this.mayUse(there, session)
-    const { isDurable, isAutoDeleted, owner } = there.properties
+    this.mayUse(existing, session)
+    const { isDurable, isAutoDeleted, owner } = existing.properties
     const differs =
       isDurable !== properties.isDurable ||
       isAutoDeleted !== properties.isAutoDeleted ||
@@ -45,26 +45,26 @@ export class Routing {
     if (differs) throw new Refusal(406, `queue '${name}' is there with other settings`)
   }
 
-  /** Throws if a queue is another connection's alone. */
+  /** Throws if the queue is exclusive to another connection. */
   mayUse({ name, properties: { owner } }: Queue, session: unknown): void {
     if (owner === null || owner === session) return
     throw new Refusal(405, `queue '${name}' is exclusive to another connection`)
   }
 
-  /** A queue is no more, with what it holds and what led there. */
+  /** Deletes a queue together with its messages and bindings. */
   remove(queue: Queue): void {
     this.queues.delete(queue.name)
     this.exchanges.forget(queue.name)
   }
 
   /**
-   * A group's queue for a topic, `topic/group`; it outlives its consumers. A new group of a log
-   * begins with what comes from now on, or with the oldest record that is still there.
+   * Returns a group's queue for a topic, named `topic/group`. The queue outlives its consumers. A
+   * new group on a log starts at the end, or at the oldest retained record if `fromStart` is true.
    */
   bind(topic: string, group: string, fromStart = false): Queue {
     const name = `${topic}/${group}`
     const log = this.logs.get(topic)
-    if (log !== undefined) return this.queues.get(name) ?? this.#join(log, name, fromStart)
+    if (log !== undefined) return this.queues.get(name) ?? this.#createGroup(log, name, fromStart)
     const queue = this.queue(name)
     const bound = this.#topics.get(topic) ?? []
     if (!bound.includes(queue)) bound.push(queue)
@@ -72,10 +72,10 @@ export class Routing {
     return queue
   }
 
-  #join(log: TopicLog, name: string, fromStart: boolean): Queue {
+  #createGroup(log: TopicLog, name: string, fromStart: boolean): Queue {
     const { whole } = new LogGroup(log, (group, partition) => {
-      if (partition === undefined) return this.#make(name, usual, group)
-      const part = this.#make(`${name}[${partition}]`, usual, group)
+      if (partition === undefined) return this.#createQueue(name, defaultProperties, group)
+      const part = this.#createQueue(`${name}[${partition}]`, defaultProperties, group)
       const { records } = log.partitions[partition]!
       for (let i = 0; fromStart && i < records.length; i++) part.waiting.push({ ...records.at(i) })
       return part
@@ -83,18 +83,19 @@ export class Routing {
     return whole
   }
 
-  /** Queues of the groups that get a copy of what is published to a topic. */
+  /** Returns the queues of the groups that subscribe to a topic. */
   boundTo(topic: string): readonly Queue[] {
     return this.#topics.get(topic) ?? []
   }
 
-  /** How many those are. */
   groupsOf(topic: string): number {
     return this.boundTo(topic).length
   }
 }
 
-/** Messages of a queue that nobody has been given; of a log's group those of all partitions. */
+/**
+ * Counts the messages that are waiting for delivery, across all partitions for a consumer group.
+ */
 export function waitingIn(queue: Queue): number {
   const { group, waiting } = queue
   if (group?.whole !== queue) return waiting.length

@@ -4,8 +4,8 @@ import { crash, drop, duplicate } from '../../../tests/engine/lab-words.ts'
 
 const links = [{ from: '*', to: 'broker', latencyMs: 1 }]
 
-test('messaging: publish resolves when the broker has it; the handler acknowledges', async () => {
-  const ran = await run({
+test('resolves publish when the broker accepts the message and acknowledges after the handler', async () => {
+  const result = await run({
     links,
     services: {
       shop: ({ handle, publish, log }) => {
@@ -23,7 +23,7 @@ test('messaging: publish resolves when the broker has it; the handler acknowledg
     },
     loads: [once('shop', 'buy', { startMs: 10 })],
   })
-  expect(ran.text()).toMatchInlineSnapshot(`
+  expect(result.text()).toMatchInlineSnapshot(`
     "
     0.010 000 s  clients  arrive   → shop buy { n: 1 }
     0.010 000 s  shop     publish  → broker bought { id: 1 }
@@ -38,7 +38,7 @@ test('messaging: publish resolves when the broker has it; the handler acknowledg
     0.015 000 s  mail     ack      → broker bought acknowledged
     "
   `)
-  expect(ran.logged).toMatchInlineSnapshot(`
+  expect(result.logged).toMatchInlineSnapshot(`
     [
       "12 told",
       "15 [1,"m-1","k",1,11]",
@@ -46,9 +46,10 @@ test('messaging: publish resolves when the broker has it; the handler acknowledg
   `)
 })
 
-test('messaging: redelivers after the consumer dies, to the next life (restart after 20 ms)', async () => {
-  // Delivered at 2; dies at 5; the broker hears of it at 6; back at 25, delivered again at 26.
-  const ran = await run({
+test('redelivers a message to the restarted instance when its consumer crashes', async () => {
+  // The message is delivered at 2 ms, and the consumer crashes at 5 ms. The broker notices at 6 ms.
+  // The consumer restarts at 25 ms and receives the message again at 26 ms.
+  const result = await run({
     links,
     services: {
       shop: ({ handle, enqueue }) => {
@@ -67,7 +68,7 @@ test('messaging: redelivers after the consumer dies, to the next life (restart a
     loads: [once('shop', 'buy')],
     faults: [crash('stock').at(5)],
   })
-  expect(ran.text('deliver', 'crash', 'requeue', 'restart', 'ack')).toMatchInlineSnapshot(`
+  expect(result.text('deliver', 'crash', 'requeue', 'restart', 'ack')).toMatchInlineSnapshot(`
     "
     0.002 000 s  stock    deliver  ← broker orders 7
     0.005 000 s  stock    crash    at 5 ms
@@ -77,11 +78,11 @@ test('messaging: redelivers after the consumer dies, to the next life (restart a
     0.036 000 s  stock    ack      → broker orders acknowledged
     "
   `)
-  expect(ran.logged).toEqual(['36 7 packed at attempt 2'])
+  expect(result.logged).toEqual(['36 7 packed at attempt 2'])
 })
 
-test('messaging: a handler that throws keeps the order of its queue', async () => {
-  const ran = await run({
+test('preserves queue order when a handler throws', async () => {
+  const result = await run({
     services: {
       shop: ({ handle, enqueue }) => {
         handle('buy', async () => {
@@ -99,7 +100,7 @@ test('messaging: a handler that throws keeps the order of its queue', async () =
     },
     loads: [once('shop', 'buy')],
   })
-  expect(ran.logged).toMatchInlineSnapshot(`
+  expect(result.logged).toMatchInlineSnapshot(`
     [
       "0 1, attempt 1",
       "50 1, attempt 2",
@@ -111,15 +112,15 @@ test('messaging: a handler that throws keeps the order of its queue', async () =
       "200 3, attempt 1",
     ]
   `)
-  expect(ran.text('deadLetter')).toMatchInlineSnapshot(`
+  expect(result.text('deadLetter')).toMatchInlineSnapshot(`
     "
     0.200 000 s  broker   deadLetter · stock orders put aside: delivered 3 times: never
     "
   `)
 })
 
-test('messaging: a lost message is not confirmed: the publisher is told after 5 s', async () => {
-  const ran = await run({
+test('times out a publish after 5 s when the message is lost', async () => {
+  const result = await run({
     endMs: 10_000,
     links,
     services: {
@@ -132,11 +133,13 @@ test('messaging: a lost message is not confirmed: the publisher is told after 5 
     loads: [once('shop', 'buy')],
     faults: [drop('shop', 'broker', 1)],
   })
-  expect(ran.logged).toEqual(["5000 timeout: the broker did not confirm 'bought' within 5000 ms"])
+  expect(result.logged).toEqual([
+    "5000 timeout: the broker did not confirm 'bought' within 5000 ms",
+  ])
 })
 
-test('messaging: a lost acknowledgement brings the message again (ack timeout 30 ms)', async () => {
-  const ran = await run({
+test('redelivers a message after the ack timeout when its acknowledgement is lost', async () => {
+  const result = await run({
     links,
     services: {
       shop: ({ handle, enqueue }) => {
@@ -149,11 +152,11 @@ test('messaging: a lost acknowledgement brings the message again (ack timeout 30
     loads: [once('shop', 'buy')],
     faults: [drop('stock', 'broker', 1)],
   })
-  expect(ran.logged).toEqual(['2 1 (1)', '32 1 (2)'])
+  expect(result.logged).toEqual(['2 1 (1)', '32 1 (2)'])
 })
 
-test('messaging: a message duplicated on its way to the broker is two messages of one id', async () => {
-  const ran = await run({
+test('delivers two messages with the same ID when the network duplicates a publish', async () => {
+  const result = await run({
     links,
     services: {
       shop: ({ handle, publish }) => {
@@ -166,5 +169,5 @@ test('messaging: a message duplicated on its way to the broker is two messages o
     loads: [once('shop', 'buy')],
     faults: [duplicate('shop', 'broker', 1)],
   })
-  expect(ran.logged).toEqual(['2 order-1 (1)', '4 order-1 (1)'])
+  expect(result.logged).toEqual(['2 order-1 (1)', '4 order-1 (1)'])
 })

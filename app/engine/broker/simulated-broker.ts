@@ -1,4 +1,4 @@
-/** Joins the broker's core to the simulation: its lane, its links, its rows in the trace. */
+/** Connects the broker core to the simulation's network and trace. */
 
 import { EventKind } from '../../trace/format.ts'
 import type { Instance } from '../instances/instance.ts'
@@ -16,10 +16,10 @@ import type { Outgoing, Sending } from './outgoing-message.ts'
 import type { TopicPlan } from './partitioned-log.ts'
 import type { QueuedMessage } from './queue-types.ts'
 
-/** A publisher that says nothing waits this long for the broker's confirmation, ms. */
+/** The default time that a publisher waits for the broker's confirmation. */
 const confirmTimeoutMs = 5_000
 
-/** The broker in a run: what is sent to it, and its confirmations. */
+/** Handles published messages and their confirmations. */
 export class Messaging {
   readonly core: BrokerCore
   readonly deliveries: Deliveries
@@ -36,16 +36,16 @@ export class Messaging {
     for (const topic of topics) this.core.keep(topic)
   }
 
-  /** Sends to a topic, or to a queue; the row is written here. */
+  /** Sends a message to a topic or queue and records the `publish` event. */
   send(
     instance: Instance,
-    to: Sending,
+    publishRequest: Sending,
     resolve: (value: undefined) => void,
     reject: (failure: CallFailure) => void,
   ): void {
     const sim = this.#sim
-    const nameId = sim.recorder.nameOf(to.name)
-    const payload = copy(to.payload)
+    const nameId = sim.recorder.nameOf(publishRequest.name)
+    const payload = copy(publishRequest.payload)
     const { lane } = instance
     const { request } = sim
     const row = sim.record(
@@ -53,13 +53,13 @@ export class Messaging {
       lane,
       this.lane,
       nameId,
-      to.line,
+      publishRequest.line,
       sim.span,
       request,
       0,
     )
     const bytes = sim.payload(payload)
-    const { name, timeoutMs = confirmTimeoutMs } = to
+    const { name, timeoutMs = confirmTimeoutMs } = publishRequest
     const connection = this.connections.of(instance)
     const outgoing: Outgoing = {
       instance,
@@ -67,7 +67,7 @@ export class Messaging {
       lane,
       name,
       nameId,
-      sent: to,
+      sent: publishRequest,
       payload,
       row,
       request,
@@ -87,30 +87,30 @@ export class Messaging {
       request,
     )
     connection.unconfirmed.add(outgoing)
-    const over = connection.isOpen ? 'open' : 'awaited'
-    const decision = sim.carry(lane, this.lane, bytes, nameId, row, request, over)
-    if (!this.connections.carries(connection, decision, row)) return
-    const { arrival, second } = decision
+    const connectionState = connection.isOpen ? 'open' : 'awaited'
+    const outcome = sim.carry(lane, this.lane, bytes, nameId, row, request, connectionState)
+    if (!this.connections.carries(connection, outcome, row)) return
+    const { arrival, second } = outcome
     sim.agenda.add(arrival, ActionCode.accept, null, outgoing, null, row, request)
     if (second >= 0) sim.agenda.add(second, ActionCode.accept, null, outgoing, null, row, request)
   }
 
-  /** Event: a message reaches the broker. */
+  /** Handles a message's arrival at the broker. */
   accept(event: ScheduledEvent): void {
     const sim = this.#sim
     const { core, lane: broker } = this
-    const out = event.subject as Outgoing
-    const { lane, name, nameId, payload } = out
+    const outgoing = event.subject as Outgoing
+    const { lane, name, nameId, payload } = outgoing
     const { request } = event
     if (core.isDown) {
-      this.#answer(event, event.span, { code: 'refused', message: 'the broker is down' })
+      this.#respond(event, event.span, { code: 'refused', message: 'the broker is down' })
       return
     }
-    const { id = core.nextId(), key, headers, queue, persistent } = out.sent
+    const { id = core.nextId(), key, headers, queue, persistent } = outgoing.sent
     const groups = queue ? 1 : core.groupsOf(name)
     const row = sim.record(EventKind.accept, broker, lane, nameId, 0, event.span, request, groups)
     sim.payload(headers === undefined ? { id, key, payload } : { id, key, headers, payload })
-    const failure = this.#take(out, {
+    const failure = this.#submitToCore(outgoing, {
       id,
       key,
       headers,
@@ -126,11 +126,13 @@ export class Messaging {
       partition: undefined,
       offset: undefined,
     })
-    this.#answer(event, row, failure)
+    this.#respond(event, row, failure)
   }
 
-  /** Has the core take a message; answers why it does not, or null. */
-  #take({ sent, name }: Outgoing, message: QueuedMessage): CallFailure | null {
+  /**
+   * Passes a message to the core. Returns the failure if the core rejects it, or null otherwise.
+   */
+  #submitToCore({ sent, name }: Outgoing, message: QueuedMessage): CallFailure | null {
     try {
       if (sent.queue) this.core.enqueue(message)
       else if (this.core.publish(message) === 0 && sent.mandatory) {
@@ -143,60 +145,69 @@ export class Messaging {
     }
   }
 
-  /** Confirms a message to its publisher, or says why not. */
-  #answer({ subject, request }: ScheduledEvent, row: number, failure: CallFailure | null): void {
+  /** Sends a confirmation or a rejection to the publisher. */
+  #respond({ subject, request }: ScheduledEvent, row: number, failure: CallFailure | null): void {
     const sim = this.#sim
-    const out = subject as Outgoing
-    const decision = sim.carry(this.lane, out.lane, 0, out.nameId, row, request, 'open', true)
-    if (!this.connections.carries(out.connection, decision, row)) return
-    const act = failure === null ? ActionCode.confirm : ActionCode.unconfirmed
-    sim.agenda.add(decision.arrival, act, out.instance, out, failure, row, request)
+    const outgoing = subject as Outgoing
+    const outcome = sim.carry(
+      this.lane,
+      outgoing.lane,
+      0,
+      outgoing.nameId,
+      row,
+      request,
+      'open',
+      true,
+    )
+    if (!this.connections.carries(outgoing.connection, outcome, row)) return
+    const actionCode = failure === null ? ActionCode.confirm : ActionCode.unconfirmed
+    sim.agenda.add(outcome.arrival, actionCode, outgoing.instance, outgoing, failure, row, request)
   }
 
-  /** Event: the publisher learns that the broker has it. */
+  /** Handles a confirmation's arrival at the publisher. */
   confirm(event: ScheduledEvent): boolean {
-    const out = event.subject as Outgoing
-    if (out.settled) return false
+    const outgoing = event.subject as Outgoing
+    if (outgoing.settled) return false
     const sim = this.#sim
-    settle(sim, out)
+    settle(sim, outgoing)
     sim.span = sim.record(
       EventKind.confirm,
-      out.lane,
+      outgoing.lane,
       this.lane,
-      out.nameId,
+      outgoing.nameId,
       0,
       event.span,
       event.request,
-      out.row,
+      outgoing.row,
     )
-    out.resolve(undefined)
+    outgoing.resolve(undefined)
     return true
   }
 
-  /** Event: no confirmation came. */
+  /** Handles a confirmation timeout. */
   timedOut(event: ScheduledEvent): boolean {
     const { name, timeoutMs } = event.subject as Outgoing
     const message = `the broker did not confirm '${name}' within ${timeoutMs} ms`
     return this.failed(event, { code: 'timeout', message })
   }
 
-  /** Event: the publisher learns that it will not be told whether the broker has it. */
+  /** Fails a publish that was rejected, timed out, or lost its connection. */
   failed(event: ScheduledEvent, failure: CallFailure): boolean {
-    const out = event.subject as Outgoing
-    if (out.settled) return false
+    const outgoing = event.subject as Outgoing
+    if (outgoing.settled) return false
     const sim = this.#sim
-    settle(sim, out)
-    const { lane, nameId, row } = out
+    settle(sim, outgoing)
+    const { lane, nameId, row } = outgoing
     const { span, request } = event
     sim.span = sim.record(EventKind.reject, lane, this.lane, nameId, 0, span, request, row)
     sim.payload({ code: failure.code, message: failure.message })
-    out.reject(failure)
+    outgoing.reject(failure)
     return true
   }
 }
 
-function settle(sim: SimulationContext, out: Outgoing): void {
-  out.settled = true
-  out.connection.unconfirmed.delete(out)
-  sim.agenda.met(out)
+function settle(sim: SimulationContext, outgoing: Outgoing): void {
+  outgoing.settled = true
+  outgoing.connection.unconfirmed.delete(outgoing)
+  sim.agenda.met(outgoing)
 }

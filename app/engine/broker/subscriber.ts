@@ -1,12 +1,10 @@
-/** A handler of an instance as the broker's consumer. */
-
 import type { Instance } from '../instances/instance.ts'
 import type { Deque } from '../scheduler/deque.ts'
 import type { Headers } from './binding-match.ts'
 import type { Connection } from './connection.ts'
 import type { Consumer, Delivery, Died } from './queue-types.ts'
 
-/** What a subscriber's handler is given. */
+/** The metadata that is passed to a subscriber's handler. */
 export interface MessageInfo {
   readonly id: string
   readonly key: string | undefined
@@ -17,17 +15,17 @@ export interface MessageInfo {
   readonly publishedAtMs: number
   readonly died: Died | undefined
 }
-/** A handler of an instance as the broker's consumer. */
+/** An instance's message handler, registered with the broker as a consumer. */
 export interface Subscriber extends Consumer {
   readonly session: Connection
   readonly instance: Instance
   readonly nameId: number
-  /** Line that registered it. */
+  /** The source line that registered the handler. */
   readonly line: number
   readonly run: (payload: unknown, message: MessageInfo) => unknown
-  /** Messages its handler works on at once, and how many those are. */
+  /** The maximum number of concurrent handler calls. `working` is the current number. */
   readonly atOnce: number
   working: number
-  /** Sent ahead of that, and waiting here; null: nothing ever is. */
+  /** Prefetched deliveries that are waiting for a handler slot. Null if prefetch is disabled. */
   readonly ahead: Deque<Delivery> | null
 }

@@ -1,10 +1,9 @@
-/** What the broker does of its own, as rows of the trace. */
 import { EventKind } from '../../trace/format.ts'
 import type { SimulationContext } from '../simulation-context.ts'
 import type { Delivery, Queue, QueuedMessage } from './queue-types.ts'
 import type { Subscriber } from './subscriber.ts'
 
-/** Writes them in the broker's lane, or in that of the consumer it is about. */
+/** Records the broker's internal events in its own lane or in the lane of the affected consumer. */
 export class BrokerRows {
   readonly lane: number
   readonly #sim: SimulationContext
@@ -14,13 +13,13 @@ export class BrokerRows {
     this.lane = lane
   }
 
-  tookBack(delivery: Delivery, why: string): void {
-    this.#note(EventKind.requeue, delivery, why)
+  tookBack(delivery: Delivery, reason: string): void {
+    this.#recordDeliveryEvent(EventKind.requeue, delivery, reason)
   }
 
-  putAside(delivery: Delivery, because: string): void {
-    const why = `delivered ${delivery.attempt} times: ${because}`
-    this.#note(EventKind.deadLetter, delivery, why)
+  putAside(delivery: Delivery, cause: string): void {
+    const reason = `delivered ${delivery.attempt} times: ${cause}`
+    this.#recordDeliveryEvent(EventKind.deadLetter, delivery, reason)
   }
 
   routed({ span, request, offset = 0 }: QueuedMessage, to: string): void {
@@ -28,9 +27,9 @@ export class BrokerRows {
     this.#sim.record(EventKind.route, this.lane, 0, name, 0, span, request, offset)
   }
 
-  moved(place: string, offset: number): void {
+  moved(partitionName: string, offset: number): void {
     const sim = this.#sim
-    sim.record(EventKind.offset, this.lane, 0, sim.recorder.nameOf(place), 0, 0, 0, offset)
+    sim.record(EventKind.offset, this.lane, 0, sim.recorder.nameOf(partitionName), 0, 0, 0, offset)
   }
 
   assigned(part: Queue): void {
@@ -49,10 +48,10 @@ export class BrokerRows {
     )
   }
 
-  #note(kind: number, delivery: Delivery, why: string): void {
+  #recordDeliveryEvent(kind: number, delivery: Delivery, reason: string): void {
     const { instance, nameId } = delivery.consumer as Subscriber
     const { span, request, id } = delivery.message
     this.#sim.record(kind, this.lane, instance.lane, nameId, 0, span, request, delivery.attempt)
-    this.#sim.payload({ id, why })
+    this.#sim.payload({ id, why: reason })
   }
 }

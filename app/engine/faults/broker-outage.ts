@@ -1,21 +1,21 @@
-/** The broker dies and comes back: as a process does, without what it had only in memory. */
+/** Crashes and restarts the broker. A crash loses everything that is not durable. */
 import { EventKind } from '../../trace/format.ts'
 import type { Connections } from '../broker/connection-manager.ts'
 import type { Broker } from '../broker/declarations.ts'
 import type { SimulationContext } from '../simulation-context.ts'
 
-/** A run whose broker can die. */
+/** The parts of a simulation that a broker outage affects. */
 export interface BrokerRun extends SimulationContext {
   readonly messaging: Broker & { readonly connections: Connections }
 }
 
-/** Does a fault's target mean the broker? A service of that name comes first. */
+/** Whether a fault targets the broker. A service named `broker` takes precedence. */
 export const isBroker = (
   { deployment }: Pick<SimulationContext, 'deployment'>,
   target: string,
 ): boolean => target === 'broker' && !deployment.services.has(target)
 
-/** Ends it: connections break, and what was not durable is gone. */
+/** Breaks all connections and discards non-durable state. */
 export function crashBroker(sim: BrokerRun): void {
   const { core, connections, lane } = sim.messaging
   if (core.isDown) return
@@ -26,7 +26,9 @@ export function crashBroker(sim: BrokerRun): void {
   core.lose()
 }
 
-/** It is back: whoever lives connects again, and declares and consumes as before. */
+/**
+ * Restarts the broker. Running instances reconnect and repeat their declarations and subscriptions.
+ */
 export function restartBroker(sim: BrokerRun): void {
   const { core, connections, lane } = sim.messaging
   if (!core.isDown) return

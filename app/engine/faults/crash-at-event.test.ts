@@ -4,7 +4,7 @@ import { crash, deliver, drop, partition } from '../../../tests/engine/lab-words
 import { firstDivergence } from '../../compare/divergence.ts'
 import { EventKind } from '../../trace/format.ts'
 
-/** A shop that does all a service can do, with a bank and a broker behind it. */
+/** A shop that uses most of the SDK, together with a bank service and the broker. */
 const busy: Setup = {
   endMs: 400,
   links: [{ from: '*', to: '*', latencyMs: [1, 4] }],
@@ -44,7 +44,7 @@ const busy: Setup = {
   seed: 5,
 }
 
-test('crash rows: right after any row, and up to it the run is the same', async () => {
+test('crashes right after any row and leaves the earlier trace unchanged', async () => {
   const original = await run(busy)
   const { trace } = original
   expect(trace.count).toBeGreaterThan(150)
@@ -52,17 +52,18 @@ test('crash rows: right after any row, and up to it the run is the same', async 
     const lane = trace.lane(trace.instance(row))
     if (lane.kind !== 'service') continue
     const branch = await run({ ...busy, faults: [crash(lane.name).afterEvent(row)] })
-    const parted = firstDivergence(trace, branch.trace)!
-    expect([row, parted.row > row]).toEqual([row, true])
-    // What the event itself still does: a message that leaves is lost, doubled or late.
-    expect([row, branch.trace.kindName(parted.row)]).toEqual([row, 'crash'])
-    expect(branch.trace.lane(branch.trace.instance(parted.row)).name).toBe(lane.name)
-    expect(branch.trace.time(parted.row)).toBe(trace.time(row))
-    expect(branch.trace.payload(parted.row)).toBe(`right after event ${row}`)
+    const divergence = firstDivergence(trace, branch.trace)!
+    expect([row, divergence.row > row]).toEqual([row, true])
+    // The current event can still add rows before the crash, such as a drop or duplicate of its
+    // message.
+    expect([row, branch.trace.kindName(divergence.row)]).toEqual([row, 'crash'])
+    expect(branch.trace.lane(branch.trace.instance(divergence.row)).name).toBe(lane.name)
+    expect(branch.trace.time(divergence.row)).toBe(trace.time(row))
+    expect(branch.trace.payload(divergence.row)).toBe(`right after event ${row}`)
   }
 })
 
-test('crash rows: the dead do nothing more; a message that left has left', async () => {
+test('runs no more code after the crash but delivers a message that was already sent', async () => {
   const setup: Setup = {
     endMs: 50,
     services: {
@@ -82,7 +83,7 @@ test('crash rows: the dead do nothing more; a message that left has left', async
     loads: [once('shop', 'buy')],
   }
   const { trace } = await run(setup)
-  const send = rowsOf(trace, EventKind.send)[0]!
+  const send = findRows(trace, EventKind.send)[0]!
   const cut = await run({ ...setup, faults: [crash('shop').afterEvent(send)] })
   expect(cut.text()).toMatchInlineSnapshot(`
     "
@@ -97,27 +98,27 @@ test('crash rows: the dead do nothing more; a message that left has left', async
   `)
 })
 
-function rowsOf(trace: Awaited<ReturnType<typeof run>>['trace'], kind: number): number[] {
-  return Array.from({ length: trace.count }, (_, at) => at + 1).filter(
+function findRows(trace: Awaited<ReturnType<typeof run>>['trace'], kind: number): number[] {
+  return Array.from({ length: trace.count }, (_, index) => index + 1).filter(
     (row) => trace.kind(row) === kind,
   )
 }
 
-test('crash rows: a life that begins at the row ends there; a dead one dies no second time', async () => {
+test('crashes an instance that starts at the row and ignores one that is already down', async () => {
   const setup: Setup = {
     endMs: 60,
     services: { store: { restartAfterMs: 10, code: ({ log }) => log('born') } },
     faults: [crash('store').at(5)],
   }
   const { trace } = await run(setup)
-  const [died] = rowsOf(trace, EventKind.crash)
-  const [born] = rowsOf(trace, EventKind.restart)
+  const [crashRow] = findRows(trace, EventKind.crash)
+  const [restartRow] = findRows(trace, EventKind.restart)
   const after = async (row: number) => {
     const faults = [...setup.faults!, crash('store').afterEvent(row)]
     return (await run({ ...setup, faults })).text('crash', 'restart', 'log')
   }
-  expect(await after(died!)).toBe((await run(setup)).text('crash', 'restart', 'log'))
-  expect(await after(born!)).toMatchInlineSnapshot(`
+  expect(await after(crashRow!)).toBe((await run(setup)).text('crash', 'restart', 'log'))
+  expect(await after(restartRow!)).toMatchInlineSnapshot(`
     "
     0.000 000 s  store   log      born
     0.005 000 s  store   crash    at 5 ms
@@ -129,7 +130,7 @@ test('crash rows: a life that begins at the row ends there; a dead one dies no s
   `)
 })
 
-test('crash rows: a service’s name means all its replicas; a row that never comes kills nobody', async () => {
+test('crashes all replicas of a service and ignores a row that is never reached', async () => {
   const setup: Setup = {
     services: { store: { replicas: 2, code: ({ log }) => log('born') } },
   }
@@ -146,10 +147,10 @@ test('crash rows: a service’s name means all its replicas; a row that never co
   await expect(wrong).rejects.toThrow("There is no service 'stroe'")
 })
 
-test('deliver: once, in spite of loss, a partition and a drop', async () => {
-  const setup = (faults: Setup['faults'], more: object = {}): Setup => ({
+test('delivers a forced message exactly once despite loss, a partition, a drop, or duplication', async () => {
+  const setup = (faults: Setup['faults'], linkOptions: object = {}): Setup => ({
     endMs: 60,
-    links: [{ from: 'web', to: 'store', latencyMs: [1, 3], ...more }],
+    links: [{ from: 'web', to: 'store', latencyMs: [1, 3], ...linkOptions }],
     services: {
       web: ({ handle, call }) => {
         handle('page', ({ n }: { n: number }) => call('store', 'get', n, { timeoutMs: 30 }))
@@ -159,14 +160,17 @@ test('deliver: once, in spite of loss, a partition and a drop', async () => {
     loads: [{ shape: 'constant', to: 'web', method: 'page', rate: 200, count: 4 }],
     faults: faults ?? [],
   })
-  const got = async (one: Setup) => (await run(one)).logged.map((line) => line.slice(-1)).join('')
+  const runAndListReceived = async (runSetup: Setup) =>
+    (await run(runSetup)).logged.map((line) => line.slice(-1)).join('')
   const dropped = [drop('web', 'store', 2)]
-  expect(await got(setup(dropped))).toBe('134')
-  expect(await got(setup([...dropped, deliver('web', 'store', 2)]))).toBe('1234')
+  expect(await runAndListReceived(setup(dropped))).toBe('134')
+  expect(await runAndListReceived(setup([...dropped, deliver('web', 'store', 2)]))).toBe('1234')
   const cut = [partition('web', 'store').from(8).until(13)]
-  expect(await got(setup(cut))).toBe('134')
-  expect(await got(setup([...cut, deliver('web', 'store', 2)]))).toBe('1234')
-  expect(await got(setup([], { loss: 1 }))).toBe('')
-  expect(await got(setup([deliver('web', 'store', 3)], { loss: 1 }))).toBe('3')
-  expect(await got(setup([deliver('web', 'store', 1)], { duplication: 1 }))).toBe('1223344')
+  expect(await runAndListReceived(setup(cut))).toBe('134')
+  expect(await runAndListReceived(setup([...cut, deliver('web', 'store', 2)]))).toBe('1234')
+  expect(await runAndListReceived(setup([], { loss: 1 }))).toBe('')
+  expect(await runAndListReceived(setup([deliver('web', 'store', 3)], { loss: 1 }))).toBe('3')
+  expect(await runAndListReceived(setup([deliver('web', 'store', 1)], { duplication: 1 }))).toBe(
+    '1223344',
+  )
 })

@@ -1,6 +1,6 @@
 /**
- * Crashes bound to a row of the trace. Up to that row the run is the one without them, so the row
- * means the same event in both: the exact place to part from a run that was seen.
+ * Triggers crashes at specific trace rows. The run is identical to the run without the crash up to
+ * that row, so the row identifies the same event in both and serves as an exact branch point.
  */
 import type { Fault } from '../../sdk/orrery.d.ts'
 import type { Instance, Replica } from '../instances/instance.ts'
@@ -12,30 +12,30 @@ interface RowFault {
   readonly fault: CrashFault
   readonly row: number
 }
-interface Dying {
+interface PendingCrash {
   readonly fault: CrashFault
   readonly row: number
   readonly replica: Replica
-  /** The life that ended at the row; null where none was, or where it only begins there. */
+  /**
+   * The instance that stopped at the row. Null if none was running or if one starts at this row.
+   */
   readonly life: Instance | null
 }
 
-/** Crashes waiting for their rows. */
 export class CrashRows {
   readonly #sim: CrashContext
   readonly #waiting: RowFault[] = []
-  #dying: Dying[] = []
-  /** The next row that kills; Infinity for none. */
+  #pending: PendingCrash[] = []
+  /** The next row that triggers a crash, or Infinity if there is none. */
   next = Number.POSITIVE_INFINITY
 
   constructor(sim: CrashContext) {
     this.#sim = sim
   }
 
-  /** Has a crash wait for its row. */
   add(fault: CrashFault): void {
     if (!('event' in fault.when)) throw new Error('a crash bound to no row')
-    // Who isn't there must be told of before the run begins.
+    // Validates the target, so that an unknown name is reported before the run starts.
     this.#sim.deployment.meantBy(fault.target)
     this.#waiting.push({ fault, row: fault.when.event })
     this.#waiting.sort((a, b) => a.row - b.row)
@@ -43,8 +43,9 @@ export class CrashRows {
   }
 
   /**
-   * The row was written, in the midst of an event: from here on the dying do nothing more. What
-   * that event itself still has to do (a reply that leaves) is done; {@link strike} is the end.
+   * Stops the targets from running more code. This is called in the middle of an event, when the
+   * row is written. The event still completes, for example by sending a reply, and then {@link
+   * applyCrashes} performs the crash.
    */
   doom(): void {
     const { deployment } = this.#sim
@@ -52,29 +53,31 @@ export class CrashRows {
       const { fault, row } = this.#waiting.shift()!
       for (const replica of deployment.meantBy(fault.target)) {
         const { instance } = replica
-        this.#dying.push({ fault, row, replica, life: instance.alive ? instance : null })
+        this.#pending.push({ fault, row, replica, life: instance.alive ? instance : null })
         instance.alive = false
       }
     }
     this.next = this.#waiting[0]?.row ?? Number.POSITIVE_INFINITY
   }
 
-  /** Some are dying. */
+  /** Whether any crashes are waiting to be applied. */
   get isDue(): boolean {
-    return this.#dying.length > 0
+    return this.#pending.length > 0
   }
 
-  /** This life ended at a row, and its crash is not yet told: what it throws nobody hears. */
-  holds(instance: Instance): boolean {
-    return this.#dying.some(({ life }) => life === instance)
+  /**
+   * Whether the instance has stopped but its crash is not recorded yet. Its exceptions are ignored.
+   */
+  isCrashPending(instance: Instance): boolean {
+    return this.#pending.some(({ life: stoppedInstance }) => stoppedInstance === instance)
   }
 
-  /** Between two pieces of code: the crashes themselves. */
+  /** Applies the pending crashes. This must be called while no service code is running. */
   strike(): void {
     const sim = this.#sim
     const { current, span, request } = sim
-    for (const { fault, row, replica, life } of this.#dying.splice(0)) {
-      if (life !== null) life.alive = true
+    for (const { fault, row, replica, life: stoppedInstance } of this.#pending.splice(0)) {
+      if (stoppedInstance !== null) stoppedInstance.alive = true
       const { instance } = replica
       if (!instance.alive) continue
       sim.enter(instance, row, 0)

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { once, run } from '../../../tests/engine/harness.ts'
 import { crash, restart } from '../../../tests/engine/lab-words.ts'
 
-test('crash: no continuation, catch or finally runs; timers and loops die', async () => {
-  const ran = await run({
+test('runs no continuation, catch block, finally block, or timer after a crash', async () => {
+  const result = await run({
     endMs: 200,
     services: {
       store: ({ handle, sleep, every, setTimeout, setInterval, log }) => {
@@ -30,8 +30,8 @@ test('crash: no continuation, catch or finally runs; timers and loops die', asyn
     loads: [once('store', 'get'), once('store', 'chain')],
     faults: [crash('store').at(19)],
   })
-  expect(ran.logged).toEqual(['15 every', '15 interval'])
-  expect(ran.text('crash', 'wake', 'reject')).toMatchInlineSnapshot(`
+  expect(result.logged).toEqual(['15 every', '15 interval'])
+  expect(result.text('crash', 'wake', 'reject')).toMatchInlineSnapshot(`
     "
     0.019 000 s  store    crash    at 19 ms
     0.019 000 s  clients  reject   ← store get lost: store crashed: connection lost after 19 ms
@@ -40,8 +40,8 @@ test('crash: no continuation, catch or finally runs; timers and loops die', asyn
   `)
 })
 
-test('crash: the next life begins with fresh memory (restart by the platform after 10 ms)', async () => {
-  const ran = await run({
+test('restarts a crashed instance with fresh memory', async () => {
+  const result = await run({
     endMs: 100,
     services: {
       store: {
@@ -61,7 +61,7 @@ test('crash: the next life begins with fresh memory (restart by the platform aft
     loads: [once('store', 'hit', { everyMs: 20, startMs: 1 })],
     faults: [crash('store').at(30)],
   })
-  expect(ran.logged).toMatchInlineSnapshot(`
+  expect(result.logged).toMatchInlineSnapshot(`
     [
       "1 1 1",
       "8 alive since 1 hits",
@@ -82,8 +82,8 @@ test('crash: the next life begins with fresh memory (restart by the platform aft
   `)
 })
 
-test('crash: of two crashes while it is down only the first counts; a restart may be a fault', async () => {
-  const ran = await run({
+test('ignores a crash while the instance is down and supports restart faults', async () => {
+  const result = await run({
     endMs: 100,
     services: { store: ({ log }) => log('born') },
     faults: [
@@ -94,7 +94,7 @@ test('crash: of two crashes while it is down only the first counts; a restart ma
       crash('store').at(50, { restartAfterMs: 5 }),
     ],
   })
-  expect(ran.text('crash', 'restart', 'log')).toMatchInlineSnapshot(`
+  expect(result.text('crash', 'restart', 'log')).toMatchInlineSnapshot(`
     "
     0.000 000 s  store   log      born
     0.010 000 s  store   crash    at 10 ms
@@ -107,8 +107,8 @@ test('crash: of two crashes while it is down only the first counts; a restart ma
   `)
 })
 
-/** A service that calls, sleeps, publishes and calls again, and the log of what it got done. */
-const busy = (fault: ReturnType<ReturnType<typeof crash>['at']>) =>
+/** Runs a service that calls, sleeps, publishes, and calls again, logging each completed step. */
+const runShop = (fault: ReturnType<ReturnType<typeof crash>['at']>) =>
   run({
     endMs: 50,
     services: {
@@ -131,21 +131,21 @@ const busy = (fault: ReturnType<ReturnType<typeof crash>['at']>) =>
     faults: [fault],
   })
 
-test('crash: before a call it is not made, after a call it is', async () => {
-  const done = async (fault: Parameters<typeof busy>[0]) => {
-    const ran = await busy(fault)
-    return `${ran.trace.payload(Number(rowOf(ran, 'crash')))}: ${ran.logged.map((line) => line.slice(2))}`
+test('skips a call when it crashes before the call and sends it when it crashes afterward', async () => {
+  const summarize = async (fault: Parameters<typeof runShop>[0]) => {
+    const result = await runShop(fault)
+    return `${result.trace.payload(Number(findFirstRow(result, 'crash')))}: ${result.logged.map((line) => line.slice(2))}`
   }
-  const at = crash('shop')
+  const shopCrash = crash('shop')
   expect([
-    await done(at.before('call:take')),
-    await done(at.after('call:take')),
-    await done(at.before('publish')),
-    await done(at.after('publish')),
-    await done(at.before('call', 2)),
-    await done(at.after('sleep')),
-    await done({ kind: 'crash', target: 'shop', when: { side: 'before', call: 3 } }),
-    await done({ kind: 'crash', target: 'shop', when: { side: 'after', call: 1 } }),
+    await summarize(shopCrash.before('call:take')),
+    await summarize(shopCrash.after('call:take')),
+    await summarize(shopCrash.before('publish')),
+    await summarize(shopCrash.after('publish')),
+    await summarize(shopCrash.before('call', 2)),
+    await summarize(shopCrash.after('sleep')),
+    await summarize({ kind: 'crash', target: 'shop', when: { side: 'before', call: 3 } }),
+    await summarize({ kind: 'crash', target: 'shop', when: { side: 'after', call: 1 } }),
   ]).toMatchInlineSnapshot(`
     [
       "before call:take: hold,held,published",
@@ -160,12 +160,12 @@ test('crash: before a call it is not made, after a call it is', async () => {
   `)
 })
 
-function rowOf({ trace }: Awaited<ReturnType<typeof run>>, kind: string): number {
+function findFirstRow({ trace }: Awaited<ReturnType<typeof run>>, kind: string): number {
   for (let row = 1; row <= trace.count; row++) if (trace.kindName(row) === kind) return row
   return 0
 }
 
-test('crash: its SDK calls are counted over all lives', async () => {
+test('counts SDK calls across restarts', async () => {
   const { sim } = await run({
     endMs: 100,
     services: {
@@ -173,28 +173,28 @@ test('crash: its SDK calls are counted over all lives', async () => {
     },
     faults: [crash('store').at(50)],
   })
-  // At 20 and 40; born again at 60: at 80 and 100.
+  // The task runs at 20 and 40 ms and, after the restart at 60 ms, at 80 and 100 ms.
   expect(sim.deployment.replicas.get('store')!.calls).toBe(4)
 })
 
-test('crash: a start that throws ends the run the first time, and kills a later life', async () => {
+test('ends the run if the first startup throws and crashes the instance if a later one throws', async () => {
   const broken = { services: { store: () => Promise.reject(new TypeError('no config')) } }
   const first = await run(broken)
   expect(first.sim.problem).toMatchObject({ code: 'boot', message: 'TypeError: no config' })
-  let lives = 0
+  let bootCount = 0
   const later = await run({
     services: {
       store: {
         restartAfterMs: 10,
         code: () => {
-          if (++lives === 2) throw new Error('disk full')
+          if (++bootCount === 2) throw new Error('disk full')
         },
       },
     },
     faults: [crash('store').at(5)],
   })
   expect(later.sim.problem).toBe(null)
-  expect(lives).toBe(3)
+  expect(bootCount).toBe(3)
   expect(later.text('crash', 'restart', 'uncaught')).toMatchInlineSnapshot(`
     "
     0.005 000 s  store   crash    at 5 ms

@@ -1,4 +1,4 @@
-/** The end of a life, like `kill -9`, and the points of code where it may come. */
+/** Crashes instances, like `kill -9`, at a given time or at an SDK call. */
 import type { Fault } from '../../sdk/orrery.d.ts'
 import { EventKind } from '../../trace/format.ts'
 import { databaseNamed } from '../../trace/target-names.ts'
@@ -14,7 +14,7 @@ import type { ScheduledEvent } from '../scheduler/event.ts'
 import { type BrokerRun, crashBroker, isBroker } from './broker-outage.ts'
 import { crashDatabase } from './database-outage.ts'
 
-/** A run whose instances can die: who has to be told of it. */
+/** The parts of a simulation that an instance crash affects. */
 export interface CrashContext extends RpcContext, BrokerRun {
   readonly databases: Databases | null
   /** Faults that have changed the state of an instance, a database, the broker, or the network. */
@@ -23,45 +23,46 @@ export interface CrashContext extends RpcContext, BrokerRun {
 
 type CrashFault = Extract<Fault, { kind: 'crash' }>
 
-/** A crash waiting for its SDK call. */
+/** A crash that is waiting for its SDK call. */
 interface PointFault {
   readonly fault: CrashFault
   readonly target: string
   readonly side: 'before' | 'after'
-  /** `commit`, `publish`, `call:pay`; null: counted by `call`. */
+  /**
+   * The SDK call to match, such as `commit`, `publish`, or `call:pay`. Null matches by call number.
+   */
   readonly point: string | null
-  /** How many such calls are still to come, or which call of the instance it is. */
+  /** The number of matching calls that remain or, if `point` is null, the call number. */
   left: number
   readonly because: string
 }
 
-/** Time from a crash fault to the restart it asks for, µs; −1 where it asks for none. */
+/** Returns the delay from a crash to its restart in µs, or −1 if the fault specifies no restart. */
 export const restartOf = ({ restartAfterMs }: CrashFault): number =>
   restartAfterMs === undefined ? -1 : msToUs(restartAfterMs)
 
-/** Where in its code an instance made an SDK call. */
+/** The source location of an SDK call. */
 export interface CallSite {
   readonly replica: Replica
-  /** Its number among those of the instance, from 1. */
+  /** The call's position among the instance's SDK calls, starting at 1. */
   readonly call: number
   readonly word: string
   readonly line: number
 }
 
-/** Crashes bound to sides of SDK calls. */
+/** Triggers crashes immediately before or after SDK calls. */
 export class CrashPoints {
-  /** Every call of the run, where somebody wants to know which are alike. */
+  /** Records every SDK call when set, so that a search can group equivalent crash points. */
   sites: CallSite[] | null = null
   readonly #sim: CrashContext
   readonly #waiting: PointFault[] = []
-  /** The crash that the present call ends in. */
-  #dying: (PointFault & { line: number }) | null = null
+  /** The crash to apply after the current call. */
+  #pendingCrash: (PointFault & { line: number }) | null = null
 
   constructor(sim: CrashContext) {
     this.#sim = sim
   }
 
-  /** Has a crash wait for its call. */
   add(fault: CrashFault): void {
     const { target, when } = fault
     if (!('side' in when)) throw new Error('a crash bound to time or to a row is no crash point')
@@ -78,38 +79,38 @@ export class CrashPoints {
   }
 
   /**
-   * Counts an SDK call at a line. 0: go on; 1: the instance died before it; 2: {@link die} after
-   * it.
+   * Counts an SDK call. Returns 0 to continue, 1 if the instance crashed before the call, or 2 if
+   * the caller must invoke {@link crashAfterCall} after the call.
    */
-  pass(instance: Instance, word: string, detail: string, line: number): 0 | 1 | 2 {
+  pass(instance: Instance, sdkFunction: string, detail: string, line: number): 0 | 1 | 2 {
     const { replica } = instance
     replica.calls++
-    this.sites?.push({ replica, call: replica.calls, word, line })
+    this.sites?.push({ replica, call: replica.calls, word: sdkFunction, line })
     if (this.#waiting.length === 0) return 0
-    const fault = this.#reached(replica, word, detail)
+    const fault = this.#takeTriggered(replica, sdkFunction, detail)
     if (fault === null) return 0
     if (fault.side === 'after') {
-      this.#dying = { line, ...fault }
+      this.#pendingCrash = { line, ...fault }
       return 2
     }
     strike(this.#sim, instance, fault.fault, fault.because, line)
     return 1
   }
 
-  /** Ends the life that {@link pass} answered 2 for. */
+  /** Applies the crash for which {@link countCall} returned 2. */
   die(instance: Instance): void {
-    const { fault, because, line } = this.#dying!
+    const { fault, because, line } = this.#pendingCrash!
     strike(this.#sim, instance, fault, because, line)
   }
 
-  /** The crash that this SDK call sets off, taken from the list; null for none. */
-  #reached(replica: Replica, word: string, detail: string): PointFault | null {
+  /** Removes and returns the crash that this SDK call triggers, or returns null. */
+  #takeTriggered(replica: Replica, sdkFunction: string, detail: string): PointFault | null {
     for (const [index, fault] of this.#waiting.entries()) {
       if (!isOf(replica, fault.target)) continue
       if (fault.point === null) {
         if (replica.calls !== fault.left) continue
       } else {
-        if (fault.point !== word && fault.point !== `${word}:${detail}`) continue
+        if (fault.point !== sdkFunction && fault.point !== `${sdkFunction}:${detail}`) continue
         fault.left--
         if (fault.left > 0) continue
       }
@@ -120,7 +121,10 @@ export class CrashPoints {
   }
 }
 
-/** Ends a life, at a line where one is known: its code never runs again, connections break. */
+/**
+ * Crashes an instance, which runs no more code and loses its connections. `line` is the source
+ * line, or 0 if it is unknown.
+ */
 export function crash(
   sim: CrashContext,
   instance: Instance,
@@ -135,15 +139,15 @@ export function crash(
   sim.payload(because)
   sim.metrics.count(`${service.name}.crashes`, 1)
   endLife(sim, instance, row, 'crashed')
-  const after = restartAfterUs >= 0 ? restartAfterUs : service.restartAfterUs
+  const delayUs = restartAfterUs >= 0 ? restartAfterUs : service.restartAfterUs
   if (instance.isLeaving) gone(sim, replica, row)
-  else if (after >= 0)
-    sim.agenda.add(sim.now + after, ActionCode.restart, null, replica, null, row, 0)
+  else if (delayUs >= 0)
+    sim.agenda.add(sim.now + delayUs, ActionCode.restart, null, replica, null, row, 0)
   else
     tellAskers(sim, replica, row, { code: 'failed', message: `${replica.name} died: ${because}` })
 }
 
-/** The crash that a fault wants, perhaps with the disk. */
+/** Applies a crash fault and wipes the instance's disk if the fault specifies it. */
 export function strike(
   sim: CrashContext,
   instance: Instance,
@@ -153,18 +157,23 @@ export function strike(
 ): void {
   if (!instance.alive) return
   sim.triggeredFaults.add(fault)
-  const why = fault.losesDisk ? `${because}, with its disk` : because
-  crash(sim, instance, why, restartOf(fault), line)
+  const message = fault.losesDisk ? `${because}, with its disk` : because
+  crash(sim, instance, message, restartOf(fault), line)
   if (fault.losesDisk) sim.databases?.wipe(databaseOf(instance)!, sim.recorder.count)
 }
 
-/** What the end of a process, told by a row, means to all others. */
-export function endLife(sim: CrashContext, instance: Instance, row: number, how: string): void {
+/** Fails the calls and closes the connections of an instance that exited at `row`. */
+export function endLife(
+  sim: CrashContext,
+  instance: Instance,
+  row: number,
+  exitReason: string,
+): void {
   for (const call of instance.attempts) abandon(sim, call, 'its sender died before it got through')
-  const why = `${instance.name} ${how}: connection lost`
-  for (const call of unansweredAt(instance)) bounce(sim, call, 'lost', why)
+  const message = `${instance.name} ${exitReason}: connection lost`
+  for (const call of unansweredAt(instance)) bounce(sim, call, 'lost', message)
   instance.held.length = 0
-  // What charts show of it ends here: its calls, and the work its processor was at.
+  // Reset the call count and CPU usage that charts show.
   instance.callCount = 0
   instance.processor.stop(sim.now)
   sim.messaging.connections.end(instance, row)
@@ -178,13 +187,13 @@ export function isDown(sim: CrashContext, target: string): boolean {
   return database !== null && sim.databases?.healthOf(database)?.isDown === true
 }
 
-/** What has no platform to restart it comes back if the fault says so. */
+/** Schedules the restart of the broker or a database, neither of which restarts automatically. */
 function restartLater(sim: CrashContext, fault: CrashFault): void {
-  const after = restartOf(fault)
-  if (after >= 0) sim.agenda.add(sim.now + after, ActionCode.restart, null, fault, null, 0, 0)
+  const delayUs = restartOf(fault)
+  if (delayUs >= 0) sim.agenda.add(sim.now + delayUs, ActionCode.restart, null, fault, null, 0, 0)
 }
 
-/** Event: a crash at its time. */
+/** Handles a timed crash. */
 export function onCrash(sim: CrashContext, event: ScheduledEvent): boolean {
   const fault = event.subject as CrashFault
   if (isBroker(sim, fault.target) || databaseNamed(fault.target) !== null) {

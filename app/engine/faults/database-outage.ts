@@ -1,18 +1,21 @@
-/** What befalls a database by its name: it dies and comes back, stands still, or is slow. */
+/** Applies crash, restart, pause, and slowdown faults to databases. */
 import type { Fault } from '../../sdk/orrery.d.ts'
 import { EventKind } from '../../trace/format.ts'
 import { databaseNamed } from '../../trace/target-names.ts'
 import type { Databases, Health } from '../database-port.ts'
 import type { SimulationContext } from '../simulation-context.ts'
 
-/** A run whose databases can fail. */
+/** The parts of a simulation that a database fault affects. */
 export interface DatabaseRun extends SimulationContext {
   readonly databases: Databases | null
 }
 
-type Window = Extract<Fault, { kind: 'pause' | 'slow' }>
+type PauseOrSlowFault = Extract<Fault, { kind: 'pause' | 'slow' }>
 
-/** The database that a fault's target means; undefined for an instance. Gives it its lane. */
+/**
+ * Returns the state of the database that a fault targets, or undefined if the target is not a
+ * database. Creates the database's lane on first use.
+ */
 export function databaseMeant(sim: DatabaseRun, target: string): Health | undefined {
   const name = databaseNamed(target)
   const health = name === null ? undefined : sim.databases?.healthOf(name)
@@ -22,7 +25,9 @@ export function databaseMeant(sim: DatabaseRun, target: string): Health | undefi
   return health
 }
 
-/** Ends it: whoever waits for an answer learns so; what was committed is kept, or lost too. */
+/**
+ * Crashes a database and fails its pending statements. Committed data survives unless `losesDisk`.
+ */
 export function crashDatabase(sim: DatabaseRun, target: string, losesDisk: boolean): void {
   const health = databaseMeant(sim, target)
   const name = databaseNamed(target)!
@@ -31,12 +36,11 @@ export function crashDatabase(sim: DatabaseRun, target: string, losesDisk: boole
   sim.payload(`at ${sim.now / 1000} ms${losesDisk ? ', with its disk' : ''}`)
   health.isDown = true
   health.pausedBy.clear()
-  goOn(sim, health, row)
+  resumeDeferredEvents(sim, health, row)
   if (losesDisk) sim.databases!.wipe(name, row)
   else sim.databases!.breakOff(name, row)
 }
 
-/** It takes statements again. */
 export function restartDatabase(sim: DatabaseRun, target: string): void {
   const health = databaseMeant(sim, target)
   if (!health?.isDown) return
@@ -44,29 +48,29 @@ export function restartDatabase(sim: DatabaseRun, target: string): void {
   health.isDown = false
 }
 
-/** A pause or a slowness begins or ends. */
-export function changePace(sim: DatabaseRun, fault: Window, begins: boolean): void {
+/** Starts or ends a pause or a slowdown. */
+export function changePace(sim: DatabaseRun, fault: PauseOrSlowFault, isStart: boolean): void {
   const health = databaseMeant(sim, fault.target)
   if (health === undefined) return
   const { lane, pausedBy } = health
   if (fault.kind === 'slow') {
-    if (begins) health.slowness *= fault.factor
+    if (isStart) health.slowness *= fault.factor
     else health.slowness /= fault.factor
-    sim.record(begins ? EventKind.slow : EventKind.unslow, lane, 0, 0, 0, 0, 0, health.slowness)
+    sim.record(isStart ? EventKind.slow : EventKind.unslow, lane, 0, 0, 0, 0, 0, health.slowness)
     return
   }
-  if (begins) {
+  if (isStart) {
     if (health.isDown) return
     pausedBy.add(fault)
     if (pausedBy.size === 1) sim.record(EventKind.pause, lane, 0, 0, 0, 0, 0, 0)
   } else if (pausedBy.delete(fault) && pausedBy.size === 0) {
     const row = sim.record(EventKind.unpause, lane, 0, 0, 0, 0, 0, 0)
-    goOn(sim, health, row)
+    resumeDeferredEvents(sim, health, row)
   }
 }
 
-/** What was put off happens now, in the order it was due. */
-function goOn(sim: DatabaseRun, { held }: Health, row: number): void {
+/** Reschedules the events that were deferred during a pause, in their original order. */
+function resumeDeferredEvents(sim: DatabaseRun, { held }: Health, row: number): void {
   for (const { action, subject, value, span, request } of held.splice(0)) {
     sim.agenda.add(sim.now, action, null, subject, value, span || row, request)
   }

@@ -1,38 +1,44 @@
-/** A log of deliveries as they came due, and of what set them off. */
 import type { ScheduledEvent } from '../scheduler/event.ts'
 import type { Way } from './delivery-route.ts'
 
-/** One delivery as it came due. */
+/** A delivery at the time that it became due. */
 export interface Due {
   readonly way: Way
-  /** Its number at its place, from 1. */
+  /** The delivery's position among those to the same destination, starting at 1. */
   readonly nth: number
   readonly time: number
-  /** The step that sent it; −1: before the first. */
+  /** The step that sent the message, or −1 if it was sent before the first step. */
   readonly cause: number
-  /** Held behind so many already, since an earlier one on its connection was. */
+  /**
+   * The minimum number of deliveries that overtake this one, because an earlier message on its
+   * connection is being held.
+   */
   readonly least: number
-  /** The step that handled it; −1 while none has. */
+  /** The step that handled the delivery, or −1 if it has not been handled. */
   step: number
 }
 
-/** What came due and what set it off: from this a search finds the orders there could be. */
+/**
+ * Records deliveries and their causes, from which a search derives the possible delivery orders.
+ */
 export class OrderLog {
-  /** By step, that is executed event: virtual µs, and the step that scheduled it. */
+  /**
+   * Indexed by step (executed event): the virtual time in µs and the step that scheduled the event.
+   */
   readonly times: number[] = []
   readonly causes: number[] = []
   readonly dues: Due[] = []
-  /** Events scheduled before each step. */
+  /** The number of events that had been scheduled before each step. */
   readonly #scheduled: number[] = []
 
-  /** A step begins. */
+  /** Records the start of a step and returns its index. */
   step(event: ScheduledEvent, scheduled: number): number {
     this.times.push(event.time)
     this.causes.push(this.causeOf(event))
     return this.#scheduled.push(scheduled) - 1
   }
 
-  /** The step during which an event was scheduled. */
+  /** Returns the step during which an event was scheduled. */
   causeOf({ order }: ScheduledEvent): number {
     let low = -1
     let high = this.#scheduled.length - 1

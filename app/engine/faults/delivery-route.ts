@@ -1,5 +1,3 @@
-/** Which events are deliveries, and where they come from and go. */
-
 import type { Delivery } from '../broker/queue-types.ts'
 import type { Subscriber } from '../broker/subscriber.ts'
 import { databaseOf } from '../database-port.ts'
@@ -7,19 +5,22 @@ import type { Call, Instance } from '../instances/instance.ts'
 import { ActionCode } from '../scheduler/action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/event.ts'
 
-/** A delivery's way: whose state it touches, and over which connection it comes. */
+/** The destination of a delivery and the connection that carries it. */
 export interface Way {
-  /** `order#2`, `broker/order.created`, `database/order`. */
+  /** The destination, such as `order#2`, `broker/order.created`, or `database/order`. */
   readonly to: string
-  /** The other end of a connection that keeps its order; null for a call and its answer. */
+  /**
+   * The other end of an ordered connection. Null for RPC requests and responses, which are
+   * unordered.
+   */
   readonly over: Instance | 'broker' | 'database' | null
-  /** Lanes and name, for the trace. */
+  /** The source lane, the destination lane, and the name ID, for the trace. */
   readonly from: number
   readonly at: number
   readonly name: number
 }
 
-/** The way of an event that is a delivery; null for all others. */
+/** Returns the route of a delivery event, or null for any other event. */
 export function wayOf(
   { action, subject, owner, value }: ScheduledEvent,
   broker: number,
@@ -37,39 +38,54 @@ export function wayOf(
     }
     case ActionCode.deliver: {
       const { nameId } = (subject as Delivery).consumer as Subscriber
-      return into(owner as Instance, 'broker', broker, nameId)
+      return createInboundRoute(owner as Instance, 'broker', broker, nameId)
     }
     case ActionCode.confirm:
-      return into(owner as Instance, 'broker', broker, (subject as { nameId: number }).nameId)
+      return createInboundRoute(
+        owner as Instance,
+        'broker',
+        broker,
+        (subject as { nameId: number }).nameId,
+      )
     case ActionCode.answer:
-      return into(owner as Instance, 'database', 0, (subject as { nameId: number }).nameId)
+      return createInboundRoute(
+        owner as Instance,
+        'database',
+        0,
+        (subject as { nameId: number }).nameId,
+      )
     case ActionCode.accept: {
       const { name, nameId, instance } = subject as {
         name: string
         nameId: number
         instance: Instance
       }
-      return outOf(instance, `broker/${name}`, broker, nameId)
+      return createOutboundRoute(instance, `broker/${name}`, broker, nameId)
     }
     case ActionCode.acknowledge: {
       const { message, consumer } = subject as Delivery
       const { instance, nameId } = consumer as Subscriber
-      return outOf(instance, `broker/${message.name}`, broker, nameId)
+      return createOutboundRoute(instance, `broker/${message.name}`, broker, nameId)
     }
     case ActionCode.statement: {
       if (value === 'timeout') return null
       const { instance, nameId } = subject as { instance: Instance; nameId: number }
-      return outOf(instance, `database/${databaseOf(instance)}`, 0, nameId)
+      return createOutboundRoute(instance, `database/${databaseOf(instance)}`, 0, nameId)
     }
     default:
       return null
   }
 }
 
-function into(to: Instance, over: 'broker' | 'database', from: number, name: number): Way {
+function createInboundRoute(
+  to: Instance,
+  over: 'broker' | 'database',
+  from: number,
+  name: number,
+): Way {
   return { to: to.name, over, from, at: to.lane, name }
 }
 
-function outOf(over: Instance, to: string, at: number, name: number): Way {
+function createOutboundRoute(over: Instance, to: string, at: number, name: number): Way {
   return { to, over, from: over.lane, at, name }
 }

@@ -1,12 +1,10 @@
 /**
- * The order of deliveries, changed on purpose. A delivery is a message that reaches an instance,
- * the broker or a database; each place counts its own. An overtaken delivery waits until the next
- * `by` that come due at its place have been handled there, and is handled right then; if they do
- * not come, it waits no longer than its patience.
+ * Reorders deliveries for `overtake` faults. A delivery is a message that reaches an instance, the
+ * broker, or a database, and each destination numbers its own deliveries. An overtaken delivery is
+ * held until the next `by` deliveries to its destination have been handled, or until it times out.
  *
- * What travels over one connection (of an instance to the broker, or to a database) keeps its
- * order, so what follows an overtaken message there is carried behind it; calls are exchanges of
- * their own and pass each other.
+ * A connection between an instance and the broker or a database preserves order, so later messages
+ * on it are held behind an overtaken one. RPC calls are independent and can overtake each other.
  */
 import type { Fault } from '../../sdk/orrery.d.ts'
 import { EventKind } from '../../trace/format.ts'
@@ -18,87 +16,90 @@ import type { SimulationContext } from '../simulation-context.ts'
 import { type Due, OrderLog } from './delivery-log.ts'
 import { type Way, wayOf } from './delivery-route.ts'
 
-/** An overtaken delivery waits so long for others when nothing is said, virtual ms. */
+/** The default time that an overtaken delivery waits for later deliveries, in virtual ms. */
 export const patienceMs = 250
 
-interface Held {
+interface HeldDelivery {
   readonly event: ScheduledEvent
   readonly way: Way
   readonly due: Due | null
-  /** Its number at its place. */
+  /** The delivery's position among those to the same destination. */
   readonly nth: number
-  /** Later ones still to be handled first. */
+  /** The number of later deliveries that must still be handled first. */
   left: number
   isFree: boolean
 }
 
-/** A run whose deliveries may be put in another order. */
-interface OrderedRun extends SimulationContext {
+/** The parts of a simulation that reordering uses. */
+interface ReorderingContext extends SimulationContext {
   readonly endUs: number
   readonly messaging: { readonly lane: number }
 }
 
 type Overtake = Extract<Fault, { kind: 'overtake' }>
 
-/** The overtakings among `faults`; null when there are none, and then orders cost nothing. */
-export function ordersOf(sim: OrderedRun, faults: readonly Fault[]): DeliveryReorderer | null {
-  const own = faults.filter((fault) => fault.kind === 'overtake')
-  return own.length === 0 ? null : new DeliveryReorderer(sim, own)
+/** Returns null if there are no `overtake` faults, so that such runs pay nothing for reordering. */
+export function ordersOf(
+  sim: ReorderingContext,
+  faults: readonly Fault[],
+): DeliveryReorderer | null {
+  const overtakes = faults.filter((fault) => fault.kind === 'overtake')
+  return overtakes.length === 0 ? null : new DeliveryReorderer(sim, overtakes)
 }
 
-/** Has a simulation that has not begun keep a log of its deliveries. */
-export function watchOrders(sim: OrderedRun & { orders: DeliveryReorderer | null }): void {
+/** Enables the delivery log. This must be called before the simulation starts. */
+export function watchOrders(sim: ReorderingContext & { orders: DeliveryReorderer | null }): void {
   sim.orders ??= new DeliveryReorderer(sim, [])
   sim.orders.log = new OrderLog()
 }
 
-/** Stands between the agenda and the simulation, and holds back what is to be overtaken. */
+/** Takes events from the scheduler and holds back the deliveries that are to be overtaken. */
 export class DeliveryReorderer {
   log: OrderLog | null = null
-  /** Overtakings whose others did not come in time. */
+  /** The number of held deliveries that timed out before enough later deliveries arrived. */
   missed = 0
-  readonly #sim: OrderedRun
+  readonly #sim: ReorderingContext
   readonly #faults = new Map<string, Overtake>()
   readonly #counts = new Map<string, number>()
-  /** By place, in the order they came due. */
-  readonly #held = new Map<string, Held[]>()
-  readonly #released = new Deque<Held>()
-  /** The delivery being handled: its place and its number there. */
+  /** Held deliveries by destination, in the order that they became due. */
+  readonly #held = new Map<string, HeldDelivery[]>()
+  readonly #released = new Deque<HeldDelivery>()
+  /** The destination and position of the delivery that is being handled. */
   #handling: string | null = null
   #handlingNth = 0
 
-  constructor(sim: OrderedRun, faults: readonly Overtake[]) {
+  constructor(sim: ReorderingContext, faults: readonly Overtake[]) {
     this.#sim = sim
     for (const fault of faults) this.#faults.set(`${fault.to} ${fault.nth}`, fault)
   }
 
-  /** The next event to execute, or null. */
+  /** Returns the next event to execute, or null. */
   take(): ScheduledEvent | null {
-    this.#handled()
+    this.#finishCurrent()
     const { agenda, endUs, messaging } = this.#sim
     for (;;) {
-      const freed = this.#released.shift()
-      if (freed !== undefined) return this.#resumed(freed)
+      const released = this.#released.shift()
+      if (released !== undefined) return this.#resume(released)
       const event = agenda.take()
       if (event === null || event.time > endUs) return event
-      const way = wayOf(event, messaging.lane)
-      const due = way === null ? null : this.#due(event, way)
-      if (way !== null && this.#holds(event, way, due)) continue
-      this.#begins(event, way, due, way === null ? 0 : this.#counts.get(way.to)!)
+      const route = wayOf(event, messaging.lane)
+      const due = route === null ? null : this.#recordDue(event, route)
+      if (route !== null && this.#tryHold(event, route, due)) continue
+      this.#beginStep(event, route, due, route === null ? 0 : this.#counts.get(route.to)!)
       return event
     }
   }
 
-  #begins(event: ScheduledEvent, way: Way | null, due: Due | null, nth: number): void {
+  #beginStep(event: ScheduledEvent, route: Way | null, due: Due | null, nth: number): void {
     const step = this.log?.step(event, this.#sim.agenda.scheduled) ?? -1
     if (due !== null) due.step = step
-    this.#handling = way?.to ?? null
+    this.#handling = route?.to ?? null
     this.#handlingNth = nth
   }
 
-  #resumed({ event, way, due, nth }: Held): ScheduledEvent {
+  #resume({ event, way: route, due, nth }: HeldDelivery): ScheduledEvent {
     event.time = Math.max(event.time, this.#sim.now)
-    this.#begins(event, way, due, nth)
+    this.#beginStep(event, route, due, nth)
     return event
   }
 
@@ -107,80 +108,85 @@ export class DeliveryReorderer {
     return [...this.#faults.values()].filter(({ to, nth }) => nth <= (this.#counts.get(to) ?? 0))
   }
 
-  /** The last delivery has been handled: who waited for it at its place? */
-  #handled(): void {
+  /** Updates the deliveries that were waiting for the one that has just been handled. */
+  #finishCurrent(): void {
     if (this.#handling === null) return
     const held = this.#held.get(this.#handling)
     this.#handling = null
     if (held === undefined) return
-    // One that came due earlier, and was itself late, overtakes nobody.
-    for (const one of held) if (one.nth < this.#handlingNth) one.left--
-    this.#free(held)
+    // A delivery that was due earlier and was itself delayed does not count as overtaking.
+    for (const delivery of held) if (delivery.nth < this.#handlingNth) delivery.left--
+    this.#releaseReady(held)
   }
 
-  #free(held: Held[]): void {
-    for (const one of held) {
-      if (one.left > 0) continue
-      one.isFree = true
-      this.#released.push(one)
+  #releaseReady(held: HeldDelivery[]): void {
+    for (const delivery of held) {
+      if (delivery.left > 0) continue
+      delivery.isFree = true
+      this.#released.push(delivery)
     }
     held.splice(0, held.length, ...held.filter(({ isFree }) => !isFree))
   }
 
-  /** Event: one has waited long enough, and with it those it carries. */
+  /**
+   * Releases a held delivery that has timed out, along with those ahead of it on its connection.
+   */
   giveUp(event: ScheduledEvent): void {
-    const one = event.subject as Held
-    if (one.isFree) return
+    const delivery = event.subject as HeldDelivery
+    if (delivery.isFree) return
     this.missed++
-    const held = this.#held.get(one.way.to)!
-    const last = held.indexOf(one)
-    for (const [at, other] of held.entries()) {
-      if (at <= last && isCarried(other.way, one.way)) other.left = 0
+    const held = this.#held.get(delivery.way.to)!
+    const last = held.indexOf(delivery)
+    for (const [index, other] of held.entries()) {
+      if (index <= last && sharesConnection(other.way, delivery.way)) other.left = 0
     }
-    one.left = 0
-    this.#free(held)
+    delivery.left = 0
+    this.#releaseReady(held)
   }
 
-  #due(event: ScheduledEvent, way: Way): Due | null {
-    const { to } = way
+  #recordDue(event: ScheduledEvent, route: Way): Due | null {
+    const { to } = route
     const nth = (this.#counts.get(to) ?? 0) + 1
     this.#counts.set(to, nth)
     const { log } = this
     if (log === null) return null
-    const least = this.#least(way)
-    const due = { way, nth, time: event.time, cause: log.causeOf(event), least, step: -1 }
+    const least = this.#getInheritedWait(route)
+    const due = { way: route, nth, time: event.time, cause: log.causeOf(event), least, step: -1 }
     log.dues.push(due)
     return due
   }
 
-  /** How long those ahead on its connection wait. */
-  #least(way: Way): number {
+  /** Returns the longest remaining wait among the held deliveries on the same connection. */
+  #getInheritedWait(route: Way): number {
     let least = 0
-    for (const one of this.#held.get(way.to) ?? []) {
-      if (isCarried(way, one.way)) least = Math.max(least, one.left)
+    for (const delivery of this.#held.get(route.to) ?? []) {
+      if (sharesConnection(route, delivery.way)) least = Math.max(least, delivery.left)
     }
     return least
   }
 
-  /** Holds a delivery that is to be overtaken, or that follows one. */
-  #holds(event: ScheduledEvent, way: Way, due: Due | null): boolean {
-    const { to } = way
+  /**
+   * Holds a delivery that is to be overtaken or that follows a held one. Returns true if it is
+   * held.
+   */
+  #tryHold(event: ScheduledEvent, route: Way, due: Due | null): boolean {
+    const { to } = route
     const nth = this.#counts.get(to)!
     const fault = this.#faults.get(`${to} ${nth}`)
-    const left = Math.max(this.#least(way), fault?.by ?? 0)
+    const left = Math.max(this.#getInheritedWait(route), fault?.by ?? 0)
     if (left === 0) return false
-    const held = { event, way, due, nth, left, isFree: false }
+    const held = { event, way: route, due, nth, left, isFree: false }
     this.#held.set(to, [...(this.#held.get(to) ?? []), held])
     const { agenda } = this.#sim
     agenda.now = event.time
     const until = event.time + msToUs(fault?.withinMs ?? patienceMs)
     agenda.add(until, ActionCode.patience, null, held, null, event.span, event.request)
-    const { from, at, name } = way
+    const { from, at, name } = route
     this.#sim.record(EventKind.delay, from, at, name, 0, event.span, event.request, 0)
     this.#sim.payload(`fault: overtaken by the next ${left === 1 ? 'one' : left}`)
     return true
   }
 }
 
-/** Does one message follow another on the same connection? */
-const isCarried = (way: Way, ahead: Way) => way.over !== null && way.over === ahead.over
+const sharesConnection = (route: Way, ahead: Way) =>
+  route.over !== null && route.over === ahead.over

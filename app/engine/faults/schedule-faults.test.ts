@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { once, run } from '../../../tests/engine/harness.ts'
 import { constant, crash, delay, pause, start } from '../../../tests/engine/lab-words.ts'
 
-test('faults: a paused instance does later, in order, what was due meanwhile', async () => {
-  const ran = await run({
+test('runs the events that were due during a pause in order after it ends', async () => {
+  const result = await run({
     services: {
       store: ({ handle, sleep, setTimeout, log }) => {
         setTimeout(() => log('timer'), 15)
@@ -17,7 +17,7 @@ test('faults: a paused instance does later, in order, what was due meanwhile', a
     loads: [constant({ to: 'store', method: 'get', rate: 100, count: 3 })],
     faults: [pause('store').from(12).until(40)],
   })
-  expect(ran.text('pause', 'unpause', 'log')).toMatchInlineSnapshot(`
+  expect(result.text('pause', 'unpause', 'log')).toMatchInlineSnapshot(`
     "
     0.010 000 s  store    log      1 in
     0.012 000 s  store    pause
@@ -32,8 +32,8 @@ test('faults: a paused instance does later, in order, what was due meanwhile', a
   `)
 })
 
-test('faults: pauses that overlap end with the last; who is restarted in one goes on', async () => {
-  const ran = await run({
+test('ends overlapping pauses with the last one and does not pause a restarted instance', async () => {
+  const result = await run({
     services: { store: { code: () => {}, restartAfterMs: 5 } },
     faults: [
       pause('store').from(10).until(30),
@@ -42,7 +42,7 @@ test('faults: pauses that overlap end with the last; who is restarted in one goe
       crash('store').at(55),
     ],
   })
-  expect(ran.text('pause', 'unpause', 'crash', 'restart')).toMatchInlineSnapshot(`
+  expect(result.text('pause', 'unpause', 'crash', 'restart')).toMatchInlineSnapshot(`
     "
     0.010 000 s  store   pause
     0.040 000 s  store   unpause
@@ -53,8 +53,8 @@ test('faults: pauses that overlap end with the last; who is restarted in one goe
   `)
 })
 
-test('faults: a replica that joins takes its turn, under the service’s name', async () => {
-  const ran = await run({
+test("adds a started replica to the service's round robin", async () => {
+  const result = await run({
     endMs: 50,
     services: {
       web: ({ handle, call, log, instances }) => {
@@ -67,7 +67,7 @@ test('faults: a replica that joins takes its turn, under the service’s name', 
     loads: [constant({ to: 'web', method: 'page', rate: 100 })],
     faults: [start('store').at(25)],
   })
-  expect(ran.logged).toEqual([
+  expect(result.logged).toEqual([
     '10 store store',
     '20 store store',
     '30 store store store#2',
@@ -76,30 +76,30 @@ test('faults: a replica that joins takes its turn, under the service’s name', 
   ])
 })
 
-test('faults: a service’s name crashes all its replicas, an instance’s only that', async () => {
-  const crashed = async (target: string) => {
-    const ran = await run({
+test('crashes all replicas for a service name and one replica for an instance name', async () => {
+  const runCrash = async (target: string) => {
+    const result = await run({
       services: { store: { replicas: 3, code: () => {} } },
       faults: [crash(target).at(5)],
     })
-    return ran.text('crash')
+    return result.text('crash')
   }
-  expect(await crashed('store')).toMatchInlineSnapshot(`
+  expect(await runCrash('store')).toMatchInlineSnapshot(`
     "
     0.005 000 s  store#1  crash    at 5 ms
     0.005 000 s  store#2  crash    at 5 ms
     0.005 000 s  store#3  crash    at 5 ms
     "
   `)
-  expect(await crashed('store#2')).toMatchInlineSnapshot(`
+  expect(await runCrash('store#2')).toMatchInlineSnapshot(`
     "
     0.005 000 s  store#2  crash    at 5 ms
     "
   `)
 })
 
-test('faults: a delayed message arrives late', async () => {
-  const ran = await run({
+test('delivers a delayed message late', async () => {
+  const result = await run({
     services: {
       web: ({ handle, call, log }) => {
         handle('page', async () => log(await call('store', 'get')))
@@ -111,15 +111,15 @@ test('faults: a delayed message arrives late', async () => {
     loads: [once('web', 'page', { size: 2 })],
     faults: [delay('web', 'store', 1, 30)],
   })
-  expect(ran.logged).toEqual(['0 1', '30 1'])
-  expect(ran.text('delay')).toMatchInlineSnapshot(`
+  expect(result.logged).toEqual(['0 1', '30 1'])
+  expect(result.text('delay')).toMatchInlineSnapshot(`
     "
     0.000 000 s  web      delay    → store get fault: delayed by 30 ms
     "
   `)
 })
 
-test('faults: one that names nobody is an error, not a fault that does nothing', async () => {
-  const ran = run({ services: { store: () => {} }, faults: [crash('stroe').at(5)] })
-  await expect(ran).rejects.toThrow("There is no service 'stroe' in this lab (there are: store)")
+test('rejects a fault that targets an unknown service', async () => {
+  const result = run({ services: { store: () => {} }, faults: [crash('stroe').at(5)] })
+  await expect(result).rejects.toThrow("There is no service 'stroe' in this lab (there are: store)")
 })

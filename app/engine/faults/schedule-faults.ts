@@ -1,4 +1,6 @@
-/** Faults as data, put into effect: at an instant, for a while, or at a side of an SDK call. */
+/**
+ * Schedules and applies faults, which act at a point in time, over an interval, or at an SDK call.
+ */
 import type { Fault } from '../../sdk/orrery.d.ts'
 import { EventKind, type Lane } from '../../trace/format.ts'
 import { databaseNamed, matchesTarget } from '../../trace/target-names.ts'
@@ -17,23 +19,23 @@ import { type CrashContext, type CrashPoints, isDown } from './crash.ts'
 import type { CrashRows } from './crash-at-event.ts'
 import { changePace } from './database-outage.ts'
 
-/** A run that faults happen to. */
+/** The parts of a simulation that faults affect. */
 export interface FaultRun extends CrashContext {
   readonly crashPoints: CrashPoints
   readonly crashRows: CrashRows
 }
 
-/** The link faults among `faults`, for the network. */
+/** Returns the faults that apply to a specific message on a link. */
 export function linkFaults(faults: readonly Fault[]): NamedLinkFault[] {
-  const found: NamedLinkFault[] = []
+  const result: NamedLinkFault[] = []
   for (const fault of faults) {
-    if (fault.kind === 'delay') found.push({ byUs: msToUs(fault.byMs), ...fault })
-    else if ('nth' in fault && 'from' in fault) found.push({ byUs: 0, ...fault })
+    if (fault.kind === 'delay') result.push({ byUs: msToUs(fault.byMs), ...fault })
+    else if ('nth' in fault && 'from' in fault) result.push({ byUs: 0, ...fault })
   }
-  return found
+  return result
 }
 
-/** The partitions among `faults`, for the network: it knows ahead what will be cut. */
+/** Returns the network partitions, which the network needs to know in advance. */
 export function partitionsIn(faults: readonly Fault[]): NamedCut[] {
   return faults.flatMap((fault) => {
     if (fault.kind !== 'partition') return []
@@ -42,57 +44,57 @@ export function partitionsIn(faults: readonly Fault[]): NamedCut[] {
   })
 }
 
-/** Puts the other faults into the agenda, or among the crash points. */
+/** Registers faults with the scheduler or the crash triggers. The network handles link faults. */
 export function scheduleFaults(sim: FaultRun, faults: readonly Fault[]): void {
   for (const fault of faults) {
-    if ('target' in fault && isBroker(sim, fault.target)) mayBefallBroker(fault)
-    if ('target' in fault && databaseNamed(fault.target) !== null) mayBefallDatabase(fault)
-    const at = (ms: number, action: number) =>
+    if ('target' in fault && isBroker(sim, fault.target)) validateBrokerFault(fault)
+    if ('target' in fault && databaseNamed(fault.target) !== null) validateDatabaseFault(fault)
+    const schedule = (ms: number, action: number) =>
       sim.agenda.add(msToUs(ms), action, null, fault, null, 0, 0)
     switch (fault.kind) {
       case 'crash':
-        if ('atMs' in fault.when) at(fault.when.atMs, ActionCode.crash)
+        if ('atMs' in fault.when) schedule(fault.when.atMs, ActionCode.crash)
         else if ('event' in fault.when) sim.crashRows.add(fault)
         else sim.crashPoints.add(fault)
         break
       case 'restart':
-        at(fault.atMs, ActionCode.restart)
+        schedule(fault.atMs, ActionCode.restart)
         break
       case 'start':
-        at(fault.atMs, ActionCode.start)
+        schedule(fault.atMs, ActionCode.start)
         break
       case 'stop':
-        at(fault.atMs, ActionCode.stop)
+        schedule(fault.atMs, ActionCode.stop)
         break
       case 'pause':
-        at(fault.fromMs, ActionCode.pause)
-        at(fault.untilMs, ActionCode.unpause)
+        schedule(fault.fromMs, ActionCode.pause)
+        schedule(fault.untilMs, ActionCode.unpause)
         break
       case 'slow':
-        at(fault.fromMs, ActionCode.slow)
-        at(fault.untilMs, ActionCode.unslow)
+        schedule(fault.fromMs, ActionCode.slow)
+        schedule(fault.untilMs, ActionCode.unslow)
         break
       case 'partition':
-        at(fault.fromMs, ActionCode.cut)
-        at(fault.untilMs, ActionCode.heal)
+        schedule(fault.fromMs, ActionCode.cut)
+        schedule(fault.untilMs, ActionCode.heal)
         break
     }
   }
 }
 
-function mayBefallBroker(fault: Fault): void {
+function validateBrokerFault(fault: Fault): void {
   if (fault.kind === 'restart' || (fault.kind === 'crash' && 'atMs' in fault.when)) return
   throw new TypeError(`The broker can be crashed at a time, and restarted, but no ${fault.kind} so`)
 }
 
-function mayBefallDatabase(fault: Fault): void {
+function validateDatabaseFault(fault: Fault): void {
   if (['restart', 'pause', 'slow'].includes(fault.kind)) return
   if (fault.kind === 'crash' && 'atMs' in fault.when) return
   const may = 'can be crashed at a time, restarted, paused and slowed'
   throw new TypeError(`A database ${may}, but no ${fault.kind} so`)
 }
 
-/** Event: the platform is to add a replica. */
+/** Handles a `start` fault, which adds a replica. */
 export function onStart(sim: FaultRun, event: ScheduledEvent): boolean {
   const fault = event.subject as Extract<Fault, { kind: 'start' }>
   const { service, version, place } = fault
@@ -101,7 +103,7 @@ export function onStart(sim: FaultRun, event: ScheduledEvent): boolean {
   return false
 }
 
-/** Event: the platform is to stop instances. */
+/** Handles a `stop` fault, which shuts down instances. */
 export function onStop(sim: FaultRun, event: ScheduledEvent): boolean {
   const fault = event.subject as Extract<Fault, { kind: 'stop' }>
   for (const replica of sim.deployment.meantBy(fault.target)) {
@@ -111,41 +113,41 @@ export function onStop(sim: FaultRun, event: ScheduledEvent): boolean {
   return false
 }
 
-type Window = Extract<Fault, { kind: 'pause' | 'slow' | 'partition' }>
+type IntervalFault = Extract<Fault, { kind: 'pause' | 'slow' | 'partition' }>
 
-/** Events: a pause, a slowness or a partition begins or ends. */
+/** Handles the start or end of a pause, a slowdown, or a partition. */
 export function onWindow(sim: FaultRun, event: ScheduledEvent): boolean {
-  const fault = event.subject as Window
-  const begins =
+  const fault = event.subject as IntervalFault
+  const isStart =
     event.action === ActionCode.pause ||
     event.action === ActionCode.slow ||
     event.action === ActionCode.cut
   if (fault.kind === 'partition') {
     if (sim.network.separates(fault)) sim.triggeredFaults.add(fault)
-    const kind = begins ? EventKind.partition : EventKind.heal
-    const row = sim.record(kind, laneNamed(sim, fault.a), laneNamed(sim, fault.b), 0, 0, 0, 0, 0)
+    const kind = isStart ? EventKind.partition : EventKind.heal
+    const row = sim.record(kind, findLane(sim, fault.a), findLane(sim, fault.b), 0, 0, 0, 0, 0)
     sim.payload(`${fault.a} – ${fault.b}`)
-    if (begins)
+    if (isStart)
       sim.agenda.add(sim.now + givenUpAfterUs, ActionCode.silence, null, fault, null, row, 0)
     return false
   }
   if (databaseNamed(fault.target) !== null) {
-    if (begins && (fault.kind === 'slow' || !isDown(sim, fault.target))) {
+    if (isStart && (fault.kind === 'slow' || !isDown(sim, fault.target))) {
       sim.triggeredFaults.add(fault)
     }
-    changePace(sim, fault, begins)
+    changePace(sim, fault, isStart)
     return false
   }
   for (const { instance, slowedBy } of sim.deployment.meantBy(fault.target)) {
     if (fault.kind === 'slow') {
       // An instance that started after the fault began was never slowed, so it must not speed up.
-      if (!begins && !slowedBy.has(fault)) continue
+      if (!isStart && !slowedBy.has(fault)) continue
       sim.triggeredFaults.add(fault)
       slowedBy.add(fault)
-      if (begins) instance.slowness *= fault.factor
+      if (isStart) instance.slowness *= fault.factor
       else instance.slowness /= fault.factor
       sim.record(
-        begins ? EventKind.slow : EventKind.unslow,
+        isStart ? EventKind.slow : EventKind.unslow,
         instance.lane,
         0,
         0,
@@ -154,13 +156,13 @@ export function onWindow(sim: FaultRun, event: ScheduledEvent): boolean {
         0,
         instance.slowness,
       )
-    } else if (begins) {
+    } else if (isStart) {
       if (instance.alive) sim.triggeredFaults.add(fault)
       instance.pausedBy.add(fault)
       if (instance.paused) continue
       instance.paused = true
       sim.record(EventKind.pause, instance.lane, 0, 0, 0, 0, 0, 0)
-      // Who was restarted in the meantime is not paused.
+      // An instance that restarted during the pause is no longer paused.
     } else if (instance.pausedBy.delete(fault) && instance.pausedBy.size === 0) {
       unpause(sim, instance)
     }
@@ -168,12 +170,12 @@ export function onWindow(sim: FaultRun, event: ScheduledEvent): boolean {
   return false
 }
 
-/** Event: a cut has lasted so long that both sides give up what connections they have across it. */
+/** Breaks the connections across a partition that has outlasted the connection timeout. */
 export function onSilence(sim: FaultRun, event: ScheduledEvent): boolean {
   const { network, messaging, deployment } = sim
-  const from = msToUs((event.subject as Window).fromMs)
-  const isBroken = (one: number, other: number) =>
-    network.link(one, other).transmission.isBrokenBy(from)
+  const from = msToUs((event.subject as IntervalFault).fromMs)
+  const isBroken = (lane1: number, lane2: number) =>
+    network.link(lane1, lane2).transmission.isBrokenBy(from)
   for (const { instance, lane } of deployment.replicas.values()) {
     if (!instance.alive) continue
     for (const call of unansweredAt(instance)) {
@@ -184,7 +186,7 @@ export function onSilence(sim: FaultRun, event: ScheduledEvent): boolean {
   return false
 }
 
-/** What was put off happens now, in the order it was due. */
+/** Reschedules the events that were deferred during the pause, in their original order. */
 function unpause(sim: FaultRun, instance: Instance): void {
   instance.paused = false
   const row = sim.record(EventKind.unpause, instance.lane, 0, 0, 0, 0, 0, 0)
@@ -194,8 +196,8 @@ function unpause(sim: FaultRun, instance: Instance): void {
   }
 }
 
-/** The first lane of a name or service; 0, nobody, for `*`. */
-function laneNamed(sim: FaultRun, name: string): number {
+/** Returns the first lane that matches a name, or 0 (no lane) for `*` or no match. */
+function findLane(sim: FaultRun, name: string): number {
   const { lanes } = sim.recorder
   if (name === '*') return 0
   return Math.max(
@@ -204,7 +206,7 @@ function laneNamed(sim: FaultRun, name: string): number {
   )
 }
 
-/** The links between these lanes, with the faults of a plan. */
+/** Creates the network between the lanes, with the configured links and faults. */
 export function networkOf({ seed, links, faults }: Plan, lanes: readonly Lane[]): Network {
   const random = new Random(seed, streams.network)
   return new Network(links, linkFaults(faults), partitionsIn(faults), lanes, random)

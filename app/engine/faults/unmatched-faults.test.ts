@@ -17,8 +17,8 @@ import {
 import type { Fault } from '../../sdk/orrery.d.ts'
 import { idleFaults } from './unmatched-faults.ts'
 
-test('faults: those that met nothing are known after the run', async () => {
-  const met = [
+test('lists the faults that were not triggered', async () => {
+  const triggered = [
     crash('store').before('publish', 2, { restartAfterMs: 2 }),
     crash('store').at(90),
     drop('clients', 'store', 2),
@@ -26,7 +26,7 @@ test('faults: those that met nothing are known after the run', async () => {
     pause('store').from(10).until(20),
     start('store').at(100),
   ]
-  const idle = [
+  const untriggered = [
     crash('store').before('commit'),
     crash('store').after('publish', 9),
     crash('store').beforeCall(99),
@@ -39,18 +39,20 @@ test('faults: those that met nothing are known after the run', async () => {
     crash('store#7').at(50),
     pause('store#7').from(10).until(20),
   ]
-  const faults = [...met, ...idle]
+  const faults = [...triggered, ...untriggered]
   const { sim } = await run({
     endMs: 100,
     services: { store: ({ handle, publish }) => handle('get', () => publish('got')) },
     loads: [once('store', 'get'), once('store', 'get'), once('store', 'get')],
     faults,
   })
-  expect(idleFaults(sim, faults)).toEqual(idle)
+  expect(idleFaults(sim, faults)).toEqual(untriggered)
 })
 
-/** Runs two replicas that each receive calls at 0 ms and 60 ms, and returns the idle faults. */
-async function findIdle(faults: readonly Fault[]): Promise<Fault[]> {
+/**
+ * Runs two replicas that each receive calls at 0 ms and 60 ms, and returns the untriggered faults.
+ */
+async function runAndFindUntriggered(faults: readonly Fault[]): Promise<Fault[]> {
   const code: Code = ({ handle, publish }) => handle('get', () => publish('got'))
   const { sim } = await run({
     endMs: 100,
@@ -77,8 +79,8 @@ test.each([
   delay('clients', 'store#1', 1, 5),
   deliver('clients', 'store#1', 1),
   overtake('store#1', 1, 1, 5),
-])('faults: %j is triggered even if its target is stopped later', async (fault) => {
-  expect(await findIdle([fault, stop('store').at(90)])).toEqual([])
+])('counts %j as triggered even if its target is stopped later', async (fault) => {
+  expect(await runAndFindUntriggered([fault, stop('store').at(90)])).toEqual([])
 })
 
 const down = crash('store#1').at(10)
@@ -95,8 +97,8 @@ test.each<[string, Fault[]]>([
     'a partition of an instance that starts later',
     [partition('store#3', '*').from(10).until(200), start('store').at(50)],
   ],
-])('faults: %s counts as triggered', async (_, faults) => {
-  expect(await findIdle(faults)).toEqual([])
+])('counts %s as triggered', async (_, faults) => {
+  expect(await runAndFindUntriggered(faults)).toEqual([])
 })
 
 test.each<[string, Fault, Fault[]]>([
@@ -116,11 +118,11 @@ test.each<[string, Fault, Fault[]]>([
   ['a delivery of an unsent message', deliver('clients', 'store', 3), []],
   ['a delay of a dropped message', delay('clients', 'store', 1, 5), [drop('clients', 'store', 1)]],
   ['an overtake of an unsent message', overtake('store#1', 99, 1), []],
-])('faults: %s is not triggered', async (_, fault, others) => {
-  expect(await findIdle([...others, fault])).toEqual([fault])
+])('does not count %s as triggered', async (_, fault, others) => {
+  expect(await runAndFindUntriggered([...others, fault])).toEqual([fault])
 })
 
-test('faults: the end of a slowdown does not speed up an instance that started during it', async () => {
+test('does not speed up an instance that started during a slowdown when the slowdown ends', async () => {
   const { logged } = await run({
     services: {
       store: ({ sleep, work, log }) => {

@@ -4,7 +4,7 @@ import { msToUs } from '../instances/timers.ts'
 import type { DeliveryReorderer } from './reordering.ts'
 import type { FaultRun } from './schedule-faults.ts'
 
-/** What a run that is over knows of its faults. */
+/** The fault state of a finished run. */
 export interface EndedRun extends FaultRun {
   readonly endUs: number
   readonly orders: DeliveryReorderer | null

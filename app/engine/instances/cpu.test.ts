@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest'
 import { Processor } from './cpu.ts'
 
-test('processor: of three cores, what is still to be done is not counted as used', () => {
-  // Jobs end at 300, 100 and 200 µs; the core that is free at 100 is busy again until 400.
+test('does not count unfinished work as used CPU time on three cores', () => {
+  // The jobs end at 300, 100, and 200 µs. The core that is free at 100 µs is busy again until 400
+  // µs.
   const processor = new Processor<never>(3)
   for (const us of [300, 100, 200]) processor.begin(us, us)
   expect(processor.utilisation(100, 100)).toBe(1)
@@ -16,14 +17,14 @@ test('processor: of three cores, what is still to be done is not counted as used
   expect(processor.busyUs).toBe(850)
 })
 
-test('processor: jobs are taken up in the order they were put off, also after none was left', () => {
+test('dequeues jobs in FIFO order, including after the queue has been empty', () => {
   const processor = new Processor<string>(1)
-  const putOff = (waiter: string) =>
+  const enqueue = (waiter: string) =>
     processor.putOff({ us: 1, waiter, row: 0, request: 0, next: null })
-  const takeUp = () => processor.takeUp()?.waiter
-  putOff('a')
-  putOff('b')
-  expect([takeUp(), takeUp(), takeUp()]).toEqual(['a', 'b', undefined])
-  putOff('c')
-  expect([takeUp(), takeUp()]).toEqual(['c', undefined])
+  const dequeue = () => processor.takeUp()?.waiter
+  enqueue('a')
+  enqueue('b')
+  expect([dequeue(), dequeue(), dequeue()]).toEqual(['a', 'b', undefined])
+  enqueue('c')
+  expect([dequeue(), dequeue()]).toEqual(['c', undefined])
 })

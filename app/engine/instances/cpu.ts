@@ -1,30 +1,28 @@
-/** What an instance works on with its cores, and what waits for them. */
-
-/** Work that waits for a core of its instance. */
+/** Work that is waiting for a free core. */
 export interface Job<Waiter> {
-  /** Processor time at full speed, µs. */
+  /** The CPU time at full speed. */
   readonly us: number
   readonly waiter: Waiter
   readonly row: number
   readonly request: number
-  /** The one behind it. */
+  /** The next job in the queue. */
   next: Job<Waiter> | null
 }
 
 /**
- * The processor of one life; `time.ts` runs it. With one core it touches no other object: among
- * thousands of machines each of those would have to be fetched from memory.
+ * The CPU of one instance, driven by `timers.ts`. With a single core it touches no other object,
+ * which avoids cache misses in runs with thousands of instances.
  */
 export class Processor<Waiter> {
   readonly cores: number
-  /** Jobs under way, one a core; what else it was asked for waits, in order. */
+  /** The number of running jobs, at most one per core. Other jobs wait in FIFO order. */
   working = 0
   #first: Job<Waiter> | null = null
   #last: Job<Waiter> | null = null
-  /** When the jobs under way end, µs: the first to do so, and the others. */
-  #soonest = 0
-  readonly #later: number[] = []
-  /** Time given out, µs, and used as of the last metrics step. */
+  /** The end times of the running jobs in µs: the earliest one, and the others. */
+  #earliestEnd = 0
+  readonly #laterEnds: number[] = []
+  /** The total CPU time assigned to jobs, and the time used as of the last metrics step, in µs. */
   busyUs = 0
   busyAtStep = 0
 
@@ -32,35 +30,34 @@ export class Processor<Waiter> {
     this.cores = cores
   }
 
-  /** A job takes a core until `end`. */
+  /** Occupies a core until `end`. */
   begin(us: number, end: number): void {
     this.busyUs += us
-    if (this.working++ === 0) this.#soonest = end
+    if (this.working++ === 0) this.#earliestEnd = end
     else {
-      this.#later.push(Math.max(end, this.#soonest))
-      this.#soonest = Math.min(end, this.#soonest)
+      this.#laterEnds.push(Math.max(end, this.#earliestEnd))
+      this.#earliestEnd = Math.min(end, this.#earliestEnd)
     }
   }
 
-  /** The job that was to end first has ended. */
+  /** Frees the core of the job with the earliest end time. */
   finish(): void {
     if (--this.working === 0) return
-    const later = this.#later
+    const later = this.#laterEnds
     let first = 0
     for (let i = 1; i < later.length; i++) if (later[i]! < later[first]!) first = i
-    this.#soonest = later[first]!
+    this.#earliestEnd = later[first]!
     later[first] = later.at(-1)!
     later.pop()
   }
 
-  /** A job waits for a core. */
   putOff(job: Job<Waiter>): void {
     if (this.#last === null) this.#first = job
     else this.#last.next = job
     this.#last = job
   }
 
-  /** The job that has waited longest waits no more; null for none. */
+  /** Removes and returns the oldest waiting job, or returns null. */
   takeUp(): Job<Waiter> | null {
     const job = this.#first
     if (job === null) return null
@@ -69,25 +66,28 @@ export class Processor<Waiter> {
     return job
   }
 
-  /** Its instance dies: what it was at ends now. */
+  /** Cancels the running jobs when the instance exits. */
   stop(now: number): void {
-    this.busyUs -= this.#left(now)
+    this.busyUs -= this.#getRemainingUs(now)
     this.working = 0
-    this.#later.length = 0
+    this.#laterEnds.length = 0
   }
 
-  /** Share of a step of the metrics that ends at `end` its cores were busy, 0 to 1. */
+  /**
+   * Returns the fraction (0 to 1) of the metrics step ending at `end` for which the cores were
+   * busy.
+   */
   utilisation(end: number, stepUs: number): number {
-    const used = this.busyUs - this.#left(end)
+    const used = this.busyUs - this.#getRemainingUs(end)
     const share = (used - this.busyAtStep) / stepUs / this.cores
     this.busyAtStep = used
     return share
   }
 
-  /** What is still to be done at an instant of what was given out, µs. */
-  #left(at: number): number {
-    let left = this.working === 0 ? 0 : Math.max(0, this.#soonest - at)
-    for (const end of this.#later) left += Math.max(0, end - at)
-    return left
+  /** Returns the assigned CPU time that is still unused at the given time. */
+  #getRemainingUs(time: number): number {
+    let remainingUs = this.working === 0 ? 0 : Math.max(0, this.#earliestEnd - time)
+    for (const end of this.#laterEnds) remainingUs += Math.max(0, end - time)
+    return remainingUs
   }
 }

@@ -1,13 +1,12 @@
-/** What runs in a run: services, their replicas, and who is meant by a name. */
 import { matchesTarget, placePrefix, serviceOf } from '../../trace/target-names.ts'
 import type { Replica, Service } from './instance.ts'
 
-/** Services and replicas by name. */
+/** Holds a run's services and replicas and resolves names to them. */
 export class Deployment {
   readonly services = new Map<string, Service>()
   readonly replicas = new Map<string, Replica>()
 
-  /** A service; throws a TypeError with the names there are. */
+  /** Returns a service. Throws a TypeError that lists the known services if the name is unknown. */
   service(name: string): Service {
     const service = this.services.get(name)
     if (service !== undefined) return service
@@ -15,40 +14,45 @@ export class Deployment {
     throw new TypeError(`There is no service '${name}' in this lab (there are: ${known})`)
   }
 
-  /** An instance by its name; a first one that has none of its own is `order#1` too. */
+  /**
+   * Returns a replica by name. An unnumbered first replica, such as `order`, also matches
+   * `order#1`.
+   */
   replica(name: string): Replica | undefined {
     return this.replicas.get(name) ?? this.replicas.get(name.replace(/#1$/, ''))
   }
 
   /**
-   * Whom a call of this name reaches: of a service with several replicas a live one, in turn; null
-   * when all are down. Throws a TypeError for a name nobody has.
+   * Selects the replica that receives a call. For a service with several replicas, this selects a
+   * live one round robin and returns null if all are down. Throws a TypeError for an unknown name.
    */
   callee(name: string): Replica | null {
     const service = this.services.get(name)
-    if (service === undefined) return this.replica(name) ?? pick(this.service(name))
-    return service.replicas.length === 1 ? service.replicas[0]! : pick(service)
+    if (service === undefined) return this.replica(name) ?? selectLiveReplica(this.service(name))
+    return service.replicas.length === 1 ? service.replicas[0]! : selectLiveReplica(service)
   }
 
   /**
-   * Instances a name in a fault means: one, all of a service, or all at a place. Nobody is
-   * `worker#2` in a run with one worker, or before it is started: knobs change how many there are.
+   * Returns the replicas that a fault target matches: one instance, a whole service, or a whole
+   * region. `worker#2` matches nothing if it is not deployed, which is not an error because
+   * parameters can change the number of replicas.
    */
   meantBy(name: string): readonly Replica[] {
     if (!name.startsWith(placePrefix)) this.service(serviceOf(name))
-    return [...this.replicas.values()].filter((replica) => isThere(replica) && isOf(replica, name))
+    return [...this.replicas.values()].filter(
+      (replica) => isPresent(replica) && isOf(replica, name),
+    )
   }
 }
 
-const isThere = ({ standing }: Replica) => standing === 'deployed' || standing === 'leaving'
+const isPresent = ({ standing }: Replica) => standing === 'deployed' || standing === 'leaving'
 
-/** Does a name in a fault mean this instance? */
-export function isOf({ name, service, place }: Replica, meant: string): boolean {
-  return matchesTarget(meant, { name, service: service.name, place })
+export function isOf({ name, service, place }: Replica, target: string): boolean {
+  return matchesTarget(target, { name, service: service.name, place })
 }
 
-/** The next live replica of a service, in turn; null when all are down. */
-function pick(service: Service): Replica | null {
+/** Selects the next live replica round robin. Returns null if all are down. */
+function selectLiveReplica(service: Service): Replica | null {
   const { replicas } = service
   for (let tried = 0; tried < replicas.length; tried++) {
     if (service.turn >= replicas.length) service.turn = 0

@@ -1,4 +1,7 @@
-/** Who is in a run: services, their replicas, one life of a replica, and the calls it has. */
+/**
+ * A service has replicas, and each replica runs as a sequence of instances, one per start or
+ * restart.
+ */
 import { programOf } from '../../trace/target-names.ts'
 import type { Distribution } from '../metrics/metrics.ts'
 import { Random, streams } from '../random.ts'
@@ -7,15 +10,17 @@ import { Deque } from '../scheduler/deque.ts'
 import type { Awaited, Held, ScheduledEvent } from '../scheduler/event.ts'
 import { Processor } from './cpu.ts'
 
-/** A method's handler as one instance registered it. */
+/** A method handler that an instance has registered. */
 export interface Handler {
   readonly method: string
   readonly name: number
   readonly line: number
   readonly run: (payload: unknown, request: unknown) => unknown
-  /** Answers a generator, which waits for nothing but the engine. */
+  /** Whether the handler returns a generator that waits only for engine events. */
   readonly isCoroutine: boolean
-  /** It has a second parameter, for who calls. */
+  /**
+   * Whether the handler declares a second parameter, which receives information about the caller.
+   */
   readonly asksWho: boolean
   readonly concurrency: number
   active: number
@@ -23,106 +28,112 @@ export interface Handler {
   readonly latency: Distribution
 }
 
-/** What a service is, for all its replicas. */
+/** The state that all replicas of a service share. */
 export interface Service {
   readonly name: string
-  /** Name of its database; null for none. */
+  /** The name of the service's database, or null if it has none. */
   readonly database: string | null
-  /** Each instance has one of its own, named after itself. */
+  /** Whether each instance has its own database, named after the instance. */
   readonly hasOwnDisks?: boolean
-  /** Time from a crash to the platform's restart, µs; −1: it stays down. */
+  /** The delay from a crash to the automatic restart, or −1 to stay down. */
   readonly restartAfterUs: number
   readonly cores: number
-  /** Time the platform takes to start an instance, µs. */
+  /** The time that the platform takes to start an instance. */
   readonly startUs: number
-  /** Where its instances are, in turn; none: nowhere in particular. */
+  /**
+   * The regions that replicas are assigned to, round robin. Empty if the service has no regions.
+   */
   readonly places: readonly string[]
-  /** The programs there are of it; the first is what it is deployed with. */
+  /** The available code versions. The service is initially deployed with the first. */
   readonly versions: readonly string[]
-  /** Those that its name reaches: neither starting nor being stopped. */
+  /**
+   * The replicas that receive calls by service name. Excludes those that are starting or stopping.
+   */
   readonly replicas: Replica[]
-  /** All there have ever been, in the order of their numbers. */
+  /** All replicas that were ever created, ordered by number. */
   readonly made: Replica[]
   /** Evaluates the service's code for one instance. */
   readonly boot: (instance: Instance) => unknown
-  /** Whose turn it is among the live replicas. */
+  /** The round-robin position in `replicas`. */
   turn: number
-  /** Replicas it was declared with. */
+  /** The initial number of replicas. */
   readonly declared: number
 }
 
-/** A place where lives of one instance follow each other. */
+/** A named slot, such as `order#2`, that keeps its identity across restarts. */
 export interface Replica {
   readonly name: string
   readonly lane: number
   readonly service: Service
-  /** One of the service's places; '' for none. */
+  /** The replica's region, or '' if it has none. */
   readonly place: string
-  /** The program of its present or next life. */
+  /** The code version of the current or next instance. */
   version: string
   standing: 'deployed' | 'starting' | 'leaving' | 'gone'
-  /** Who wait for the platform to have started it, or stopped it. */
+  /** The callers that are waiting for the platform to start or stop this replica. */
   readonly askers: Asker[]
-  /** Row of its last start by the platform. */
+  /** The trace row of the most recent launch by the platform. */
   launchedBy: number
   /** The `slow` faults that have been applied to this machine. They outlast a restart. */
   readonly slowedBy: Set<unknown>
-  /** The present or last life. */
+  /** The current or most recent instance. */
   instance: Instance
   lives: number
-  /** SDK calls made in all lives: the crash points. */
+  /** The number of SDK calls across all restarts. Each call is a possible crash point. */
   calls: number
 }
 
-/** An instance that asked something of the platform. */
+/** An instance's pending request to the platform to start or stop a replica. */
 export interface Asker {
   readonly instance: Instance
   readonly line: number
-  /** Row that woke its code, and the request that is for. */
+  /**
+   * The trace row that woke the calling code. `request` is the request that the code is serving.
+   */
   readonly span: number
   readonly request: number
-  /** Row that says that it asked; 0 until that is written. */
+  /** The trace row of the platform request, or 0 until it is recorded. */
   row: number
   readonly resolve: (name: string) => void
   readonly reject: (failure: CallFailure) => void
 }
 
-/** One life of a replica, from boot to crash. */
+/** One process lifetime of a replica, from boot to exit. */
 export class Instance {
   readonly replica: Replica
   readonly service: Service
   readonly lane: number
   readonly name: string
   readonly version: string
-  /** The name of its program's file: `shop`, `shop@v2`. */
+  /** The base name of the source file, such as `shop` or `shop@v2`. */
   readonly program: string
   readonly random: Random
   readonly handlers = new Map<string, Handler>()
-  /** The one that was called last; null after they have changed. */
+  /** Caches the most recently called handler. It is reset to null when the handlers change. */
   lastHandler: Handler | null = null
-  /** Calls that came before the top level had finished. */
+  /** Calls that arrived before the top-level code finished. */
   readonly early = new Deque<Call>()
-  /** Calls being handled or waiting here, as a linked list. */
+  /** A linked list of the calls that are being handled or are waiting at this instance. */
   calls: Call | null = null
   callCount = 0
-  /** Messages being handled here. */
+  /** The number of broker messages that are being handled. */
   messageCount = 0
-  /** Calls it makes whose request has not got through yet. */
+  /** Outgoing calls whose request has not reached its destination yet. */
   readonly attempts = new Set<Call>()
-  /** Connected to a database. */
+  /** Whether the instance is connected to a database. */
   connected = false
   alive = true
-  /** It is being stopped. */
+  /** Whether the instance is shutting down. */
   isLeaving = false
   ready = false
   paused = false
-  /** The faults that pause it: it goes on when the last of them has ended. */
+  /** The faults that are pausing the instance. It resumes when all of them have ended. */
   readonly pausedBy = new Set<unknown>()
   readonly held: Held[] = []
-  /** Factor on `work` and statements. */
+  /** The multiplier for the duration of `work` and of SQL statements. */
   slowness = 1
   readonly processor: Processor<Waiter>
-  /** Line of the last await, for a boot that never ends. */
+  /** The source line of the last `await`, used to report a startup that never finishes. */
   line = 0
 
   constructor(replica: Replica, seed: number) {
@@ -138,22 +149,24 @@ export class Instance {
   }
 }
 
-/** What settles a promise, or the call whose coroutine waits. */
-export type Waiter = ((given: unknown) => void) | Call
+/** A callback that settles a promise, or the call whose coroutine is waiting. */
+export type Waiter = ((value: unknown) => void) | Call
 
-const asItIs = (_: Call, failure: CallFailure): unknown => failure
+const returnFailure = (_: Call, failure: CallFailure): unknown => failure
 
-/** One call, seen from both ends. Pooled: see {@link CallPool.release}. */
+/** The state of one RPC call at both ends. Calls are pooled; see {@link CallPool.release}. */
 export class Call implements Awaited {
-  /** The caller: an instance, or a load. */
+  /** The caller, which is either an instance (`from`) or a load generator (`load`). */
   from: Instance | null = null
   load: Caller | null = null
-  /** Begun by the load at the door, with no network between: its answer is its end. */
+  /**
+   * Whether a load generator started the call inline, without the network. The reply then ends it.
+   */
   atTheDoor = false
   fromLane = 0
   to: Replica | null = null
   at: Instance | null = null
-  /** Line it was sent from; 0 for none. */
+  /** The source line of the call, or 0 if there is none. */
   line = 0
   method = ''
   name = 0
@@ -161,37 +174,37 @@ export class Call implements Awaited {
   sentRow = 0
   sentAt = 0
   request = 0
-  /** Row of the callee that its code runs under. */
+  /** The trace row under which the callee's handler runs. */
   span = 0
   receivedAt = 0
   handler: Handler | null = null
   resolve: Waiter | null = null
   reject: Waiter | null = null
-  /** Makes the error its caller catches. */
-  errorOf: (call: Call, failure: CallFailure) => unknown = asItIs
-  /** The answer on its way back. */
+  /** Creates the error that the caller catches. */
+  errorOf: (call: Call, failure: CallFailure) => unknown = returnFailure
+  /** The outcome that is in transit to the caller. */
   failure: CallFailure | null = null
   result: unknown = undefined
-  /** Its number among the late requests, from 1; 0 for none. */
+  /** The call's one-based index in the log of untraced requests, or 0 if it is not in the log. */
   late = 0
-  /** Where its request has to be sent again. */
+  /** The retransmission state, if the request did not get through immediately. */
   attempt: Attempt | null = null
-  /** The caller knows the outcome. */
+  /** Whether the caller knows the outcome. */
   settled = false
-  /** The callee has answered. */
+  /** Whether the callee has responded. */
   answered = false
-  /** Events in the agenda that point here: time-outs and outcomes on their way. */
+  /** The number of scheduled events, such as timeouts and responses, that refer to this call. */
   pending = 0
-  /** When its caller gives up. */
+  /** The caller's timeout event. */
   deadline: ScheduledEvent | null = null
   deadlineOrder = 0
-  /** Neighbours among the calls at one instance. */
+  /** Links in the callee's list of calls. */
   previous: Call | null = null
   next: Call | null = null
-  /** What its handler's promise settles. */
+  /** The callbacks for the handler's promise. */
   readonly onValue: (value: unknown) => void
   readonly onError: (error: unknown) => void
-  /** Its handler while that waits, where it needs no promise. */
+  /** The suspended handler, if it runs as a coroutine. */
   body: Generator | null = null
 
   constructor({ finish, fail }: Outcomes<Call>) {

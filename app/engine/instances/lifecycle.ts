@@ -1,4 +1,4 @@
-/** Services and the lives of their instances: declared, added, begun, loaded. */
+/** Creates services and replicas, and boots and restarts their instances. */
 import type { Fault } from '../../sdk/orrery.d.ts'
 import { EventKind } from '../../trace/format.ts'
 import { databaseNamed } from '../../trace/target-names.ts'
@@ -13,10 +13,13 @@ import type { ServicePlan } from '../simulation-config.ts'
 import { Instance, type Replica, type Service } from './instance.ts'
 import { tellAskers } from './shutdown.ts'
 
-/** Makes a service and its replicas; their code is loaded by the events of {@link startLife}. */
+/**
+ * Creates a service and its replicas. {@link startInstance} schedules the loading of their code.
+ */
 export function declare(sim: CrashContext, plan: ServicePlan): void {
   const { replicas } = plan
-  // Spread out of its plan, each would be of a shape of its own to V8, and slow to read.
+  // Spreading the plan would give each service its own V8 hidden class and slow down property
+  // access.
   const service: Service = {
     name: plan.name,
     database: plan.database,
@@ -34,17 +37,18 @@ export function declare(sim: CrashContext, plan: ServicePlan): void {
   }
   sim.deployment.services.set(service.name, service)
   for (let i = 0; i < replicas; i++) {
-    const replica = addReplica(sim, service, placeOf(service, i), service.versions[0]!)
+    const replica = addReplica(sim, service, selectPlace(service, i), service.versions[0]!)
     replica.standing = 'deployed'
     service.replicas.push(replica)
   }
 }
 
-const placeOf = ({ places }: Service, index: number) => places[index % places.length] ?? ''
+const selectPlace = ({ places }: Service, index: number) => places[index % places.length] ?? ''
 
 /**
- * A replica that is about to start: one that is gone, or a new one. It has no code yet. The only
- * one of a service has no number, unless the lab says how long a start takes: there more will come.
+ * Creates a replica in the `starting` state, or reuses a stopped one. Its code is not loaded yet. A
+ * service's only replica has no number, unless the lab sets a startup time, which implies that more
+ * replicas will be started.
  */
 export function addReplica(
   sim: CrashContext,
@@ -53,14 +57,14 @@ export function addReplica(
   version: string,
 ): Replica {
   const { made } = service
-  const free = made.find((one) => one.standing === 'gone' && one.place === place)
-  if (free !== undefined) {
-    free.standing = 'starting'
-    free.version = version
-    // It is another machine.
-    free.instance.slowness = 1
-    free.slowedBy.clear()
-    return free
+  const stopped = made.find((replica) => replica.standing === 'gone' && replica.place === place)
+  if (stopped !== undefined) {
+    stopped.standing = 'starting'
+    stopped.version = version
+    // The reused name belongs to a new machine, so earlier slowdowns do not apply.
+    stopped.instance.slowness = 1
+    stopped.slowedBy.clear()
+    return stopped
   }
   const isOnly = service.declared === 1 && made.length === 0 && service.startUs === 0
   const name = isOnly ? service.name : `${service.name}#${made.length + 1}`
@@ -72,7 +76,7 @@ export function addReplica(
     ...(place === '' ? {} : { place }),
     ...(database === null ? {} : { database }),
   })
-  // One literal, so that all of it lies in one place in memory.
+  // A single object literal keeps all the fields together in memory.
   const replica: Replica = {
     instance: null as never,
     lane,
@@ -93,18 +97,18 @@ export function addReplica(
   return replica
 }
 
-/** Begins a life of a replica, whose last instance is new or dead. */
+/** Schedules the boot of a replica whose latest instance is either new or dead. */
 export function startLife(sim: CrashContext, replica: Replica, row: number): void {
   const { alive, slowness } = replica.instance
   if (!alive) {
     replica.instance = new Instance(replica, sim.seed)
-    // It is the machine that is slow.
+    // A slowdown belongs to the machine, so it survives a restart.
     replica.instance.slowness = slowness
   }
   sim.agenda.add(sim.now, ActionCode.boot, replica.instance, null, null, row, 0)
 }
 
-/** Event: the top level of an instance's code runs. */
+/** Runs an instance's top-level code. */
 export function onBoot(sim: CrashContext, event: ScheduledEvent): boolean {
   const instance = event.owner as Instance
   sim.span = event.span
@@ -116,11 +120,15 @@ export function onBoot(sim: CrashContext, event: ScheduledEvent): boolean {
   const failed = (error: unknown) => {
     if (!instance.alive) return
     const { replica } = instance
-    const what = sim.uncaught(error, instance)
-    const message = `its start failed: ${what.message}`
+    const problem = sim.uncaught(error, instance)
+    const message = `its start failed: ${problem.message}`
     if (replica.lives === 1 && replica.askers.length === 0) {
       const hint = explainStartupFailure(sim.deployment, instance, error)
-      sim.end({ ...what, code: 'boot', message: hint ? `${what.message}. ${hint}` : what.message })
+      sim.end({
+        ...problem,
+        code: 'boot',
+        message: hint ? `${problem.message}. ${hint}` : problem.message,
+      })
     } else crash(sim, instance, message, -1)
     tellAskers(sim, replica, sim.span, { code: 'failed', message: `${replica.name}: ${message}` })
   }
@@ -134,7 +142,7 @@ export function onBoot(sim: CrashContext, event: ScheduledEvent): boolean {
   return true
 }
 
-/** Calls that came too early find their handlers now, each in an event of its own. */
+/** Marks the instance as ready and dispatches each call that arrived early in its own event. */
 function becomeReady(sim: CrashContext, instance: Instance): void {
   instance.ready = true
   sim.span = sim.record(EventKind.ready, instance.lane, 0, 0, 0, sim.span, 0, 0)
@@ -144,7 +152,7 @@ function becomeReady(sim: CrashContext, instance: Instance): void {
   }
 }
 
-/** Event: a crashed replica comes back. */
+/** Restarts a crashed replica, a database, or the broker. */
 export function onRestart(sim: CrashContext, event: ScheduledEvent): boolean {
   const subject = event.subject as Replica | Extract<Fault, { kind: 'restart' | 'crash' }>
   if ('target' in subject && isDown(sim, subject.target)) sim.triggeredFaults.add(subject)

@@ -9,21 +9,25 @@ const server: Code = ({ handle, self, work }) => {
   })
 }
 
-test('platform: an instance is started, takes its turn, finishes what it has and is gone', async () => {
-  // Ordered at 0, there at 50; the second of two calls at 60 is its, and takes until 80.
+test('starts an instance, routes calls to it, and drains it before stopping it', async () => {
+  // The instance is requested at 0 ms and ready at 50 ms. It gets the second of two calls at 60 ms
+  // and finishes it at 80 ms.
   const scaler: Code = async ({ call, instances, log, platform, sleep }) => {
     log(instances('server').join())
     const name = await platform.start('server')
     log(name, instances('server').join())
     await sleep(10)
-    const answers = [call('server', 'get'), call('server', 'get')]
-    const gone = platform.stop(name, { drainMs: 100 })
-    log(instances('server').join(), await Promise.all(answers))
-    await gone
+    const responses = [call('server', 'get'), call('server', 'get')]
+    const stopped = platform.stop(name, { drainMs: 100 })
+    log(instances('server').join(), await Promise.all(responses))
+    await stopped
     log('gone')
   }
-  const ran = await run({ services: { server: { code: server, startMs: 50 }, scaler }, endMs: 200 })
-  expect(ran.logged).toMatchInlineSnapshot(`
+  const result = await run({
+    services: { server: { code: server, startMs: 50 }, scaler },
+    endMs: 200,
+  })
+  expect(result.logged).toMatchInlineSnapshot(`
     [
       "0 server#1",
       "50 server#2 server#1,server#2",
@@ -31,7 +35,7 @@ test('platform: an instance is started, takes its turn, finishes what it has and
       "80 gone",
     ]
   `)
-  expect(ran.text('launch', 'restart', 'drain', 'stop', 'obeyed')).toMatchInlineSnapshot(`
+  expect(result.text('launch', 'restart', 'drain', 'stop', 'obeyed')).toMatchInlineSnapshot(`
     "
     0.000 000 s  scaler    launch   · server#2 takes 50 ms
     0.050 000 s  server#2  restart  joins
@@ -43,7 +47,7 @@ test('platform: an instance is started, takes its turn, finishes what it has and
   `)
 })
 
-test('platform: one whose time is up goes, and who waits for it learns so; its name is free', async () => {
+test('fails in-flight calls when the drain period ends and frees the instance name', async () => {
   const client: Code = async ({ call, log, platform }) => {
     const lost = call('server#2', 'get').catch((error) => log(error.code, error.message))
     await platform.stop('server#2', { drainMs: 5 })
@@ -52,8 +56,8 @@ test('platform: one whose time is up goes, and who waits for it learns so; its n
     await platform.stop('server#2')
     await call('server#2', 'get').catch((error) => log(error.code, error.message))
   }
-  const ran = await run({ services: { server: { code: server, replicas: 2 }, client } })
-  expect(ran.logged).toMatchInlineSnapshot(`
+  const result = await run({ services: { server: { code: server, replicas: 2 }, client } })
+  expect(result.logged).toMatchInlineSnapshot(`
     [
       "5 lost server#2 was stopped: connection lost",
       "5 server#2",
@@ -62,7 +66,7 @@ test('platform: one whose time is up goes, and who waits for it learns so; its n
   `)
 })
 
-test('platform: of a service that grew from one, the first is reached alone as well', async () => {
+test('addresses the first replica by number after a service grows from one replica', async () => {
   const server: Code = ({ handle, self }) => {
     handle('who', () => self.instance)
   }
@@ -74,8 +78,8 @@ test('platform: of a service that grew from one, the first is reached alone as w
     }
   }
   const faults = [crash('server#1').at(50), crash('server').at(60)]
-  const ran = await run({ services: { server, client }, faults })
-  expect(ran.logged).toMatchInlineSnapshot(`
+  const result = await run({ services: { server, client }, faults })
+  expect(result.logged).toMatchInlineSnapshot(`
     [
       "0 ["server","server#2"]",
       "0 server#1 server",
@@ -85,7 +89,7 @@ test('platform: of a service that grew from one, the first is reached alone as w
       "0 server server#2",
     ]
   `)
-  expect(ran.text('crash')).toMatchInlineSnapshot(`
+  expect(result.text('crash')).toMatchInlineSnapshot(`
     "
     0.050 000 s  server    crash    at 50 ms
     0.060 000 s  server#2  crash    at 60 ms
@@ -93,21 +97,21 @@ test('platform: of a service that grew from one, the first is reached alone as w
   `)
 })
 
-test('platform: versions and places are as asked, else the first and the emptiest', async () => {
+test('uses the requested version and region, or else the first version and the emptiest region', async () => {
   const shop: Code = ({ log, self }) => log(self.instance, self.version, self.place)
   const client: Code = async ({ log, platform, instances }) => {
     await platform.start('shop', { version: 'v2' })
     await platform.start('shop', { place: 'eu' })
     log(instances('shop', 'eu'))
-    const told = (error: unknown) => log(String(error))
-    await (async () => platform.start('shop', { version: 'v3' }))().catch(told)
-    await (async () => platform.start('shop', { place: 'mars' }))().catch(told)
-    await platform.stop('client#7').catch(told)
+    const logError = (error: unknown) => log(String(error))
+    await (async () => platform.start('shop', { version: 'v3' }))().catch(logError)
+    await (async () => platform.start('shop', { place: 'mars' }))().catch(logError)
+    await platform.stop('client#7').catch(logError)
   }
   const places = ['eu', 'us', 'asia']
   const service = { code: shop, replicas: 4, places, versions: ['v1', 'v2'] }
-  const ran = await run({ services: { shop: service, client } })
-  expect(ran.logged).toMatchInlineSnapshot(`
+  const result = await run({ services: { shop: service, client } })
+  expect(result.logged).toMatchInlineSnapshot(`
     [
       "0 shop#1 v1 eu",
       "0 shop#2 v1 us",
@@ -123,29 +127,29 @@ test('platform: versions and places are as asked, else the first and the empties
   `)
 })
 
-test('platform: who is stopped before it starts, or fails then, is told of', async () => {
+test('rejects a start when the instance is stopped first or fails during startup', async () => {
   const server: Code = ({ self }) => {
     if (self.version === 'v2') throw new RangeError('no such setting')
   }
   const client: Code = async ({ log, platform }) => {
-    const told = (error: { code: string; message: string }) => log(error.code, error.message)
-    const started = platform.start('server').catch(told)
+    const logError = (error: { code: string; message: string }) => log(error.code, error.message)
+    const started = platform.start('server').catch(logError)
     await platform.stop('server#2')
     await started
-    await platform.start('server', { version: 'v2' }).catch(told)
+    await platform.start('server', { version: 'v2' }).catch(logError)
   }
   const service = { code: server, startMs: 10, versions: ['v1', 'v2'] }
-  const ran = await run({ services: { server: service, client } })
-  expect(ran.logged).toMatchInlineSnapshot(`
+  const result = await run({ services: { server: service, client } })
+  expect(result.logged).toMatchInlineSnapshot(`
     [
       "0 refused server#2 was stopped before it had started",
       "10 failed server#2 died: its start failed: RangeError: no such setting",
     ]
   `)
-  expect(ran.sim.problem).toBeNull()
+  expect(result.sim.problem).toBeNull()
 })
 
-test('platform: a consumer that is stopped keeps what it has and gets no more', async () => {
+test('lets a draining consumer finish its messages without receiving more', async () => {
   const worker: Code = ({ consume, log, self, sleep }) => {
     consume('jobs', async (job) => {
       await sleep(30)
@@ -156,8 +160,8 @@ test('platform: a consumer that is stopped keeps what it has and gets no more', 
     for (const job of [1, 2, 3, 4]) await enqueue('jobs', job)
   }
   const faults = [stop('worker#1', { drainMs: 1_000 }).at(10), start('worker').at(100)]
-  const ran = await run({ services: { worker: { code: worker, replicas: 2 }, client }, faults })
-  expect(ran.logged).toMatchInlineSnapshot(`
+  const result = await run({ services: { worker: { code: worker, replicas: 2 }, client }, faults })
+  expect(result.logged).toMatchInlineSnapshot(`
     [
       "30 worker#1 did 1",
       "30 worker#2 did 2",
@@ -165,7 +169,7 @@ test('platform: a consumer that is stopped keeps what it has and gets no more', 
       "90 worker#2 did 4",
     ]
   `)
-  expect(ran.text('drain', 'stop', 'requeue')).toMatchInlineSnapshot(`
+  expect(result.text('drain', 'stop', 'requeue')).toMatchInlineSnapshot(`
     "
     0.010 000 s            drain    · worker#1 has 1 s to finish
     0.030 000 s  worker#1  stop     it had finished
@@ -173,7 +177,7 @@ test('platform: a consumer that is stopped keeps what it has and gets no more', 
   `)
 })
 
-test('platform: what a stopped consumer leaves behind another gets', async () => {
+test("redelivers a stopped consumer's unfinished message to another consumer", async () => {
   const worker: Code = ({ consume, log, self, sleep }) => {
     consume('jobs', async (job) => {
       await sleep(30)
@@ -182,11 +186,11 @@ test('platform: what a stopped consumer leaves behind another gets', async () =>
   }
   const client: Code = ({ enqueue }) => enqueue('jobs', 1)
   const services = { worker: { code: worker, replicas: 2 }, client }
-  const ran = await run({ services, faults: [stop('worker#1', { drainMs: 5 }).at(10)] })
-  expect(ran.logged).toEqual(['45 worker#2 did 1'])
+  const result = await run({ services, faults: [stop('worker#1', { drainMs: 5 }).at(10)] })
+  expect(result.logged).toEqual(['45 worker#2 did 1'])
 })
 
-test('platform: a start reuses the lowest stopped name, but never that of a crashed instance', async () => {
+test('reuses the lowest stopped name but never the name of a crashed instance', async () => {
   const counter: Code = ({ handle }) => {
     let count = 0
     handle('count', () => ++count)
@@ -206,7 +210,7 @@ test('platform: a start reuses the lowest stopped name, but never that of a cras
   expect(logged).toEqual(['10 server#2', '10 server#3', '10 server#4', '10 1'])
 })
 
-test('platform: a name is not reused while its instance drains, or in another place', async () => {
+test('does not reuse a name while its instance drains or in another region', async () => {
   const client: Code = async ({ call, log, platform, sleep }) => {
     void call('server#1', 'get')
     await sleep(1)

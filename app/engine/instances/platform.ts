@@ -1,4 +1,4 @@
-/** The platform that instances run on: it starts and stops them while the run goes on. */
+/** The simulated platform, which starts and stops instances during a run. */
 import { EventKind } from '../../trace/format.ts'
 import { type CrashContext, endLife } from '../faults/crash.ts'
 import { ActionCode } from '../scheduler/action-codes.ts'
@@ -7,20 +7,22 @@ import type { Asker, Instance, Replica, Service } from './instance.ts'
 import { addReplica, startLife } from './lifecycle.ts'
 import { gone, leaveWhenDone, tellAskers } from './shutdown.ts'
 
-/** Which instance is wished for; what is left out is the platform's to choose. */
+/** The options for a new instance. The platform chooses a value for any that are omitted. */
 export interface Wish {
   readonly version?: string | undefined
   readonly place?: string | undefined
 }
 
-type Wishable = Pick<Service, 'name' | 'versions' | 'places' | 'hasOwnDisks'>
+type LaunchableService = Pick<Service, 'name' | 'versions' | 'places' | 'hasOwnDisks'>
 
-/** Says what is wrong with a wish. Throws a TypeError with what there is. */
-export function checkWish(service: Wishable, { version, place }: Wish): void {
+/**
+ * Throws a TypeError, which lists the valid values, if the service cannot start with these options.
+ */
+export function checkWish(service: LaunchableService, { version, place }: Wish): void {
   const { name, versions, places, hasOwnDisks } = service
   if (hasOwnDisks) {
-    const why = `each instance of ${name} has a disk of its own, and there is none for another`
-    throw new TypeError(`The platform cannot start ${name}: ${why}`)
+    const reason = `each instance of ${name} has a disk of its own, and there is none for another`
+    throw new TypeError(`The platform cannot start ${name}: ${reason}`)
   }
   if (version !== undefined && !versions.includes(version)) {
     const known = versions.join(', ')
@@ -32,17 +34,25 @@ export function checkWish(service: Wishable, { version, place }: Wish): void {
   }
 }
 
-/** Begins to start an instance, for somebody or for a fault; a wish must have been checked. */
-export function launch(sim: CrashContext, service: Service, wish: Wish, asker: Asker | null): void {
+/**
+ * Starts an instance for a caller or, if `requester` is null, for a fault. The options must already
+ * be validated.
+ */
+export function launch(
+  sim: CrashContext,
+  service: Service,
+  options: Wish,
+  requester: Asker | null,
+): void {
   const { startUs, versions } = service
-  const { version = versions[0]!, place = emptiest(sim, service) } = wish
+  const { version = versions[0]!, place = findEmptiestPlace(sim, service) } = options
   const replica = addReplica(sim, service, place, version)
-  if (asker !== null || startUs > 0) {
-    replica.launchedBy = noteWish(sim, EventKind.launch, replica, startUs, asker)
-    if (wish.version !== undefined || wish.place !== undefined) sim.payload({ ...wish })
+  if (requester !== null || startUs > 0) {
+    replica.launchedBy = recordPlatformRequest(sim, EventKind.launch, replica, startUs, requester)
+    if (options.version !== undefined || options.place !== undefined) sim.payload({ ...options })
   }
   if (startUs === 0) {
-    begin(sim, replica, replica.launchedBy)
+    deployReplica(sim, replica, replica.launchedBy)
     return
   }
   replica.instance.alive = false
@@ -50,66 +60,67 @@ export function launch(sim: CrashContext, service: Service, wish: Wish, asker: A
   sim.agenda.add(sim.now + startUs, ActionCode.launched, null, replica, null, row, 0)
 }
 
-/** Writes what is asked of the platform, and remembers who waits for it. */
-function noteWish(
+/** Records a platform request in the trace and registers its caller for notification. */
+function recordPlatformRequest(
   sim: CrashContext,
   kind: number,
   replica: Replica,
   us: number,
-  asker: Asker | null,
+  requester: Asker | null,
 ): number {
-  if (asker === null) return sim.record(kind, 0, replica.lane, 0, 0, 0, 0, us)
-  const { instance, line, span, request } = asker
-  asker.row = sim.record(kind, instance.lane, replica.lane, 0, line, span, request, us)
-  replica.askers.push(asker)
-  return asker.row
+  if (requester === null) return sim.record(kind, 0, replica.lane, 0, 0, 0, 0, us)
+  const { instance, line, span, request } = requester
+  requester.row = sim.record(kind, instance.lane, replica.lane, 0, line, span, request, us)
+  replica.askers.push(requester)
+  return requester.row
 }
 
-/** The place with the fewest instances, the first of several. */
-function emptiest({ deployment }: CrashContext, service: Service): string {
-  const here = (place: string) =>
+/** Returns the region with the fewest instances. Ties go to the first region. */
+function findEmptiestPlace({ deployment }: CrashContext, service: Service): string {
+  const countInstances = (place: string) =>
     [...deployment.replicas.values()].filter(
-      (one) => one.service === service && one.place === place && one.standing !== 'gone',
+      (replica) =>
+        replica.service === service && replica.place === place && replica.standing !== 'gone',
     ).length
-  return service.places.toSorted((a, b) => here(a) - here(b))[0] ?? ''
+  return service.places.toSorted((a, b) => countInstances(a) - countInstances(b))[0] ?? ''
 }
 
-/** Event: the time a start takes is over; it may have been stopped meanwhile. */
+/** Handles the end of the startup delay. The replica may have been stopped in the meantime. */
 export function onLaunched(sim: CrashContext, event: ScheduledEvent): boolean {
   const replica = event.subject as Replica
   if (replica.standing === 'starting' && replica.launchedBy === event.span) {
-    begin(sim, replica, event.span)
+    deployReplica(sim, replica, event.span)
   }
   return false
 }
 
-/** The process begins, and calls by the service's name reach it. */
-function begin(sim: CrashContext, replica: Replica, cause: number): void {
+/** Starts the process and adds the replica to the service's round robin. */
+function deployReplica(sim: CrashContext, replica: Replica, cause: number): void {
   const { service, lane } = replica
   const { replicas } = service
-  const behind = replicas.findIndex((other) => other.lane > lane)
-  replicas.splice(behind < 0 ? replicas.length : behind, 0, replica)
+  const nextIndex = replicas.findIndex((other) => other.lane > lane)
+  replicas.splice(nextIndex < 0 ? replicas.length : nextIndex, 0, replica)
   replica.standing = 'deployed'
   startLife(sim, replica, sim.record(EventKind.restart, lane, 0, 0, 0, cause, 0, 0))
 }
 
-/** Takes an instance away: at once what is new, and after at most `drainUs` what it has in hand. */
+/** Stops routing new work to a replica and stops it when it is idle, or after at most `drainUs`. */
 export function retire(
   sim: CrashContext,
   replica: Replica,
   drainUs: number,
-  asker: Asker | null,
+  requester: Asker | null,
 ): void {
   const { instance, service, standing } = replica
   if (standing === 'starting') {
     const message = `${replica.name} was stopped before it had started`
     tellAskers(sim, replica, replica.launchedBy, { code: 'refused', message })
   }
-  const row = noteWish(sim, EventKind.drain, replica, drainUs, asker)
-  if (standing === 'deployed') leaveTurns(service, replica)
+  const row = recordPlatformRequest(sim, EventKind.drain, replica, drainUs, requester)
+  if (standing === 'deployed') removeFromRotation(service, replica)
   if (!instance.alive) {
     if (standing === 'gone') gone(sim, replica, row)
-    else end(sim, replica, row, 'it was not running')
+    else recordStop(sim, replica, row, 'it was not running')
     return
   }
   replica.standing = 'leaving'
@@ -120,34 +131,34 @@ export function retire(
   sim.agenda.add(sim.now + drainUs, ActionCode.leave, null, instance, 'late', row, 0)
 }
 
-function leaveTurns({ replicas }: Service, replica: Replica): void {
+function removeFromRotation({ replicas }: Service, replica: Replica): void {
   replicas.splice(replicas.indexOf(replica), 1)
 }
 
-/** Event: an instance that is being stopped has finished, or its time is up. */
+/** Stops a draining instance that has finished its work or reached its deadline. */
 export function onLeave(sim: CrashContext, event: ScheduledEvent): boolean {
   const instance = event.subject as Instance
   const { replica, callCount, messageCount } = instance
   if (!instance.alive) return false
-  const inHand = callCount + messageCount
-  // More may have come meanwhile, by its own name.
-  if (inHand > 0 && event.value !== 'late') return false
+  const inFlight = callCount + messageCount
+  // More calls may have arrived in the meantime, addressed to the instance by name.
+  if (inFlight > 0 && event.value !== 'late') return false
   sim.enter(instance, event.span, 0)
   instance.alive = false
-  const what = inHand === 1 ? 'one request was' : `${inHand} requests were`
-  const row = end(
+  const what = inFlight === 1 ? 'one request was' : `${inFlight} requests were`
+  const row = recordStop(
     sim,
     replica,
     event.span,
-    inHand === 0 ? 'it had finished' : `${what} still in hand`,
+    inFlight === 0 ? 'it had finished' : `${what} still in hand`,
   )
   endLife(sim, instance, row, 'was stopped')
   return false
 }
 
-function end(sim: CrashContext, replica: Replica, cause: number, how: string): number {
+function recordStop(sim: CrashContext, replica: Replica, cause: number, reason: string): number {
   const row = sim.record(EventKind.stop, replica.lane, 0, 0, 0, cause, 0, 0)
-  sim.payload(how)
+  sim.payload(reason)
   gone(sim, replica, row)
   return row
 }

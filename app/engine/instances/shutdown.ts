@@ -1,4 +1,6 @@
-/** How instances leave, and how those who asked the platform for something learn of it. */
+/**
+ * Completes instance shutdowns and notifies the callers of `platform.start` and `platform.stop`.
+ */
 import { EventKind } from '../../trace/format.ts'
 import type { CallFailure } from '../rpc/call-types.ts'
 import { ActionCode } from '../scheduler/action-codes.ts'
@@ -6,44 +8,58 @@ import type { ScheduledEvent } from '../scheduler/event.ts'
 import type { SimulationContext } from '../simulation-context.ts'
 import type { Asker, Instance, Replica } from './instance.ts'
 
-/** Whoever waits for this instance is told, because of what a row says. */
+/**
+ * Schedules a notification for each caller that is waiting for this replica. `row` is the cause.
+ */
 export function tellAskers(
   run: Pick<SimulationContext, 'agenda' | 'now'>,
   replica: Replica,
   row: number,
   failure: CallFailure | null = null,
 ): void {
-  for (const asker of replica.askers.splice(0)) {
-    const told = { asker, replica, failure }
-    run.agenda.add(run.now, ActionCode.obeyed, asker.instance, told, null, row, asker.request)
+  for (const requester of replica.askers.splice(0)) {
+    const notification = { asker: requester, replica, failure }
+    run.agenda.add(
+      run.now,
+      ActionCode.obeyed,
+      requester.instance,
+      notification,
+      null,
+      row,
+      requester.request,
+    )
   }
 }
 
-/** Event: one of them is told. */
+/** Settles one caller's platform request. */
 export function onObeyed(run: SimulationContext, event: ScheduledEvent): boolean {
-  const { asker, replica, failure } = event.subject as {
+  const {
+    asker: requester,
+    replica,
+    failure,
+  } = event.subject as {
     asker: Asker
     replica: Replica
     failure: CallFailure | null
   }
-  const { lane } = asker.instance
+  const { lane } = requester.instance
   const { span, request } = event
-  run.span = run.record(EventKind.obeyed, lane, replica.lane, 0, 0, span, request, asker.row)
-  if (failure === null) asker.resolve(replica.name)
+  run.span = run.record(EventKind.obeyed, lane, replica.lane, 0, 0, span, request, requester.row)
+  if (failure === null) requester.resolve(replica.name)
   else {
     run.payload({ code: failure.code, message: failure.message })
-    asker.reject(failure)
+    requester.reject(failure)
   }
   return true
 }
 
-/** An instance has ended that was being stopped. */
+/** Marks a replica as stopped and notifies the callers that are waiting for it. */
 export function gone(run: SimulationContext, replica: Replica, row: number): void {
   replica.standing = 'gone'
   tellAskers(run, replica, row)
 }
 
-/** Has one that is being stopped go as soon as it has nothing in hand. */
+/** Schedules the exit of a draining instance if it has no calls or messages in flight. */
 export function leaveWhenDone(
   run: Pick<SimulationContext, 'agenda' | 'now' | 'span'>,
   instance: Instance,

@@ -3,12 +3,12 @@ import { type Code, once, run } from '../../../tests/engine/harness.ts'
 import { slow } from '../../../tests/engine/lab-words.ts'
 import { msToUs } from './timers.ts'
 
-test('time: a time in ms is whole µs, never negative', () => {
+test('converts milliseconds to whole, non-negative microseconds', () => {
   expect([1, 0.0004, 0.0006, -3, Number.NaN].map(msToUs)).toEqual([1_000, 0, 1, 0, 0])
 })
 
-test('time: sleepers wake together, workers queue for the one processor', async () => {
-  const ran = await run({
+test('runs sleeps concurrently and queues work for a single core', async () => {
+  const result = await run({
     services: {
       store: ({ handle, sleep, work, log }) => {
         handle('rest', async ({ n }) => {
@@ -23,31 +23,31 @@ test('time: sleepers wake together, workers queue for the one processor', async 
     },
     loads: [once('store', 'rest', { size: 2 }), once('store', 'toil', { size: 3 })],
   })
-  expect(ran.logged).toEqual(['10 rest 1', '10 toil 1', '10 rest 2', '20 toil 2', '30 toil 3'])
-  const total = ran.sim.deployment.replicas.get('store')!.instance.processor.busyUs
+  expect(result.logged).toEqual(['10 rest 1', '10 toil 1', '10 rest 2', '20 toil 2', '30 toil 3'])
+  const total = result.sim.deployment.replicas.get('store')!.instance.processor.busyUs
   expect(total).toBe(30_000)
 })
 
-test('time: with two cores two work at a time, and half of it is in use while one does', async () => {
+test('runs two jobs at a time on two cores', async () => {
   const store: Code = ({ handle, work, log }) => {
     handle('toil', async ({ n }) => {
       await work(10 * n)
       log(n)
     })
   }
-  const ran = await run({
+  const result = await run({
     services: { store: { code: store, cores: 2 } },
     loads: [once('store', 'toil', { size: 4 })],
   })
-  // 1 and 2 begin at once; 3 follows 1 at 10 ms, and 4 follows 2 at 20 ms.
-  expect(ran.logged).toEqual(['10 1', '20 2', '40 3', '60 4'])
-  const { processor } = ran.sim.deployment.replicas.get('store')!.instance
+  // Jobs 1 and 2 start immediately. Job 3 follows job 1 at 10 ms, and job 4 follows job 2 at 20 ms.
+  expect(result.logged).toEqual(['10 1', '20 2', '40 3', '60 4'])
+  const { processor } = result.sim.deployment.replicas.get('store')!.instance
   expect(processor.busyUs).toBe(100_000)
   expect(processor.working).toBe(0)
 })
 
-test('time: slowness counts for work that begins under it (factor 3 from 5 to 25 ms)', async () => {
-  const ran = await run({
+test('applies a slowdown to work that starts during it', async () => {
+  const result = await run({
     services: {
       store: ({ handle, work, log }) => {
         handle('toil', async ({ n }) => {
@@ -59,11 +59,11 @@ test('time: slowness counts for work that begins under it (factor 3 from 5 to 25
     loads: [once('store', 'toil', { size: 3 })],
     faults: [slow('store', 3).from(5).until(25)],
   })
-  expect(ran.logged).toEqual(['10 1', '40 2', '50 3'])
+  expect(result.logged).toEqual(['10 1', '40 2', '50 3'])
 })
 
-test('time: sleep(0) lets everything else of this instant go first', async () => {
-  const ran = await run({
+test('resumes sleep(0) after the other events at the same time', async () => {
+  const result = await run({
     services: {
       store: ({ handle, sleep, log }) => {
         handle('get', async ({ n }) => {
@@ -75,11 +75,11 @@ test('time: sleep(0) lets everything else of this instant go first', async () =>
     },
     loads: [once('store', 'get', { size: 3 })],
   })
-  expect(ran.logged.join(', ')).toBe('0 1 in, 0 2 in, 0 3 in, 0 1 out, 0 2 out, 0 3 out')
+  expect(result.logged.join(', ')).toBe('0 1 in, 0 2 in, 0 3 in, 0 1 out, 0 2 out, 0 3 out')
 })
 
-test('time: a promise waits for all its microtasks before the next event', async () => {
-  const ran = await run({
+test('drains all microtasks before the next event', async () => {
+  const result = await run({
     services: {
       store: ({ handle, log }) => {
         handle('get', async ({ n }) => {
@@ -91,7 +91,7 @@ test('time: a promise waits for all its microtasks before the next event', async
     },
     loads: [once('store', 'get', { size: 2 })],
   })
-  expect(ran.text('arrive', 'log')).toMatchInlineSnapshot(`
+  expect(result.text('arrive', 'log')).toMatchInlineSnapshot(`
     "
     0.000 000 s  clients  arrive   → store get { n: 1 }
     0.000 000 s  store    log      1
@@ -101,8 +101,8 @@ test('time: a promise waits for all its microtasks before the next event', async
   `)
 })
 
-test('time: every() begins after its ms and never overlaps itself; setInterval does', async () => {
-  const ran = await run({
+test('delays the first run of every() and prevents overlap, whereas setInterval can overlap', async () => {
+  const result = await run({
     endMs: 65,
     services: {
       store: ({ every, setInterval, sleep, log }) => {
@@ -117,20 +117,20 @@ test('time: every() begins after its ms and never overlaps itself; setInterval d
       },
     },
   })
-  expect(ran.logged.filter((line) => line.endsWith('every'))).toEqual([
+  expect(result.logged.filter((line) => line.endsWith('every'))).toEqual([
     '10 every',
     '30 every',
     '50 every',
   ])
-  expect(ran.logged.filter((line) => line.endsWith('interval'))).toEqual([
+  expect(result.logged.filter((line) => line.endsWith('interval'))).toEqual([
     '20 interval',
     '40 interval',
     '60 interval',
   ])
 })
 
-test('time: what is stopped or cleared does not run; a repeating task outlives its errors', async () => {
-  const ran = await run({
+test('does not run canceled timers and keeps repeating a task that throws', async () => {
+  const result = await run({
     endMs: 50,
     services: {
       store: ({ every, setTimeout, clearTimeout, log }) => {
@@ -144,8 +144,8 @@ test('time: what is stopped or cleared does not run; a repeating task outlives i
       },
     },
   })
-  expect(ran.logged).toEqual(['10 tick', '20 tick'])
-  expect([...ran.sim.failures.problems.values()]).toMatchObject([
+  expect(result.logged).toEqual(['10 tick', '20 tick'])
+  expect([...result.sim.failures.problems.values()]).toMatchObject([
     {
       message: expect.stringMatching(/^Error: tock \(Node.js would exit/),
       service: 'store',
@@ -154,21 +154,21 @@ test('time: what is stopped or cleared does not run; a repeating task outlives i
   ])
 })
 
-test('time: repeating every 0 ms lets time go on', async () => {
-  const ran = await run({
+test('advances time when a task repeats every 0 ms', async () => {
+  const result = await run({
     endMs: 10,
     services: { store: ({ setInterval, log }) => void setInterval(() => log('tick'), 0) },
   })
-  expect(ran.logged.length).toBe(10)
+  expect(result.logged.length).toBe(10)
 })
 
-test('time: who sleeps for ever is not waited for', async () => {
-  const ran = await run({
+test('finishes the run even if a handler sleeps forever', async () => {
+  const result = await run({
     services: {
       store: ({ handle, sleep }) => handle('get', () => sleep(Number.POSITIVE_INFINITY)),
     },
     loads: [once('store', 'get')],
   })
-  expect(ran.sim.finished).toBe(true)
-  expect(ran.sim.deployment.replicas.get('store')!.instance.callCount).toBe(1)
+  expect(result.sim.finished).toBe(true)
+  expect(result.sim.deployment.replicas.get('store')!.instance.callCount).toBe(1)
 })

@@ -1,4 +1,4 @@
-/** Waiting and working: sleep, timers, the processor. */
+/** Implements `sleep`, `work`, and timers in virtual time. */
 import { EventKind } from '../../trace/format.ts'
 import { type CoroutineRun, wake } from '../rpc/wake.ts'
 import { ActionCode } from '../scheduler/action-codes.ts'
@@ -6,12 +6,11 @@ import type { ScheduledEvent } from '../scheduler/event.ts'
 import type { SimulationContext } from '../simulation-context.ts'
 import type { Instance, Waiter } from './instance.ts'
 
-/** Virtual µs of a time in ms a learner gave; negative and NaN count as 0, at least 0. */
+/** Converts milliseconds to whole microseconds. Negative values and NaN become 0. */
 export function msToUs(ms: number): number {
   return ms > 0 ? Math.round(ms * 1000) : 0
 }
 
-/** Wakes after a time. */
 export function sleep(
   sim: SimulationContext,
   instance: Instance,
@@ -25,7 +24,7 @@ export function sleep(
   sim.agenda.add(sim.now + us, ActionCode.wake, instance, waiter, null, row, sim.request)
 }
 
-/** Event: a sleep is over. */
+/** Handles the end of a sleep. */
 export function onWake(sim: CoroutineRun, event: ScheduledEvent): boolean {
   const { lane } = event.owner as Instance
   sim.span = sim.record(EventKind.wake, lane, 0, 0, 0, event.span, event.request, 0)
@@ -33,10 +32,10 @@ export function onWake(sim: CoroutineRun, event: ScheduledEvent): boolean {
   return true
 }
 
-/** More than any run lasts; endless work could not be added up. */
-const longestWorkUs = 1e15
+/** Longer than any run. The cap is needed because infinite durations would break CPU accounting. */
+const maxWorkUs = 1e15
 
-/** Queues for a core of the instance, first come, first served. */
+/** Runs CPU work on one of the instance's cores, queuing in FIFO order if all cores are busy. */
 export function work(
   sim: SimulationContext,
   instance: Instance,
@@ -44,16 +43,18 @@ export function work(
   line: number,
   waiter: Waiter,
 ): void {
-  const us = Math.min(msToUs(ms), longestWorkUs)
+  const us = Math.min(msToUs(ms), maxWorkUs)
   const { request } = sim
   const row = sim.record(EventKind.work, instance.lane, 0, 0, line, sim.span, request, us)
   const { processor } = instance
-  if (processor.working < processor.cores) begin(sim, instance, us, waiter, row, request)
+  if (processor.working < processor.cores) startJob(sim, instance, us, waiter, row, request)
   else processor.putOff({ us, waiter, row, request, next: null })
 }
 
-/** What a job costs is decided when it begins: a backlog is worked off at the speed of the day. */
-function begin(
+/**
+ * The slowdown factor is applied when a job starts, so queued jobs run at the speed in effect then.
+ */
+function startJob(
   sim: SimulationContext,
   instance: Instance,
   fullSpeedUs: number,
@@ -66,31 +67,31 @@ function begin(
   sim.agenda.add(sim.now + us, ActionCode.worked, instance, waiter, null, row, request)
 }
 
-/** Event: work is done, and the next begins. */
+/** Handles the end of a CPU job and starts the next one. */
 export function onWorked(sim: CoroutineRun, event: ScheduledEvent): boolean {
   const instance = event.owner as Instance
   const { lane, processor } = instance
   sim.span = sim.record(EventKind.worked, lane, 0, 0, 0, event.span, event.request, 0)
   processor.finish()
   const next = processor.takeUp()
-  if (next !== null) begin(sim, instance, next.us, next.waiter, next.row, next.request)
+  if (next !== null) startJob(sim, instance, next.us, next.waiter, next.row, next.request)
   wake(sim, event.subject as Waiter, undefined)
   return true
 }
 
-/** A timer of an instance: once, or again and again. */
+/** A one-shot or repeating timer. */
 export interface Timer {
   readonly task: (...args: unknown[]) => unknown
   readonly args: unknown[]
-  /** 0: once. */
+  /** The repeat interval, or 0 for a one-shot timer. */
   readonly everyUs: number
-  /** Skip a turn while the last one is unfinished. */
+  /** Whether a tick is skipped while the previous one is still running. */
   readonly exclusive: boolean
   running: boolean
   stopped: boolean
 }
 
-/** Sets a timer off after `us`. */
+/** Schedules a timer to fire after `us` microseconds. */
 export function startTimer(
   sim: SimulationContext,
   instance: Instance,
@@ -110,7 +111,6 @@ export function startTimer(
   )
 }
 
-/** Event: a timer fires. */
 export function onFire(sim: SimulationContext, event: ScheduledEvent): boolean {
   const timer = event.subject as Timer
   const instance = event.owner as Instance
@@ -121,7 +121,7 @@ export function onFire(sim: SimulationContext, event: ScheduledEvent): boolean {
     repeat()
     if (timer.running) return false
   }
-  // Each turn of a repeating task begins work of its own.
+  // A tick of a repeating task does not belong to the request that created the timer.
   sim.span = sim.record(EventKind.fire, instance.lane, 0, 0, 0, event.span, event.request, 0)
   sim.request = event.request
   timer.running = true

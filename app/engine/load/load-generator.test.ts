@@ -4,10 +4,10 @@ import { burst, closedLoop, constant, poisson, ramp } from '../../../tests/engin
 
 type Loads = NonNullable<Setup['loads']>
 
-/** When requests arrive, in ms; the handler takes 3 ms. */
-async function arrivals(loads: Loads, more: Partial<Setup> = {}) {
+/** Returns the arrival times of requests in ms. The handler takes 3 ms. */
+async function runArrivals(loads: Loads, overrides: Partial<Setup> = {}) {
   const times: number[] = []
-  const ran = await run({
+  const result = await run({
     endMs: 100,
     services: {
       store: ({ handle, sleep }) => {
@@ -15,29 +15,30 @@ async function arrivals(loads: Loads, more: Partial<Setup> = {}) {
       },
     },
     loads,
-    ...more,
+    ...overrides,
   })
-  for (let row = 1; row <= ran.trace.count; row++) {
-    if (ran.trace.kindName(row) === 'arrive') times.push(ran.trace.time(row) / 1000)
+  for (let row = 1; row <= result.trace.count; row++) {
+    if (result.trace.kindName(row) === 'arrive') times.push(result.trace.time(row) / 1000)
   }
-  return { times, ran }
+  return { times, ran: result }
 }
 const target = { to: 'store', method: 'get' }
 
-test('loads: constant is evenly spaced, from one step after its start, until and count', async () => {
-  const { times } = await arrivals([constant({ ...target, rate: 50 })])
+test('spaces a constant load evenly and honors startMs, untilMs, and count', async () => {
+  const { times } = await runArrivals([constant({ ...target, rate: 50 })])
   expect(times).toEqual([20, 40, 60, 80, 100])
-  const some = await arrivals([
+  const some = await runArrivals([
     constant({ ...target, rate: 300, startMs: 10, untilMs: 25 }),
     constant({ ...target, rate: 50, startMs: 30, count: 2 }),
   ])
-  // A third of a second is no whole number of µs: each step is rounded, none drifts.
+  // At 300 requests per second the interval is not a whole number of µs. Each time is rounded
+  // separately, so there is no drift.
   expect(some.times).toEqual([13.333, 16.667, 20, 23.333, 50, 70])
 })
 
-test('loads: poisson has its rate, and gaps as variable as they are long', async () => {
-  const { times } = await arrivals([poisson({ ...target, rate: 1_000 })], { endMs: 20_000 })
-  // 20,000 expected, standard deviation 141.
+test('gives a Poisson load its rate and exponentially distributed gaps', async () => {
+  const { times } = await runArrivals([poisson({ ...target, rate: 1_000 })], { endMs: 20_000 })
+  // The expected count is 20,000, with a standard deviation of 141.
   expect(Math.abs(times.length - 20_000)).toBeLessThan(4 * 141)
   const gaps = times.slice(1).map((time, index) => time - times[index]!)
   const mean = gaps.reduce((sum, gap) => sum + gap) / gaps.length
@@ -45,12 +46,13 @@ test('loads: poisson has its rate, and gaps as variable as they are long', async
   expect(Math.abs(variance / mean ** 2 - 1)).toBeLessThan(0.06)
 })
 
-test('loads: a ramp goes from rate to rate between start and until', async () => {
+test('ramps the rate linearly between startMs and untilMs', async () => {
   const load = ramp({ ...target, fromRate: 0, toRate: 1_000, startMs: 1_000, untilMs: 11_000 })
-  const { times } = await arrivals([load], { endMs: 12_000 })
+  const { times } = await runArrivals([load], { endMs: 12_000 })
   const within = (from: number, to: number) =>
     times.filter((time) => time >= from && time < to).length
-  // Arrivals by 2.5 s quarters: ∫ of 100 a second each second.
+  // The expected arrivals in each 2.5 s quarter are the integral of a rate that grows by 100/s each
+  // second.
   expect(within(0, 1_000) + within(11_001, 12_000)).toBe(0)
   const expected = [312.5, 937.5, 1_562.5, 2_187.5]
   for (const [quarter, count] of expected.entries()) {
@@ -59,22 +61,26 @@ test('loads: a ramp goes from rate to rate between start and until', async () =>
   }
 })
 
-test('loads: a burst is many at one instant, each an event of its own, again if asked', async () => {
-  const { times } = await arrivals([burst({ ...target, size: 3, startMs: 5, everyMs: 40 })])
+test('sends a burst as separate simultaneous events and optionally repeats it', async () => {
+  const { times } = await runArrivals([burst({ ...target, size: 3, startMs: 5, everyMs: 40 })])
   expect(times).toEqual([5, 5, 5, 45, 45, 45, 85, 85, 85])
-  const counted = await arrivals([burst({ ...target, size: 3, everyMs: 40, count: 4 })])
+  const counted = await runArrivals([burst({ ...target, size: 3, everyMs: 40, count: 4 })])
   expect(counted.times).toEqual([0, 0, 0, 40])
 })
 
-test('loads: in a closed loop a user calls again only after the answer (thinking 0 ms)', async () => {
-  const { times } = await arrivals([closedLoop({ ...target, users: 2, thinkMs: 0 })], { endMs: 7 })
+test('makes each closed-loop user wait for a response before calling again', async () => {
+  const { times } = await runArrivals([closedLoop({ ...target, users: 2, thinkMs: 0 })], {
+    endMs: 7,
+  })
   expect(times).toEqual([0, 0, 3, 3, 6, 6])
-  const long = await arrivals([closedLoop({ ...target, users: 10, thinkMs: 7 })], { endMs: 10_000 })
-  // Each user's turn takes 3 + 7 ms on average: 10,000 requests, give or take.
+  const long = await runArrivals([closedLoop({ ...target, users: 10, thinkMs: 7 })], {
+    endMs: 10_000,
+  })
+  // Each user's cycle takes 3 + 7 ms on average, which gives about 10,000 requests.
   expect(Math.abs(long.times.length - 10_000)).toBeLessThan(400)
 })
 
-test('loads: payloads are numbered from 1 and drawn from the load’s own stream', async () => {
+test("numbers payloads from 1 and draws them from the load's own random stream", async () => {
   const payloads = async (withOther: boolean) => {
     const seen: unknown[] = []
     const drawn = constant({
@@ -104,23 +110,23 @@ test('loads: payloads are numbered from 1 and drawn from the load’s own stream
   expect(await payloads(true)).toEqual(alone)
 })
 
-test('loads: a time-out ends a request, and a failure is counted', async () => {
-  const { ran } = await arrivals([constant({ ...target, rate: 100, timeoutMs: 2 })])
-  const totals = ran.sim.metrics.totals(100)
+test('ends a request at its timeout and counts the failure', async () => {
+  const { ran: result } = await runArrivals([constant({ ...target, rate: 100, timeoutMs: 2 })])
+  const totals = result.sim.metrics.totals(100)
   expect(totals['clients.get']).toMatchObject({ count: 9, mean: 2 })
   expect(totals['clients.get.failed']).toMatchObject({ count: 9 })
-  expect(ran.text('reject').trim().split('\n')[0]).toBe(
+  expect(result.text('reject').trim().split('\n')[0]).toBe(
     '0.012 000 s  clients  reject   ← store get timeout: no answer to get from store within 2 ms',
   )
 })
 
-test('loads: two of one name are one lane', async () => {
-  const { ran } = await arrivals([
+test('uses one lane for loads with the same name', async () => {
+  const { ran: result } = await runArrivals([
     constant({ ...target, rate: 10, from: 'shop' }),
     constant({ ...target, rate: 20, from: 'shop' }),
     constant({ ...target, rate: 20 }),
   ])
-  expect(ran.trace.lanes.filter(({ kind }) => kind === 'load').map(({ name }) => name)).toEqual([
+  expect(result.trace.lanes.filter(({ kind }) => kind === 'load').map(({ name }) => name)).toEqual([
     'shop',
     'clients',
   ])

@@ -1,4 +1,3 @@
-/** Load generators: who calls, how often, with what. */
 import type { Chance, Load } from '../../sdk/orrery.d.ts'
 import { EventKind } from '../../trace/format.ts'
 import type { Distribution } from '../metrics/metrics.ts'
@@ -11,15 +10,15 @@ import { type RpcContext, send, watch } from '../rpc/send-request.ts'
 import { ActionCode } from '../scheduler/action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/event.ts'
 
-/** A run with loads. */
-interface LoadRun extends RpcContext {
-  /** Who varies the order of messages; null when nobody does. */
+/** The parts of a simulation that load generators use. */
+interface LoadContext extends RpcContext {
+  /** The delivery reorderer, or null if the run does not reorder deliveries. */
   readonly orders: object | null
 }
 
-/** A load in a run: a lane that calls and waits. */
+/** Generates the requests of one load and records their outcomes. */
 export class LoadSource implements Caller {
-  readonly #run: LoadRun
+  readonly #run: LoadContext
   readonly spec: Load
   readonly lane: number
   readonly random: Random
@@ -29,9 +28,9 @@ export class LoadSource implements Caller {
   readonly #startUs: number
   readonly #untilUs: number
   readonly #timeoutUs: number
-  #made = 0
+  #sentCount = 0
 
-  constructor(run: LoadRun, spec: Load, lane: number, index: number, endUs: number) {
+  constructor(run: LoadContext, spec: Load, lane: number, index: number, endUs: number) {
     this.#run = run
     this.spec = spec
     this.lane = lane
@@ -48,18 +47,19 @@ export class LoadSource implements Caller {
   begin(): void {
     const { shape } = this.spec
     if (shape === 'closed') {
-      for (let user = 0; user < this.spec.users; user++) this.#next(this.#think())
-    } else if (shape === 'burst') this.#at(this.#startUs)
-    else if (shape === 'constant') this.#at(this.#startUs + Math.round(1e6 / this.spec.rate))
-    else this.#next(this.#gap(this.#startUs))
+      for (let user = 0; user < this.spec.users; user++) this.#scheduleAfter(this.#drawThinkTime())
+    } else if (shape === 'burst') this.#scheduleAt(this.#startUs)
+    else if (shape === 'constant')
+      this.#scheduleAt(this.#startUs + Math.round(1e6 / this.spec.rate))
+    else this.#scheduleAfter(this.#drawGap(this.#startUs))
   }
 
-  #think(): number {
+  #drawThinkTime(): number {
     return this.random.exponentialInteger(this.spec.thinkMs * 1000)
   }
 
-  /** Time to the next independent arrival at `now`, µs. */
-  #gap(now: number): number {
+  /** Draws the time in µs from `now` to the next arrival of a Poisson or ramp load. */
+  #drawGap(now: number): number {
     if (this.spec.shape === 'poisson') return this.random.exponentialInteger(1e6 / this.spec.rate)
     const { fromRate, toRate } = this.spec
     const share = Math.max(0, (now - this.#startUs) / (this.#untilUs - this.#startUs))
@@ -67,42 +67,43 @@ export class LoadSource implements Caller {
     return rate <= 0 ? 100_000 : this.random.exponentialInteger(1e6 / rate)
   }
 
-  #next(gapUs: number): void {
-    this.#at(Math.max(this.#run.now, this.#startUs) + gapUs)
+  #scheduleAfter(gapUs: number): void {
+    this.#scheduleAt(Math.max(this.#run.now, this.#startUs) + gapUs)
   }
 
-  #at(time: number): void {
+  #scheduleAt(time: number): void {
     if (time <= this.#untilUs)
       this.#run.agenda.add(time, ActionCode.arrival, null, this, null, 0, 0)
   }
 
-  /** Event: requests arrive now. */
+  /** Handles an arrival and schedules the next one. */
   arrive(): boolean {
     const { spec } = this
     const { shape } = spec
     if (this.#exhausted) return false
     if (shape === 'constant')
-      this.#at(this.#startUs + Math.round(((this.#made + 2) * 1e6) / spec.rate))
-    else if (shape === 'poisson' || shape === 'ramp') this.#next(this.#gap(this.#run.now))
-    else if (shape === 'burst' && spec.everyMs > 0) this.#at(this.#run.now + spec.everyMs * 1000)
-    // Several at one instant are still several events: each must be drained before the next.
-    const more = shape === 'burst' ? spec.size - 1 : 0
-    for (let i = 0; i < more; i++) {
+      this.#scheduleAt(this.#startUs + Math.round(((this.#sentCount + 2) * 1e6) / spec.rate))
+    else if (shape === 'poisson' || shape === 'ramp')
+      this.#scheduleAfter(this.#drawGap(this.#run.now))
+    else if (shape === 'burst' && spec.everyMs > 0)
+      this.#scheduleAt(this.#run.now + spec.everyMs * 1000)
+    // Each request in a burst gets its own event, so that microtasks drain between requests.
+    const extraRequests = shape === 'burst' ? spec.size - 1 : 0
+    for (let i = 0; i < extraRequests; i++) {
       this.#run.agenda.add(this.#run.now, ActionCode.arrival, null, this, 'further', 0, 0)
     }
     return this.one()
   }
 
   get #exhausted(): boolean {
-    return this.spec.count !== undefined && this.#made >= this.spec.count
+    return this.spec.count !== undefined && this.#sentCount >= this.spec.count
   }
 
-  /** One request. */
   one(): boolean {
     const { spec } = this
     const run = this.#run
     if (this.#exhausted) return false
-    const n = ++this.#made
+    const n = ++this.#sentCount
     const call = run.calls.take()
     call.load = this
     call.fromLane = this.lane
@@ -114,17 +115,18 @@ export class LoadSource implements Caller {
     const { network } = run
     const to = call.to?.lane ?? 0
     const isUp = call.to?.instance.alive && !call.to.instance.paused
-    // Where orders are varied a request is a message like others, and may be overtaken.
+    // When deliveries are reordered, a request must travel as a message so that it can be
+    // overtaken.
     const isInline = isUp && run.orders === null && network.isPlain(this.lane, to)
-    const atTheDoor = isInline && network.passes(run.now, this.lane, to)
-    if (atTheDoor) run.messageLog?.inline(this.lane, to, 1)
-    const kind = atTheDoor ? EventKind.arrive : EventKind.send
+    const isDirect = isInline && network.passes(run.now, this.lane, to)
+    if (isDirect) run.messageLog?.inline(this.lane, to, 1)
+    const kind = isDirect ? EventKind.arrive : EventKind.send
     const row = run.record(kind, this.lane, to, call.name, 0, 0, 0, n)
     const bytes = run.payload(call.payload)
     call.sentRow = row
     call.request = row
     if (run.recorder.truncated) run.lateRequests.begins(call)
-    if (!atTheDoor) {
+    if (!isDirect) {
       send(run, call, spec.to, bytes, this.#timeoutUs)
       return false
     }
@@ -135,36 +137,37 @@ export class LoadSource implements Caller {
     return receive(run, call, instance, row)
   }
 
-  /** The outcome of one request is known. */
-  settled(tookUs: number, failure: CallFailure | null): void {
-    this.#latency.step.record(tookUs)
+  /** Records the outcome of a request. */
+  settled(latencyUs: number, failure: CallFailure | null): void {
+    this.#latency.step.record(latencyUs)
     if (failure !== null)
       this.#run.metrics.count(`${this.spec.from ?? 'clients'}.${this.spec.method}.failed`, 1)
-    if (this.spec.shape === 'closed' && !this.#exhausted) this.#next(this.#think())
+    if (this.spec.shape === 'closed' && !this.#exhausted) this.#scheduleAfter(this.#drawThinkTime())
   }
 }
 
-/** A lane for each load; loads of one name share theirs. */
+/** Creates a lane for each load. Loads with the same name share a lane. */
 export function lanesOfLoads(recorder: RunRecorder, loads: readonly Load[]): number[] {
   const lanes = new Map<string, number>()
   return loads.map((load) => {
     const name = load.from ?? 'clients'
     const lane =
-      lanes.get(name) ?? recorder.lane({ name, service: name, kind: 'load', ...placeOf(load) })
+      lanes.get(name) ??
+      recorder.lane({ name, service: name, kind: 'load', ...getPlaceField(load) })
     lanes.set(name, lane)
     return lane
   })
 }
 
-const placeOf = ({ place }: Load) => (place === undefined ? {} : { place })
+const getPlaceField = ({ place }: Load) => (place === undefined ? {} : { place })
 
-/** Event: a load's next arrival, or a further request of its burst. */
-export function onArrival(_run: LoadRun, event: ScheduledEvent): boolean {
+/** Handles a load's next arrival or an additional request in a burst. */
+export function onArrival(_run: LoadContext, event: ScheduledEvent): boolean {
   const source = event.subject as LoadSource
   return event.value === 'further' ? source.one() : source.arrive()
 }
 
-/** Draws for payload functions and services. */
+/** Creates the `Chance` API that payload functions and services use. */
 export function chanceOf(random: Random): Chance {
   return {
     integer: (low, high) => low + random.below(high - low + 1),

@@ -1,76 +1,81 @@
 /**
- * Requests of the load that a cut trace knows nothing of, or not how they ended: a few numbers
- * each, so that checks can still ask what came of all of them.
+ * Stores a few numbers for each load request whose start or outcome is missing from a truncated
+ * trace, so that checks can still see the outcome of every request.
  */
 
 import type { Call } from '../instances/instance.ts'
 import type { FailureCode } from '../rpc/call-types.ts'
 
-/** How a request ended; the place of each is its number. */
+/** An outcome is stored as its index in this list. */
 const outcomes = ['pending', 'ok', 'refused', 'failed', 'timeout', 'lost'] as const
 type Outcome = (typeof outcomes)[number]
 
-/** Numbers kept of each: rows and times (µs) of both ends, their lanes, name and outcome. */
-const fields = 8
-/** Requests on a page: a log that doubles would hold up to three times what it needs. */
-const pageRequests = 4_096
+/**
+ * The fields per request: start row, start time, end time, source lane, destination lane, name ID,
+ * outcome, and end row. Times are in µs.
+ */
+const fieldsPerRequest = 8
+/** The log uses fixed pages because a doubling array would need up to three times the memory. */
+const requestsPerPage = 4_096
 
-/** The log, in the order in which the requests were made or, of those before the cut, ended. */
+/** Requests are ordered by start time, or by end time if they started before the truncation. */
 export class LateRequests {
   readonly #pages: Float64Array[] = []
-  /** Requests in it. */
   count = 0
 
-  /** Notes a request that was just sent. */
+  /** Records a request that was just sent. */
   begins(call: Call): void {
-    const at = (this.count % pageRequests) * fields
-    if (at === 0) this.#pages.push(new Float64Array(pageRequests * fields))
+    const offset = (this.count % requestsPerPage) * fieldsPerRequest
+    if (offset === 0) this.#pages.push(new Float64Array(requestsPerPage * fieldsPerRequest))
     const { sentRow, sentAt, fromLane, to, name } = call
-    this.#pageOf(this.count).set([sentRow, sentAt, 0, fromLane, to?.lane ?? 0, name, 0, -1], at)
+    this.#getPage(this.count).set(
+      [sentRow, sentAt, 0, fromLane, to?.lane ?? 0, name, 0, -1],
+      offset,
+    )
     call.late = ++this.count
   }
 
-  /** Notes how one ended; `code` is null for an answer. */
+  /** Records a request's outcome. `code` is null for a success. */
   ends(call: Call, row: number, now: number, code: FailureCode | null): void {
     if (call.late === 0) this.begins(call)
-    const page = this.#pageOf(call.late - 1)
-    const at = ((call.late - 1) % pageRequests) * fields
-    page[at + 2] = now
-    page[at + 6] = outcomes.indexOf(code ?? 'ok')
-    page[at + 7] = row
+    const page = this.#getPage(call.late - 1)
+    const offset = ((call.late - 1) % requestsPerPage) * fieldsPerRequest
+    page[offset + 2] = now
+    page[offset + 6] = outcomes.indexOf(code ?? 'ok')
+    page[offset + 7] = row
   }
 
   row(index: number): number {
-    return this.#number(index, 0)
+    return this.#readField(index, 0)
   }
   sentUs(index: number): number {
-    return this.#number(index, 1)
+    return this.#readField(index, 1)
   }
   endUs(index: number): number {
-    return this.#number(index, 2)
+    return this.#readField(index, 2)
   }
   from(index: number): number {
-    return this.#number(index, 3)
+    return this.#readField(index, 3)
   }
   to(index: number): number {
-    return this.#number(index, 4)
+    return this.#readField(index, 4)
   }
   name(index: number): number {
-    return this.#number(index, 5)
+    return this.#readField(index, 5)
   }
-  /** −1 while there is none. */
+  /** Returns −1 while the request is pending. */
   endRow(index: number): number {
-    return this.#number(index, 7)
+    return this.#readField(index, 7)
   }
   outcome(index: number): Outcome {
-    return outcomes[this.#number(index, 6)]!
+    return outcomes[this.#readField(index, 6)]!
   }
 
-  #number(index: number, field: number): number {
-    return this.#pageOf(index)[(index % pageRequests) * fields + field]!
+  #readField(index: number, field: number): number {
+    return this.#getPage(index)[(index % requestsPerPage) * fieldsPerRequest + field]!
   }
 
-  #pageOf(index: number): Float64Array {
-    return this.#pages[Math.floor(index / pageRequests)]!
+  #getPage(index: number): Float64Array {
+    return this.#pages[Math.floor(index / requestsPerPage)]!
   }
 }

@@ -2,12 +2,12 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { Histogram } from './histogram.ts'
 
-/** The smallest sample that the share `p` of samples does not exceed. */
+/** Returns the smallest sample that is greater than or equal to a fraction `p` of the samples. */
 const exactQuantile = (sorted: readonly number[], p: number) =>
   sorted[Math.max(1, Math.ceil(sorted.length * p)) - 1]!
 
-test('histogram: every quantile is right to 0.8 %, at any size', () => {
-  // From a microsecond to years: sizes are drawn by their exponent.
+test('reports every quantile within 0.8% at any magnitude', () => {
+  // Drawing the exponent covers values from a microsecond to years.
   const size = fc
     .tuple(fc.double({ min: 0, max: 50, noNaN: true }), fc.nat(1))
     .map(([exponent]) => Math.floor(2 ** exponent))
@@ -27,13 +27,13 @@ test('histogram: every quantile is right to 0.8 %, at any size', () => {
   )
 })
 
-test('histogram: up to 255 it is exact', () => {
+test('is exact for values up to 255', () => {
   const histogram = new Histogram()
   for (let value = 0; value < 256; value++) histogram.record(value)
   expect([0.5, 0.95, 0.99].map((p) => histogram.quantile(p))).toEqual([127, 243, 253])
 })
 
-test('histogram: emptied into a total it begins anew, and the total has both', () => {
+test('moves its samples into a total and starts empty again', () => {
   const step = new Histogram()
   const total = new Histogram()
   step.record(10)

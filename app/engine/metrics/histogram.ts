@@ -1,17 +1,17 @@
 /**
- * A histogram with 128 buckets to the octave: every quantile is right to 0.8 %. Same idea as
- * HdrHistogram (Tene), a tenth of its cost because it keeps one precision and clears what it
- * touched.
+ * A log-linear histogram with 128 buckets per power of two, so every quantile is accurate to 0.8%.
+ * It uses the same idea as HdrHistogram (Tene) at a tenth of the cost, because it has a fixed
+ * precision and clears only the buckets that it used.
  */
 
 const octaves = 48
 const firstOctaves = 12
-/** Above all there are. */
+/** A sentinel that is greater than every bucket index. */
 const noBucket = 1 << 20
 const powers = new Float64Array(octaves + 2)
 for (let i = 0, power = 1; i < powers.length; i++, power *= 2) powers[i] = power
 
-function bucketOf(value: number): number {
+function getBucketIndex(value: number): number {
   if (value < 256) return value | 0
   if (value <= 0x7fffffff) {
     const octave = 24 - Math.clz32(value)
@@ -27,15 +27,17 @@ function bucketOf(value: number): number {
   return 128 * octave + Math.floor(value / powers[octave]!)
 }
 
-function lowestOf(bucket: number): number {
+function getBucketMinimum(bucket: number): number {
   if (bucket < 256) return bucket
   const octave = (bucket >> 7) - 1
   return (bucket - 128 * octave) * powers[octave]!
 }
 
-/** Counts of whole, non-negative numbers. */
+/** Counts non-negative integers. */
 export class Histogram {
-  /** Grows with the largest value: most never see more than half a second of µs. */
+  /**
+   * Grows on demand. The initial size covers about half a second in µs, which is usually enough.
+   */
   #counts = new Uint32Array(128 * firstOctaves)
   #low = noBucket
   #high = -1
@@ -44,7 +46,7 @@ export class Histogram {
   max = 0
 
   record(value: number): void {
-    const bucket = bucketOf(value)
+    const bucket = getBucketIndex(value)
     if (bucket >= this.#counts.length) this.#grow(bucket)
     this.#counts[bucket]!++
     this.count++
@@ -62,19 +64,20 @@ export class Histogram {
   }
 
   /**
-   * The smallest value that at least the share `p` (0 to 1) of samples does not exceed; 0 if empty.
+   * Returns the smallest value that is greater than or equal to a fraction `p` (0 to 1) of the
+   * samples, or 0 if there are no samples.
    */
   quantile(p: number): number {
     const rank = Math.max(1, Math.ceil(this.count * p))
     let seen = 0
     for (let i = this.#low; i <= this.#high; i++) {
       seen += this.#counts[i]!
-      if (seen >= rank) return Math.min(lowestOf(i), this.max)
+      if (seen >= rank) return Math.min(getBucketMinimum(i), this.max)
     }
     return this.max
   }
 
-  /** Adds all samples to another histogram and forgets them. */
+  /** Adds all samples to another histogram and clears this one. */
   drainInto(total: Histogram): void {
     if (this.#high >= total.#counts.length) total.#grow(this.#high)
     for (let i = this.#low; i <= this.#high; i++) {

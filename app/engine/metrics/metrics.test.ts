@@ -3,7 +3,7 @@ import { once, run } from '../../../tests/engine/harness.ts'
 import { constant } from '../../../tests/engine/lab-words.ts'
 import { Metrics, stepFor } from './metrics.ts'
 
-test('metrics: steps are 1, 2 or 5 × 10ⁿ ms, about a hundred in a run', () => {
+test('chooses a step of 1, 2, or 5 × 10ⁿ ms that gives about 100 points', () => {
   const ends = [1, 100, 126, 1_000, 5_000, 10_000, 60_000, 3_600_000]
   expect(ends.map((endMs) => [endMs, stepFor(endMs)])).toEqual([
     [1, 1],
@@ -17,7 +17,7 @@ test('metrics: steps are 1, 2 or 5 × 10ⁿ ms, about a hundred in a run', () =>
   ])
 })
 
-test('metrics: a counter tells its increase, a gauge its level, a latency its percentiles', () => {
+test('reports increments for counters, levels for gauges, and percentiles for latencies', () => {
   const metrics = new Metrics(10)
   metrics.count('hits', 2)
   metrics.gauge('level', 7)
@@ -44,13 +44,13 @@ test('metrics: a counter tells its increase, a gauge its level, a latency its pe
   })
 })
 
-test('metrics: a sample that is no number is refused', () => {
+test('rejects a sample that is not a number', () => {
   expect(() => new Metrics(10).observe('size', Number.NaN)).toThrow(
     "metric.observe('size'): not a number",
   )
 })
 
-test('metrics: what services write, and the engine’s own levels', async () => {
+test("collects service metrics and the engine's own gauges", async () => {
   const { sim } = await run({
     endMs: 100,
     services: {
@@ -72,30 +72,32 @@ test('metrics: what services write, and the engine’s own levels', async () => 
   expect(totals['store.get']).toMatchObject({ count: 9, mean: 5 })
   const busy = sim.metrics.series().find(({ name }) => name === 'store.utilisation')!
   const share = busy.points.reduce((sum, { value }) => sum + value, 0) / busy.points.length
-  // From the first request, at 10 ms, to 100 ms: half the time.
+  // The CPU is busy half the time from the first request, at 10 ms, until 100 ms.
   expect(share).toBeCloseTo(0.5, 1)
   expect(Math.max(...busy.points.map(({ value }) => value))).toBeLessThanOrEqual(1)
 })
 
-test('metrics: a dead instance has nothing to do', async () => {
+test('reports no calls and no CPU usage for a crashed instance', async () => {
   const { sim } = await run({
     endMs: 100,
     services: { store: ({ handle, work }) => handle('get', () => work(1_000)) },
     loads: [constant({ to: 'store', method: 'get', rate: 100, count: 3 })],
     faults: [{ kind: 'crash', target: 'store', when: { atMs: 50 } }],
   })
-  const valuesOf = (name: string) =>
+  const listValues = (name: string) =>
     sim.metrics
       .series()
       .find((series) => series.name === name)!
       .points.map(({ atMs, value }) => `${atMs}: ${value}`)
-  expect(valuesOf('store.inProgress')).toEqual(expect.arrayContaining(['49: 3', '51: 0', '100: 0']))
-  expect(valuesOf('store.utilisation')).toEqual(
+  expect(listValues('store.inProgress')).toEqual(
+    expect.arrayContaining(['49: 3', '51: 0', '100: 0']),
+  )
+  expect(listValues('store.utilisation')).toEqual(
     expect.arrayContaining(['49: 1', '52: 0', '100: 0']),
   )
 })
 
-test('limits: too many events, or too much waiting, end a run with a sentence', async () => {
+test('ends a run with a message when it has too many events or a queue is too long', async () => {
   const endless = await run({
     limits: { events: 5_000 },
     services: { store: ({ every, sleep }) => void every(0.001, () => sleep(0)) },
@@ -103,7 +105,7 @@ test('limits: too many events, or too much waiting, end a run with a sentence', 
   expect(endless.sim.problem).toMatchObject({ code: 'limit' })
   expect(endless.sim.problem!.message).toMatch(/^The run was ended after 5,000 events, at/)
   expect(endless.text('limit').trim()).toContain('The run was ended after 5,000 events')
-  // The row that says so comes on top.
+  // The `limit` event is recorded in addition to the 5,000 events.
   expect(endless.sim.recorder.count).toBe(5_001)
   const crowded = await run({
     limits: { queueLength: 2_000 },

@@ -1,5 +1,6 @@
 /**
- * What is measured, by step of virtual time and in total. Latencies are kept in µs, shown in ms.
+ * Collects metrics per step of virtual time and in total. Latencies are stored in µs and reported
+ * in ms.
  */
 import type { MetricTotal } from '../../protocol/run.ts'
 import type { MetricSeries } from '../../trace/format.ts'
@@ -7,11 +8,11 @@ import { Histogram } from './histogram.ts'
 
 type Point = MetricSeries['points'][number]
 
-/** A distribution: latencies (µs), or samples of a lab's own in thousandths of its unit. */
+/** Holds latencies in µs, or a lab's custom samples in thousandths of their unit. */
 export class Distribution {
   readonly kind: 'latency' | 'observe'
   readonly step = new Histogram()
-  /** What earlier steps held; null in the first. */
+  /** The samples of earlier steps. Null until a step with samples has been closed. */
   total: Histogram | null = null
   readonly points: Point[] = []
 
@@ -20,9 +21,9 @@ export class Distribution {
   }
 }
 
-class Level {
+class ScalarMetric {
   readonly kind: 'count' | 'gauge'
-  /** Of this step for a counter, present for a gauge. */
+  /** A counter's increase during this step, or a gauge's current value. */
   value = 0
   total = 0
   readonly points: Point[] = []
@@ -32,31 +33,30 @@ class Level {
   }
 }
 
-/** A width that gives about 120 points, of 1, 2 or 5 × 10ⁿ ms. */
+/** Returns a step width of 1, 2, or 5 × 10ⁿ ms that gives at most 125 points. */
 export function stepFor(endMs: number): number {
   let step = 1
   for (let i = 0; endMs / step > 125; i++) step *= i % 3 === 1 ? 2.5 : 2
   return step
 }
 
-/** Where samples go that nobody will read: one for all runs, or making them costs each its time. */
-const unread = new Distribution('observe')
+/** Absorbs samples when metrics are disabled. All runs share it to avoid the cost of allocation. */
+const discardedSamples = new Distribution('observe')
 
-/** All metrics of a run. */
 export class Metrics {
   readonly stepUs: number
   readonly #distributions = new Map<string, Distribution>()
-  readonly #levels = new Map<string, Level>()
-  /** False where nobody looks: nothing is written down. */
+  readonly #scalars = new Map<string, ScalarMetric>()
+  /** False if metrics are disabled. */
   readonly isKept: boolean
-  /** Virtual time of the next step's end, µs. */
+  /** The virtual time at which the current step ends, in µs. */
   nextStep: number
-  /** Points of all series together. */
+  /** The total number of points in all series. */
   points = 0
-  /** Called before a step is closed, to set gauges. */
+  /** Called before a step is closed, so that gauges can be updated. */
   sample: () => void = () => {}
 
-  /** `stepMs` is the width of a chart's point; infinite where nobody looks: nothing is kept. */
+  /** `stepMs` is the time between chart points. Infinity disables metrics. */
   constructor(stepMs: number) {
     this.stepUs = stepMs * 1000
     this.isKept = stepMs < Number.POSITIVE_INFINITY
@@ -64,7 +64,7 @@ export class Metrics {
   }
 
   distribution(name: string, kind: 'latency' | 'observe'): Distribution {
-    if (!this.isKept) return unread
+    if (!this.isKept) return discardedSamples
     let found = this.#distributions.get(name)
     if (found === undefined) {
       found = new Distribution(kind)
@@ -81,22 +81,22 @@ export class Metrics {
 
   count(name: string, by: number): void {
     if (!this.isKept) return
-    const level = this.#level(name, 'count')
-    level.value += by
-    level.total += by
+    const scalar = this.#getScalar(name, 'count')
+    scalar.value += by
+    scalar.total += by
   }
 
   gauge(name: string, value: number): void {
-    if (this.isKept) this.#level(name, 'gauge').value = value
+    if (this.isKept) this.#getScalar(name, 'gauge').value = value
   }
 
-  #level(name: string, kind: 'count' | 'gauge'): Level {
-    let level = this.#levels.get(name)
-    if (level === undefined) {
-      level = new Level(kind)
-      this.#levels.set(name, level)
+  #getScalar(name: string, kind: 'count' | 'gauge'): ScalarMetric {
+    let scalar = this.#scalars.get(name)
+    if (scalar === undefined) {
+      scalar = new ScalarMetric(kind)
+      this.#scalars.set(name, scalar)
     }
-    return level
+    return scalar
   }
 
   /** Closes every step that ended at or before `time` (µs). */
@@ -104,18 +104,22 @@ export class Metrics {
     while (this.nextStep <= time) {
       this.sample()
       const atMs = this.nextStep / 1000
-      for (const one of this.#distributions.values()) {
-        if (one.step.count > 0) {
-          one.points.push({ atMs, value: one.step.count, ...percentiles(one.step) })
-          one.total ??= new Histogram()
-          one.step.drainInto(one.total)
-        } else one.points.push({ atMs, value: 0 })
+      for (const distribution of this.#distributions.values()) {
+        if (distribution.step.count > 0) {
+          distribution.points.push({
+            atMs,
+            value: distribution.step.count,
+            ...computePercentiles(distribution.step),
+          })
+          distribution.total ??= new Histogram()
+          distribution.step.drainInto(distribution.total)
+        } else distribution.points.push({ atMs, value: 0 })
       }
-      for (const level of this.#levels.values()) {
-        level.points.push({ atMs, value: level.value })
-        if (level.kind === 'count') level.value = 0
+      for (const scalar of this.#scalars.values()) {
+        scalar.points.push({ atMs, value: scalar.value })
+        if (scalar.kind === 'count') scalar.value = 0
       }
-      this.points += this.#distributions.size + this.#levels.size
+      this.points += this.#distributions.size + this.#scalars.size
       this.nextStep += this.stepUs
     }
   }
@@ -123,42 +127,51 @@ export class Metrics {
   series(): MetricSeries[] {
     const stepMs = this.stepUs / 1000
     const all: MetricSeries[] = []
-    for (const [name, one] of this.#distributions) {
-      all.push({ name, kind: one.kind, stepMs, points: one.points })
+    for (const [name, distribution] of this.#distributions) {
+      all.push({ name, kind: distribution.kind, stepMs, points: distribution.points })
     }
-    for (const [name, level] of this.#levels) {
-      all.push({ name, kind: level.kind, stepMs, points: level.points })
+    for (const [name, scalar] of this.#scalars) {
+      all.push({ name, kind: scalar.kind, stepMs, points: scalar.points })
     }
     return all
   }
 
-  /** Totals by name, after {@link advance} to the end. `virtualMs` is the run's length. */
+  /**
+   * Returns totals by name. Call {@link advance} to the end first. `virtualMs` is the run's
+   * duration.
+   */
   totals(virtualMs: number): Record<string, MetricTotal> {
     const totals: Record<string, MetricTotal> = {}
     const seconds = virtualMs / 1000
     const rate = (count: number) => (seconds > 0 ? count / seconds : 0)
-    for (const [name, one] of this.#distributions) {
-      if (one.total !== null) one.step.drainInto(one.total)
-      const all = one.total ?? one.step
+    for (const [name, distribution] of this.#distributions) {
+      if (distribution.total !== null) distribution.step.drainInto(distribution.total)
+      const all = distribution.total ?? distribution.step
       const mean = all.count > 0 ? all.sum / all.count / 1000 : 0
       const p999 = all.quantile(0.999) / 1000
-      totals[name] = { count: all.count, rate: rate(all.count), mean, ...percentiles(all), p999 }
+      totals[name] = {
+        count: all.count,
+        rate: rate(all.count),
+        mean,
+        ...computePercentiles(all),
+        p999,
+      }
     }
-    for (const [name, level] of this.#levels) {
+    for (const [name, scalar] of this.#scalars) {
       totals[name] =
-        level.kind === 'count'
-          ? { count: level.total, rate: rate(level.total) }
-          : { count: level.points.length, rate: 0, value: level.value }
+        scalar.kind === 'count'
+          ? { count: scalar.total, rate: rate(scalar.total) }
+          : { count: scalar.points.length, rate: 0, value: scalar.value }
     }
     return totals
   }
 }
 
-function percentiles(of: Histogram) {
+function computePercentiles(histogram: Histogram) {
   return {
-    p50: of.quantile(0.5) / 1000,
-    p95: of.quantile(0.95) / 1000,
-    p99: of.quantile(0.99) / 1000,
-    max: of.max / 1000,
+    p50: histogram.quantile(0.5) / 1000,
+    p95: histogram.quantile(0.95) / 1000,
+    p99: histogram.quantile(0.99) / 1000,
+    max: histogram.max / 1000,
   }
 }

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { copy } from './clone-payload.ts'
 
-test('copy: plain data comes out equal and shares nothing', () => {
+test('returns an equal copy that shares no objects with the original', () => {
   const leaf = fc.oneof(
     fc.string(),
     fc.double(),
@@ -25,24 +25,24 @@ test('copy: plain data comes out equal and shares nothing', () => {
       const before = structuredClone(value)
       const copied = copy(value)
       expect(copied).toEqual(value)
-      spoil(copied)
+      mutateDeeply(copied)
       expect(value).toEqual(before)
     }),
     { numRuns: 300, seed: 1 },
   )
 })
 
-/** Changes everything that can be changed. */
-function spoil(value: unknown): void {
+/** Mutates every mutable part of a value. */
+function mutateDeeply(value: unknown): void {
   if (value === null || typeof value !== 'object') return
   if (value instanceof Date) value.setTime(0)
   for (const [key, part] of Object.entries(value)) {
-    spoil(part)
+    mutateDeeply(part)
     ;(value as Record<string, unknown>)[key] = 'spoilt'
   }
 }
 
-const because = (value: unknown) => {
+const getCloneError = (value: unknown) => {
   try {
     copy(value)
   } catch (error) {
@@ -51,9 +51,9 @@ const because = (value: unknown) => {
   return 'copied'
 }
 
-test('copy: what is no plain data is refused, with its place', () => {
+test('rejects a value that is not plain data and reports its path', () => {
   class Order {}
-  const refused = {
+  const invalid = {
     function: () => {},
     method: { id: 1, send() {} },
     deep: { lines: [{ price: 1 }, { price: Symbol('x') }] },
@@ -62,8 +62,12 @@ test('copy: what is no plain data is refused, with its place', () => {
     promise: [Promise.resolve()],
     bytes: { body: new Uint8Array(2) },
   }
-  const told = Object.entries(refused).map(([name, value]) => `${name}: ${because(value)}`)
-  expect(told.map((line) => line.replace(/(A message cannot carry|: send plain.*)/g, ''))).toEqual([
+  const messages = Object.entries(invalid).map(
+    ([name, value]) => `${name}: ${getCloneError(value)}`,
+  )
+  expect(
+    messages.map((line) => line.replace(/(A message cannot carry|: send plain.*)/g, '')),
+  ).toEqual([
     'function:  a function',
     "method:  a function (at 'send')",
     "deep:  a symbol (at 'lines[1].price')",
@@ -74,19 +78,19 @@ test('copy: what is no plain data is refused, with its place', () => {
   ])
 })
 
-test('copy: a value inside itself is refused', () => {
+test('rejects a circular or too deeply nested value', () => {
   const order: { self?: unknown } = {}
   order.self = order
-  expect(because(order)).toBe('A message cannot contain itself (it is circular)')
+  expect(getCloneError(order)).toBe('A message cannot contain itself (it is circular)')
   const list: unknown[] = []
   list.push([list])
-  expect(because(list)).toMatch(/circular/)
+  expect(getCloneError(list)).toMatch(/circular/)
   let deep: unknown = 1
   for (let i = 0; i < 1e5; i++) deep = [deep]
-  expect(because(deep)).toBe('A message cannot be nested more than 100 deep')
+  expect(getCloneError(deep)).toBe('A message cannot be nested more than 100 deep')
 })
 
-test('copy: a key named __proto__ changes nobody’s prototype', () => {
+test('ignores a __proto__ key instead of changing a prototype', () => {
   const copied = copy(JSON.parse('{ "__proto__": { "polluted": true }, "a": 1 }')) as object
   expect(Object.keys(copied)).toEqual(['a'])
   expect((copied as { polluted?: true }).polluted).toBeUndefined()

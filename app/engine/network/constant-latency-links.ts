@@ -1,99 +1,97 @@
 /**
- * Links on which nothing can happen: every message takes the same time, and none is lost, doubled
- * or cut off. Nearly all are such, and two thousand machines have a million of them, so each is no
- * more than a number: how many messages it carried.
+ * Handles links that have a constant latency and no loss, duplication, or partition. Almost all
+ * links are of this kind, and 2,000 machines have millions of them, so each one is stored as a
+ * message count only.
  */
 import type { LinkSpec } from '../../sdk/orrery.d.ts'
 import type { Lane } from '../../trace/format.ts'
 import { matchesTarget } from '../../trace/target-names.ts'
 
-/** What a lab says of two names at once: of a link, a fault or a cut. */
+/** The two endpoint names of a link, a link fault, or a partition. */
 export type NamedPair = readonly [one: string, other: string]
 
-/** The steady links of a run. */
 export class SteadyLinks {
   readonly #lanes: readonly Lane[]
-  readonly #latencyOf: (a: Lane, b: Lane) => number
-  /** What may befall a message, by the names of who is at both ends. */
-  readonly #troubles: readonly NamedPair[]
-  /** Names that mean one instance of several. */
-  readonly #single: readonly string[]
+  readonly #getLatency: (a: Lane, b: Lane) => number
+  /** The endpoint pairs that a fault or partition affects. */
+  readonly #faultyPairs: readonly NamedPair[]
+  /** Names that refer to a single replica of a service. */
+  readonly #replicaNames: readonly string[]
   readonly #groups = new Map<string, number>()
-  /** Lane → its group: lanes that nothing tells apart. */
-  readonly #groupOf: number[] = []
-  /** Group → group → µs, or −1 where something can happen. */
+  /** Maps each lane to its group. Lanes in a group have identical link behavior. */
+  readonly #laneGroups: number[] = []
+  /** The latency in µs by source and destination group, or −1 if the link is not constant. */
   readonly #latencies: number[][] = []
-  /** Sender → receiver → messages. */
+  /** Message counts by sender and receiver. */
   readonly #sent: Uint32Array[] = []
-  /** False once nobody will ask any more. */
+  /** Set to false when the counts are no longer needed. */
   isCounting = true
 
-  /** `latencyOf` answers −1 where the lab lets chance decide. */
+  /** `getLatency` returns −1 for a link with random behavior. */
   constructor(
     lanes: readonly Lane[],
     specs: readonly LinkSpec[],
-    troubles: readonly NamedPair[],
-    latencyOf: (a: Lane, b: Lane) => number,
+    faultyPairs: readonly NamedPair[],
+    getLatency: (a: Lane, b: Lane) => number,
   ) {
     this.#lanes = lanes
-    this.#latencyOf = latencyOf
-    this.#troubles = troubles
-    const names = [...troubles.flat(), ...specs.flatMap(({ from, to }) => [from, to])]
-    this.#single = names.filter((name) => name.includes('#'))
+    this.#getLatency = getLatency
+    this.#faultyPairs = faultyPairs
+    const names = [...faultyPairs.flat(), ...specs.flatMap(({ from, to }) => [from, to])]
+    this.#replicaNames = names.filter((name) => name.includes('#'))
   }
 
-  /** How long a message takes between two lanes, µs; −1: it is no steady link. */
+  /** Returns the latency between two lanes in µs, or −1 if the link is not constant. */
   latencyUs(from: number, to: number): number {
-    const a = this.#groupOf[from] ?? this.#group(from)
-    const b = this.#groupOf[to] ?? this.#group(to)
-    return this.#latencies[a]![b] ?? this.#decide(a, b, from, to)
+    const a = this.#laneGroups[from] ?? this.#assignGroup(from)
+    const b = this.#laneGroups[to] ?? this.#assignGroup(to)
+    return this.#latencies[a]![b] ?? this.#computeLatency(a, b, from, to)
   }
 
-  #group(lane: number): number {
+  #assignGroup(lane: number): number {
     const { name, service, kind, place = '' } = this.#lanes[lane]!
-    const isSingle = this.#single.some((one) => matchesTarget(one, this.#lanes[lane]!))
+    const isSingle = this.#replicaNames.some((one) => matchesTarget(one, this.#lanes[lane]!))
     const key = isSingle ? name : `${kind} ${service} ${place}`
     const group = this.#groups.get(key) ?? this.#groups.size
     this.#groups.set(key, group)
     this.#latencies[group] ??= []
-    while (this.#groupOf.length < lane) this.#group(this.#groupOf.length)
-    this.#groupOf[lane] = group
+    while (this.#laneGroups.length < lane) this.#assignGroup(this.#laneGroups.length)
+    this.#laneGroups[lane] = group
     return group
   }
 
-  #decide(a: number, b: number, from: number, to: number): number {
+  #computeLatency(a: number, b: number, from: number, to: number): number {
     const [one, other] = [this.#lanes[from]!, this.#lanes[to]!]
-    const isTroubled =
+    const needsFullModel =
       one.kind === 'broker' ||
       other.kind === 'broker' ||
-      this.#troubles.some(
+      this.#faultyPairs.some(
         ([x, y]) =>
           (matchesTarget(x, one) && matchesTarget(y, other)) ||
           (matchesTarget(x, other) && matchesTarget(y, one)),
       )
-    const us = isTroubled ? -1 : this.#latencyOf(one, other)
+    const us = needsFullModel ? -1 : this.#getLatency(one, other)
     this.#latencies[a]![b] = us
     return us
   }
 
-  /** Counts a message. */
   count(from: number, to: number): void {
     if (!this.isCounting) return
     const sent = this.#sent[from]
     if (sent !== undefined && to < sent.length) sent[to]!++
-    else this.#begin(from)[to] = 1
+    else this.#growCounts(from)[to] = 1
   }
 
-  #begin(from: number): Uint32Array {
+  #growCounts(from: number): Uint32Array {
     while (this.#sent.length <= from) this.#sent.push(new Uint32Array(0))
-    // Room for those who join later, too.
+    // Leave room for lanes that are added later.
     const larger = new Uint32Array(this.#lanes.length + 16)
     larger.set(this.#sent[from]!)
     this.#sent[from] = larger
     return larger
   }
 
-  /** Messages carried from one lane to another. */
+  /** Returns the number of messages sent from one lane to another. */
   sent(from: number, to: number): number {
     return this.#sent[from]?.[to] ?? 0
   }

@@ -1,7 +1,6 @@
-/** How a lab says that messages travel. */
 import type { LinkSpec } from '../../sdk/orrery.d.ts'
 
-/** What a lab says of links: the same for all that it means. */
+/** The parameters of a link specification, shared by all links that match it. Times are in µs. */
 export class LinkModel {
   readonly low: number
   readonly spread: number
@@ -10,15 +9,15 @@ export class LinkModel {
   readonly duplication: number
   readonly reordering: number
   readonly bytesPerUs: number
-  /** No loss: but for faults and cuts only a latency to draw. */
+  /** No loss, duplication, or bandwidth limit. Without faults, only the latency has to be drawn. */
   readonly simple: boolean
-  /** Reliable and at once: but for faults and cuts nothing to decide. */
+  /** Reliable with zero latency. Without faults, a message arrives immediately. */
   readonly plain: boolean
-  /** What every message takes, µs; −1 where chance has a say. */
+  /** The constant latency, or −1 if the link's behavior is not constant. */
   readonly steadyUs: number
 
   constructor(spec: LinkSpec | null) {
-    const { low, spread, mean } = latencyOf(spec?.latencyMs ?? 0)
+    const { low, spread, mean } = parseLatency(spec?.latencyMs ?? 0)
     this.low = low
     this.spread = spread
     this.mean = mean
@@ -32,7 +31,7 @@ export class LinkModel {
   }
 }
 
-function latencyOf(latencyMs: NonNullable<LinkSpec['latencyMs']>) {
+function parseLatency(latencyMs: NonNullable<LinkSpec['latencyMs']>) {
   if (typeof latencyMs === 'number')
     return { low: Math.round(latencyMs * 1000), spread: 0, mean: 0 }
   if ('mean' in latencyMs) return { low: 0, spread: 0, mean: Math.round(latencyMs.mean * 1000) }

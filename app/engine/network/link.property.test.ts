@@ -1,4 +1,4 @@
-/** The network model: any link, any traffic, and what must be true of every decision. */
+/** Checks the invariants of the link model for random links and traffic. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { LinkSpec } from '../../sdk/orrery.d.ts'
@@ -16,7 +16,7 @@ const latencies = fc.oneof(
   ms.map((mean) => ({ mean })),
 )
 const ends = { from: 'a', to: 'b' }
-/** Waits before each send, µs, and the bytes sent. */
+/** Pairs of the wait before a send, in µs, and the message size, in bytes. */
 const traffic = fc.array(fc.tuple(fc.nat(3_000), fc.nat(5_000)), { minLength: 1, maxLength: 80 })
 
 interface Sent {
@@ -44,22 +44,22 @@ function sendAll(
   })
 }
 
-/** Shortest and longest one-way delay, µs. */
-function boundsOf(latency: LinkSpec['latencyMs']): [number, number] {
+/** Returns the minimum and maximum one-way latency in µs. */
+function getLatencyBounds(latency: LinkSpec['latencyMs']): [number, number] {
   if (typeof latency === 'number') return [latency * 1000, latency * 1000]
   if (latency === undefined || 'mean' in latency) return [0, Number.POSITIVE_INFINITY]
   return [latency[0] * 1000, latency[1] * 1000]
 }
 
-test('link: in order, within its latency, nothing lost, when nothing else is asked', () => {
+test('delivers every message in order and within the latency bounds by default', () => {
   fc.assert(
     fc.property(latencies, seeds, traffic, (latencyMs, seed, sends) => {
-      const [low, high] = boundsOf(latencyMs)
+      const [low, high] = getLatencyBounds(latencyMs)
       let last = 0
       for (const { at, arrival, second } of sendAll({ latencyMs }, seed, sends)) {
         expect(Number.isInteger(arrival)).toBe(true)
         expect(arrival - at).toBeGreaterThanOrEqual(Math.round(low))
-        // It may have to wait for the one before it, never longer.
+        // A message may wait for the previous message, but no longer.
         expect(arrival).toBeLessThanOrEqual(Math.max(last, at + Math.round(high)))
         expect(arrival).toBeGreaterThanOrEqual(last)
         expect(second).toBe(-1)
@@ -70,28 +70,28 @@ test('link: in order, within its latency, nothing lost, when nothing else is ask
   )
 })
 
-test('link: loss and duplication take their share, and no more', () => {
+test('loses and duplicates messages at the configured rates', () => {
   const share = fc.double({ min: 0, max: 1, noNaN: true })
   fc.assert(
     fc.property(share, share, seeds, (loss, duplication, seed) => {
       const n = 3_000
       const sends = Array.from({ length: n }, () => [100, 10] as const)
       const all = sendAll({ latencyMs: 1, loss, duplication }, seed, sends)
-      // Lost with all five tries, and sent again after the first.
-      const given = all.filter(({ arrival }) => arrival < 0).length
+      // A message is abandoned if all five attempts are lost, and it is late if the first is lost.
+      const abandoned = all.filter(({ arrival }) => arrival < 0).length
       const late = all.filter(({ at, arrival }) => arrival > at + 1_000).length
       const twice = all.filter(({ second }) => second >= 0).length
-      const far = (of: number, p: number) => 5 * Math.sqrt(of * p * (1 - p)) + 1
-      expect(Math.abs(given - n * loss ** 5)).toBeLessThan(far(n, loss ** 5))
-      expect(Math.abs(late + given - n * loss)).toBeLessThan(far(n, loss))
-      const arrived = n - given
-      expect(Math.abs(twice - arrived * duplication)).toBeLessThan(far(arrived, duplication))
+      const tolerance = (trials: number, p: number) => 5 * Math.sqrt(trials * p * (1 - p)) + 1
+      expect(Math.abs(abandoned - n * loss ** 5)).toBeLessThan(tolerance(n, loss ** 5))
+      expect(Math.abs(late + abandoned - n * loss)).toBeLessThan(tolerance(n, loss))
+      const arrived = n - abandoned
+      expect(Math.abs(twice - arrived * duplication)).toBeLessThan(tolerance(arrived, duplication))
     }),
     { ...fixed, numRuns: 60 },
   )
 })
 
-test('link: bandwidth is never exceeded, and idle time is not saved up', () => {
+test('never exceeds the bandwidth and does not accumulate credit while idle', () => {
   fc.assert(
     fc.property(fc.integer({ min: 1_000, max: 1e7 }), seeds, traffic, (bandwidth, seed, sends) => {
       let busyUntil = 0
@@ -105,17 +105,19 @@ test('link: bandwidth is never exceeded, and idle time is not saved up', () => {
   )
 })
 
-test('link: in order also where messages of all sizes wait for each other', () => {
+test('preserves order when messages of different sizes queue for bandwidth', () => {
   fc.assert(
     fc.property(latencies, seeds, traffic, (latencyMs, seed, sends) => {
-      const arrivals = sendAll({ latencyMs, bandwidth: 1e6 }, seed, sends).map((it) => it.arrival)
+      const arrivals = sendAll({ latencyMs, bandwidth: 1e6 }, seed, sends).map(
+        (message) => message.arrival,
+      )
       expect(arrivals).toEqual(arrivals.toSorted((a, b) => a - b))
     }),
     fixed,
   )
 })
 
-test('link: a fault strikes the n-th message and no other', () => {
+test('applies a fault to the nth message only', () => {
   const kinds = fc.constantFrom('drop', 'duplicate', 'delay')
   fc.assert(
     fc.property(
@@ -126,8 +128,8 @@ test('link: a fault strikes the n-th message and no other', () => {
       (kind, nth, seed, sends) => {
         const latencyMs = [1, 5] as const
         const plain = sendAll({ latencyMs }, seed, sends)
-        const struck = sendAll({ latencyMs }, seed, sends, [{ kind, nth, byUs: 7_000 }])
-        for (const [i, { arrival, second, why }] of struck.entries()) {
+        const faulty = sendAll({ latencyMs }, seed, sends, [{ kind, nth, byUs: 7_000 }])
+        for (const [i, { arrival, second, why }] of faulty.entries()) {
           if (i + 1 < nth) expect(arrival).toBe(plain[i]!.arrival)
           if (i + 1 !== nth) {
             expect(why).toBe('')

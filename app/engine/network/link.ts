@@ -1,21 +1,21 @@
-/** One direction of a link: how long a message takes, and what befalls it on its way. */
-
 import type { Random } from '../random.ts'
 import type { LinkModel } from './link-model.ts'
 import { type Cut, type Over, type SendOutcome, Transmission } from './retransmission.ts'
 
-/** One fault bound to the n-th message of a link, counted from 1. */
+/** A fault that applies to the nth message on a link, counting from 1. */
 export interface LinkFault {
   readonly kind: 'drop' | 'duplicate' | 'delay' | 'deliver'
   readonly nth: number
   readonly byUs: number
 }
 
-/** By number; that a message is delivered wins, else the first there is. */
+/**
+ * Faults by message number. A `deliver` fault takes precedence; otherwise the first fault applies.
+ */
 type Faults = ReadonlyMap<number, LinkFault>
 const noFaults: Faults = new Map()
 
-function byNumber(faults: readonly LinkFault[]): Faults {
+function indexByMessageNumber(faults: readonly LinkFault[]): Faults {
   if (faults.length === 0) return noFaults
   const numbered = new Map<number, LinkFault>()
   for (const fault of faults) {
@@ -24,53 +24,58 @@ function byNumber(faults: readonly LinkFault[]): Faults {
   return numbered
 }
 
-/** Where nothing is ever sent again there is nothing to remember: one for all such links. */
-const clear = new Transmission([], 0, false)
+/** Links that never retransmit have no retransmission state, so they share this object. */
+const noRetransmission = new Transmission([], 0, false)
 
 /**
- * One direction between two lanes, as it is now. Two thousand machines have a million of them, so
- * what is alike is shared.
+ * Models the latency, loss, and faults of one direction between two lanes. A large run can have a
+ * million links, so they share identical parts.
  */
 export class Link {
   readonly transmission: Transmission
   readonly #model: LinkModel
   readonly #faults: Faults
-  /** Messages sent so far, those lost included; news that is no message is not counted. */
+  /** The number of messages sent, including lost ones. Notifications are not counted. */
   sent = 0
   #lastArrival = 0
   #busyUntil = 0
 
-  /** `isShared`: its messages go over one connection; else each call has its own. */
+  /** If `isShared` is true, all messages use one connection. Otherwise, each call has its own. */
   constructor(
     model: LinkModel,
     faults: readonly LinkFault[],
-    cuts: readonly Cut[] = [],
+    partitions: readonly Cut[] = [],
     isShared = false,
   ) {
     this.#model = model
-    const isClear = cuts.length === 0 && model.loss === 0 && !isShared
-    this.transmission = isClear ? clear : new Transmission(cuts, model.loss, isShared)
-    this.#faults = byNumber(faults)
+    const isClear = partitions.length === 0 && model.loss === 0 && !isShared
+    this.transmission = isClear
+      ? noRetransmission
+      : new Transmission(partitions, model.loss, isShared)
+    this.#faults = indexByMessageNumber(faults)
   }
 
-  /** Reliable and at once: but for faults and cuts nothing to decide. */
+  /** Whether the link is reliable and has zero latency, apart from faults and partitions. */
   get plain(): boolean {
     return this.#model.plain
   }
 
-  /**
-   * Decides about one message of `bytes` sent at `now`: the arrival times (none: lost; two:
-   * duplicated), virtual µs. `why` says what befell it.
-   */
-  send(now: number, over: Over, bytes: number, random: Random, out: SendOutcome): SendOutcome {
+  /** Computes the outcome of a message that is sent at `now`, and writes it to `out`. */
+  send(
+    now: number,
+    connectionMode: Over,
+    bytes: number,
+    random: Random,
+    out: SendOutcome,
+  ): SendOutcome {
     const nth = ++this.sent
     const fault = this.#faults.size === 0 ? undefined : this.#faults.get(nth)
-    return this.#decide(now, over, bytes, random, out, fault)
+    return this.#computeOutcome(now, connectionMode, bytes, random, out, fault)
   }
 
   /**
-   * True where the next message needs no decision at all, which counts it as sent. A fault about
-   * another message must not change how this one goes, so only its own matters.
+   * Returns true, and counts the next message as sent, if no partition or fault affects it. Faults
+   * for other messages are ignored, because they must not change how this message is sent.
    */
   passes(now: number): boolean {
     if (!this.transmission.isClear(now) && this.transmission.cutAt(now) !== null) return false
@@ -84,14 +89,17 @@ export class Link {
     return [...this.#faults.values()].filter(({ nth }) => nth <= this.sent)
   }
 
-  /** As {@link send}, for news that is no message: it is not counted, and no fault is about it. */
+  /**
+   * Like {@link send}, but for a notification such as a process exit. A notification is not
+   * counted, and link faults do not apply to it.
+   */
   tell(now: number, random: Random, out: SendOutcome): SendOutcome {
-    return this.#decide(now, 'open', 0, random, out, undefined)
+    return this.#computeOutcome(now, 'open', 0, random, out, undefined)
   }
 
-  #decide(
+  #computeOutcome(
     now: number,
-    over: Over,
+    connectionMode: Over,
     bytes: number,
     random: Random,
     out: SendOutcome,
@@ -101,18 +109,18 @@ export class Link {
     out.leaves = now
     out.second = -1
     out.brokenAt = -1
-    // Where nothing is cut, a plain link costs these comparisons.
+    // This is the fast path for a plain link without a partition.
     const isClear = this.transmission.isClear(now)
     if (this.#model.plain && isClear && fault === undefined) {
       out.arrival = now
       return out
     }
-    const isSure = fault?.kind === 'deliver'
+    const isForced = fault?.kind === 'deliver'
     let leaves = now
     if ((!isClear || this.#model.loss > 0) && fault?.kind !== 'drop') {
-      leaves = this.transmission.send(now, over, random, isSure, out)
-      if (isSure) {
-        // It drew as if it were not, so that what follows is dealt the same.
+      leaves = this.transmission.send(now, connectionMode, random, isForced, out)
+      if (isForced) {
+        // The random draws above still happened, so later messages get the same random numbers.
         leaves = now
         out.why = ''
         out.brokenAt = -1
@@ -123,15 +131,18 @@ export class Link {
       }
     }
     out.leaves = leaves
-    const sentAt = this.#model.bytesPerUs > 0 ? this.#queued(now, bytes) + leaves - now : leaves
-    const arrival = sentAt + this.#draw(random)
-    const isAlone = leaves > now && !this.transmission.isShared
-    out.arrival = isAlone ? arrival : this.#inOrder(arrival, random)
-    return this.#model.simple && fault === undefined ? out : this.#disturbed(random, out, fault)
+    const sentAt =
+      this.#model.bytesPerUs > 0 ? this.#reserveBandwidth(now, bytes) + leaves - now : leaves
+    const arrival = sentAt + this.#drawLatency(random)
+    const isIndependentRetry = leaves > now && !this.transmission.isShared
+    out.arrival = isIndependentRetry ? arrival : this.#enforceOrder(arrival, random)
+    return this.#model.simple && fault === undefined
+      ? out
+      : this.#applyDisruptions(random, out, fault)
   }
 
-  /** What befalls a message that has left, besides being late. */
-  #disturbed(random: Random, out: SendOutcome, fault: LinkFault | undefined): SendOutcome {
+  /** Applies drop, delay, and duplicate faults, as well as random duplication. */
+  #applyDisruptions(random: Random, out: SendOutcome, fault: LinkFault | undefined): SendOutcome {
     if (fault?.kind === 'drop') {
       out.arrival = -1
       out.why = `fault: message ${fault.nth} of this link`
@@ -141,23 +152,23 @@ export class Link {
       out.arrival += fault.byUs
       out.why = `fault: delayed by ${fault.byUs / 1000} ms`
     }
-    // No draw where nothing is decided: a fault must not reshuffle what comes before it.
-    const isTwin = this.#model.duplication > 0 && random.chance(this.#model.duplication)
-    if (fault?.kind === 'duplicate' || (isTwin && fault?.kind !== 'deliver')) {
-      out.second = out.arrival + this.#draw(random)
+    // Draw only if the link can duplicate, so that a fault does not shift the random stream.
+    const isDuplicated = this.#model.duplication > 0 && random.chance(this.#model.duplication)
+    if (fault?.kind === 'duplicate' || (isDuplicated && fault?.kind !== 'deliver')) {
+      out.second = out.arrival + this.#drawLatency(random)
       out.why = 'duplicated by the network'
     }
     return out
   }
 
-  #draw(random: Random): number {
+  #drawLatency(random: Random): number {
     const { low, spread, mean } = this.#model
     if (mean > 0) return random.exponentialInteger(mean)
     return spread === 0 ? low : low + random.below(spread + 1)
   }
 
-  /** A connection keeps its order, except for the share that `reordering` lets overtake. */
-  #inOrder(arrival: number, random: Random): number {
+  /** Keeps arrivals in order, except for the fraction of messages given by `reordering`. */
+  #enforceOrder(arrival: number, random: Random): number {
     const { reordering } = this.#model
     if (reordering > 0 && random.chance(reordering)) return arrival
     if (arrival < this.#lastArrival) return this.#lastArrival
@@ -165,8 +176,8 @@ export class Link {
     return arrival
   }
 
-  /** When a message has left, behind those before it. */
-  #queued(now: number, bytes: number): number {
+  /** Returns the time at which a message has been transmitted, after those queued before it. */
+  #reserveBandwidth(now: number, bytes: number): number {
     this.#busyUntil = Math.max(now, this.#busyUntil) + Math.ceil(bytes / this.#model.bytesPerUs)
     return this.#busyUntil
   }

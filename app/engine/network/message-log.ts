@@ -1,6 +1,6 @@
 /**
- * Which message of which link each was: beside the trace and no part of the fingerprint, so that a
- * fault can be bound to a message that was seen.
+ * Records each message's link and sequence number, so that a fault can target a message seen in the
+ * trace. The log is separate from the trace and is not part of the fingerprint.
  */
 import { EventKind } from '../../trace/format.ts'
 import { messageFields } from '../../trace/indexes/link-messages.ts'
@@ -8,17 +8,20 @@ import { ActionCode } from '../scheduler/action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/event.ts'
 import type { SimulationContext } from '../simulation-context.ts'
 
-/** Messages on the log's first page, and on its largest: each has twice the room of the last. */
-const firstMessages = 256
-const mostMessages = 32_768
+/**
+ * The capacities of the first page and of the largest page. Each page is twice as large as the
+ * last.
+ */
+const firstPageCapacity = 256
+const maxPageCapacity = 32_768
 
-/** The messages of a run, in the order they were sent. */
+/** The messages of a run, in the order that they were sent. */
 export class MessageLog {
   readonly #recorder: SimulationContext['recorder']
   readonly #network: SimulationContext['network']
-  /** Full pages, which are never copied while the run goes on. */
+  /** Full pages, which are never copied during the run. */
   readonly #full: Uint32Array[] = []
-  #numbers = new Uint32Array(firstMessages * messageFields)
+  #numbers = new Uint32Array(firstPageCapacity * messageFields)
   #length = 0
 
   constructor({ recorder, network }: Pick<SimulationContext, 'recorder' | 'network'>) {
@@ -26,12 +29,14 @@ export class MessageLog {
     this.#network = network
   }
 
-  /** Notes the message that a link has just decided about; `span` is the row it was sent by. */
+  /** Records the message that was just sent over a link. `span` is the trace row that sent it. */
   sent(span: number, from: number, to: number, isConfirmation: boolean): void {
     this.#add(span, from, to, this.#recorder.count, isConfirmation)
   }
 
-  /** Notes one that needed no decision; its row is the last, or the next where `ahead` is 1. */
+  /**
+   * Records a message that bypassed the link. Its row is the latest, or the next if `ahead` is 1.
+   */
   inline(from: number, to: number, ahead: 0 | 1): void {
     const { count } = this.#recorder
     this.#add(count + ahead, from, to, count, false)
@@ -39,84 +44,96 @@ export class MessageLog {
 
   #add(span: number, from: number, to: number, rows: number, isConfirmation: boolean): void {
     const network = this.#network
-    // A message of a row that is not shown can't be pointed at.
+    // A message whose row is not displayed cannot be selected, so it need not be logged.
     if (rows !== this.#recorder.shown) {
       network.stopCounting()
       return
     }
-    if (this.#length === this.#numbers.length) this.#turnPage()
-    const at = this.#length
+    if (this.#length === this.#numbers.length) this.#startNewPage()
+    const offset = this.#length
     const numbers = this.#numbers
-    numbers[at] = span
-    numbers[at + 1] = (from << 16) | to
-    numbers[at + 2] = network.sent(from, to)
-    numbers[at + 3] = rows
-    numbers[at + 4] = isConfirmation ? 1 : 0
+    numbers[offset] = span
+    numbers[offset + 1] = (from << 16) | to
+    numbers[offset + 2] = network.sent(from, to)
+    numbers[offset + 3] = rows
+    numbers[offset + 4] = isConfirmation ? 1 : 0
     this.#length += messageFields
   }
 
-  #turnPage(): void {
+  #startNewPage(): void {
     this.#full.push(this.#numbers)
-    this.#numbers = new Uint32Array(Math.min(2 * this.#length, mostMessages * messageFields))
+    this.#numbers = new Uint32Array(Math.min(2 * this.#length, maxPageCapacity * messageFields))
     this.#length = 0
   }
 
-  /** The log as bytes, for a message to another thread. */
+  /** Serializes the log for transfer to another thread. */
   bytes(): Uint8Array {
     const pages = [...this.#full, this.#numbers.subarray(0, this.#length)]
     const all = new Uint32Array(pages.reduce((sum, { length }) => sum + length, 0))
-    let at = 0
+    let offset = 0
     for (const page of pages) {
-      all.set(page, at)
-      at += page.length
+      all.set(page, offset)
+      offset += page.length
     }
     return new Uint8Array(all.buffer)
   }
 }
 
-/** Payload of the row that tells of a message in a connection that was given up. */
+/** The payload of the `drop` event for a message whose connection broke. */
 export const brokenWhy = 'its connection broke'
 
-/** A message that is lost when its connection is given up. */
-interface Doomed {
+/** A message that will be lost when its connection breaks. */
+interface UndeliverableMessage {
   readonly from: number
   readonly to: number
   readonly name: number
 }
 
-/** Event: a connection has been given up with a message in it. */
+/** Records the loss of a message whose connection has broken. */
 export function onLapse(
   sim: SimulationContext,
   { subject, span, request }: ScheduledEvent,
 ): boolean {
-  const { from, to, name } = subject as Doomed
+  const { from, to, name } = subject as UndeliverableMessage
   sim.record(EventKind.drop, from, to, name, 0, span, request, 0)
   sim.payload(brokenWhy)
   return false
 }
 
-/** Makes what decides one message's fate; null for a log nobody will look at. */
+/**
+ * Creates the function that sends a message and records any drop, duplicate, or delay. `log` is
+ * null if the message log is not needed.
+ */
 export function carrier(
   sim: Omit<SimulationContext, 'carry'>,
   log: MessageLog | null,
 ): SimulationContext['carry'] {
-  return (from, to, bytes, name, span, request, over = 'open', isConfirmation = false) => {
-    const decision = sim.network.send(sim.now, from, to, over, bytes)
+  return (
+    from,
+    to,
+    bytes,
+    name,
+    span,
+    request,
+    connectionMode = 'open',
+    isConfirmation = false,
+  ) => {
+    const outcome = sim.network.send(sim.now, from, to, connectionMode, bytes)
     log?.sent(span, from, to, isConfirmation)
-    if (decision.why === '') return decision
-    const isLost = decision.arrival < 0 && decision.brokenAt < 0
+    if (outcome.why === '') return outcome
+    const isLost = outcome.arrival < 0 && outcome.brokenAt < 0
     const kind = isLost
       ? EventKind.drop
-      : decision.second >= 0
+      : outcome.second >= 0
         ? EventKind.duplicate
         : EventKind.delay
     sim.record(kind, from, to, name, 0, span, request, 0)
-    sim.payload(decision.why)
-    // A request is its call's, which may be given up before.
-    if (decision.brokenAt >= 0 && over !== 'own') {
-      const doomed: Doomed = { from, to, name }
-      sim.agenda.add(decision.brokenAt, ActionCode.lapse, null, doomed, null, span, request)
+    sim.payload(outcome.why)
+    // An RPC request is handled by its call, which may time out first.
+    if (outcome.brokenAt >= 0 && connectionMode !== 'own') {
+      const undeliverable: UndeliverableMessage = { from, to, name }
+      sim.agenda.add(outcome.brokenAt, ActionCode.lapse, null, undeliverable, null, span, request)
     }
-    return decision
+    return outcome
   }
 }

@@ -9,16 +9,16 @@ const lanes: Lane[] = ['', 'clients', 'web', 'order#1', 'order#2', 'broker'].map
   service: name.replace(/#.*/, ''),
   kind: name === 'broker' ? 'broker' : 'service',
 }))
-const lane = (name: string) => lanes.findIndex((one) => one.name === name)
-const networkOf = (specs: LinkSpec[], cuts: NamedCut[] = []) =>
+const lane = (name: string) => lanes.findIndex((entry) => entry.name === name)
+const createTestNetwork = (specs: LinkSpec[], cuts: NamedCut[] = []) =>
   new Network(specs, [], cuts, lanes, new Random(1, 1))
 
-/** Latency in ms between two lanes. */
-const between = (network: Network, from: string, to: string) =>
+/** Returns the latency between two lanes in ms. */
+const getLatencyMs = (network: Network, from: string, to: string) =>
   network.news(0, lane(from), lane(to)).arrival / 1000
 
-test('network: the last of the most exact specs counts, and both ways unless told', () => {
-  const network = networkOf([
+test('uses the last of the most specific link specs, in both directions by default', () => {
+  const network = createTestNetwork([
     { from: 'web', to: 'order', latencyMs: 5 },
     { from: '*', to: '*', latencyMs: 1 },
     { from: '*', to: 'order', latencyMs: 2 },
@@ -28,7 +28,7 @@ test('network: the last of the most exact specs counts, and both ways unless tol
   const pairs = ['web order#1', 'order#1 web', 'web order#2', 'clients order#1', 'clients web']
   const all = [...pairs, 'web broker', 'broker web'].map((pair) => {
     const [from, to] = pair.split(' ')
-    return `${pair}: ${between(network, from!, to!)}`
+    return `${pair}: ${getLatencyMs(network, from!, to!)}`
   })
   expect(all).toEqual([
     'web order#1: 5',
@@ -41,8 +41,8 @@ test('network: the last of the most exact specs counts, and both ways unless tol
   ])
 })
 
-test('network: a partition cuts both ways until it heals; those that overlap are one', () => {
-  const network = networkOf(
+test('blocks both directions until a partition heals and merges overlapping partitions', () => {
+  const network = createTestNetwork(
     [],
     [
       { a: 'web', b: 'order', from: 10, until: 20 },
@@ -59,9 +59,9 @@ test('network: a partition cuts both ways until it heals; those that overlap are
   expect([cut('clients', 'web', 15), cut('order#2', 'broker', 15)]).toEqual([null, null])
 })
 
-test('network: a place stands for all that is there, and is not cut off from itself', () => {
+test('matches every lane in a region and does not partition a region from itself', () => {
   const at = ['', 'eu', 'eu', 'eu', 'us', '']
-  const placed = lanes.map((one, i) => (at[i] === '' ? one : { ...one, place: at[i]! }))
+  const placed = lanes.map((entry, i) => (at[i] === '' ? entry : { ...entry, place: at[i]! }))
   const specs: LinkSpec[] = [
     { from: 'place:eu', to: 'place:us', latencyMs: 45 },
     { from: 'web', to: 'order#2', latencyMs: 7 },
@@ -70,9 +70,9 @@ test('network: a place stands for all that is there, and is not cut off from its
   const cut = { a: 'place:eu', b: '*', from: 0, until: 2_000_000 }
   const whole = new Network(specs, [], [], placed, new Random(1, 1))
   const halved = new Network([], [], [cut], placed, new Random(1, 1))
-  expect(between(whole, 'order#1', 'order#2')).toBe(45)
-  expect(between(whole, 'web', 'order#2')).toBe(7)
-  expect(between(whole, 'web', 'order#1')).toBe(1)
+  expect(getLatencyMs(whole, 'order#1', 'order#2')).toBe(45)
+  expect(getLatencyMs(whole, 'web', 'order#2')).toBe(7)
+  expect(getLatencyMs(whole, 'web', 'order#1')).toBe(1)
   const isCut = (from: string, to: string) =>
     halved.link(lane(from), lane(to)).transmission.cutAt(0) !== null
   expect(isCut('web', 'order#1')).toBe(false)
@@ -80,9 +80,9 @@ test('network: a place stands for all that is there, and is not cut off from its
   expect(isCut('order#2', 'broker')).toBe(false)
 })
 
-test('network: what nothing can befall is counted, also beside an instance that is cut off', () => {
+test('counts messages on constant-latency links when another instance is partitioned', () => {
   const cut = { a: 'order#2', b: '*', from: 10, until: 20 }
-  const network = networkOf([{ from: 'web', to: 'order', latencyMs: 5 }], [cut])
+  const network = createTestNetwork([{ from: 'web', to: 'order', latencyMs: 5 }], [cut])
   const send = (from: string, to: string) =>
     network.send(12, lane(from), lane(to), 'awaited', 0).arrival
   expect([send('web', 'order#1'), send('web', 'order#1'), send('web', 'order#2')]).toEqual([

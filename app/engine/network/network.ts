@@ -1,4 +1,3 @@
-/** All links between lanes, and what cuts them. */
 import type { LinkSpec } from '../../sdk/orrery.d.ts'
 import type { Lane } from '../../trace/format.ts'
 import { matchesTarget, placePrefix } from '../../trace/target-names.ts'
@@ -8,103 +7,104 @@ import { Link, type LinkFault } from './link.ts'
 import { LinkModel } from './link-model.ts'
 import { type Cut, mergedCuts, type Over, type SendOutcome } from './retransmission.ts'
 
-/** A partition: the names of its two sides, and from when to when, µs. */
+/** A network partition with the names of its two sides. */
 export interface NamedCut extends Cut {
   readonly a: string
   readonly b: string
 }
 
-/** A fault as the lab names it, by lane or service name. */
+/** A link fault with its endpoints, given as lane or service names. */
 export interface NamedLinkFault extends LinkFault {
   readonly from: string
   readonly to: string
 }
 
-/** All links of a run, made when first used. */
+/** Holds all the links of a run. Each link is created on first use. */
 export class Network {
   readonly #specs: readonly LinkSpec[]
   readonly #faults: readonly NamedLinkFault[]
-  readonly #cuts: readonly NamedCut[]
+  readonly #partitions: readonly NamedCut[]
   readonly #lanes: readonly Lane[]
   readonly #random: Random
   readonly #models = new Map<LinkSpec | null, LinkModel>()
-  readonly #decision: SendOutcome = { arrival: 0, leaves: 0, second: -1, brokenAt: -1, why: '' }
-  readonly #steady: SteadyLinks
-  /** All others, by sender and receiver. */
+  readonly #outcome: SendOutcome = { arrival: 0, leaves: 0, second: -1, brokenAt: -1, why: '' }
+  readonly #constantLinks: SteadyLinks
+  /** Links that need the full model, by sender and receiver. */
   readonly #links: (Link | undefined)[][] = []
 
   constructor(
     specs: readonly LinkSpec[],
     faults: readonly NamedLinkFault[],
-    cuts: readonly NamedCut[],
+    partitions: readonly NamedCut[],
     lanes: readonly Lane[],
     random: Random,
   ) {
     this.#specs = specs
     this.#faults = faults
-    this.#cuts = cuts
+    this.#partitions = partitions
     this.#lanes = lanes
     this.#random = random
-    const troubles = [
+    const faultyPairs = [
       ...faults.map(({ from, to }) => [from, to] as const),
-      ...cuts.map(({ a, b }) => [a, b] as const),
+      ...partitions.map(({ a, b }) => [a, b] as const),
     ]
-    const latencyOf = (a: Lane, b: Lane) => this.#modelFor(a, b).steadyUs
-    this.#steady = new SteadyLinks(lanes, specs, troubles, latencyOf)
+    const getLatency = (a: Lane, b: Lane) => this.#getModel(a, b).steadyUs
+    this.#constantLinks = new SteadyLinks(lanes, specs, faultyPairs, getLatency)
   }
 
-  /** Decides about one message; the answer is good until the next one. */
-  send(now: number, from: number, to: number, over: Over, bytes: number): SendOutcome {
-    const us = this.#steady.latencyUs(from, to)
-    if (us < 0) return this.link(from, to).send(now, over, bytes, this.#random, this.#decision)
-    this.#steady.count(from, to)
-    return this.#undisturbed(now, us)
+  /** Computes the outcome of a message. The returned object is reused by the next send. */
+  send(now: number, from: number, to: number, connectionMode: Over, bytes: number): SendOutcome {
+    const us = this.#constantLinks.latencyUs(from, to)
+    if (us < 0)
+      return this.link(from, to).send(now, connectionMode, bytes, this.#random, this.#outcome)
+    this.#constantLinks.count(from, to)
+    return this.#deliverAfter(now, us)
   }
 
   /**
-   * When the other end learns of something that is no message, as the end of a process is none, µs:
-   * by being told, or by hearing nothing for too long.
+   * Computes when the other end learns of an event that is not a message, such as a process exit.
+   * It learns either from a notification or from a connection timeout.
    */
   news(now: number, from: number, to: number): SendOutcome {
-    const us = this.#steady.latencyUs(from, to)
-    if (us < 0) return this.link(from, to).tell(now, this.#random, this.#decision)
-    return this.#undisturbed(now, us)
+    const us = this.#constantLinks.latencyUs(from, to)
+    if (us < 0) return this.link(from, to).tell(now, this.#random, this.#outcome)
+    return this.#deliverAfter(now, us)
   }
 
-  #undisturbed(now: number, us: number): SendOutcome {
-    const decision = this.#decision
-    decision.arrival = now + us
-    decision.leaves = now
-    decision.second = -1
-    decision.brokenAt = -1
-    decision.why = ''
-    return decision
+  #deliverAfter(now: number, us: number): SendOutcome {
+    const outcome = this.#outcome
+    outcome.arrival = now + us
+    outcome.leaves = now
+    outcome.second = -1
+    outcome.brokenAt = -1
+    outcome.why = ''
+    return outcome
   }
 
-  /** Reliable and at once: but for faults and cuts nothing to decide. */
+  /** Whether the link is reliable and has zero latency, apart from faults and partitions. */
   isPlain(from: number, to: number): boolean {
-    const us = this.#steady.latencyUs(from, to)
+    const us = this.#constantLinks.latencyUs(from, to)
     return us < 0 ? this.link(from, to).plain : us === 0
   }
 
-  /** True where the next message needs no decision at all, which counts it as sent. */
+  /** Returns true, and counts the next message as sent, if no partition or fault affects it. */
   passes(now: number, from: number, to: number): boolean {
-    if (this.#steady.latencyUs(from, to) < 0) return this.link(from, to).passes(now)
-    this.#steady.count(from, to)
+    if (this.#constantLinks.latencyUs(from, to) < 0) return this.link(from, to).passes(now)
+    this.#constantLinks.count(from, to)
     return true
   }
 
-  /** Nobody will ask how many messages went over a link that nothing can befall. */
+  /** Stops counting messages on constant-latency links. */
   stopCounting(): void {
-    this.#steady.isCounting = false
+    this.#constantLinks.isCounting = false
   }
 
-  /** Messages sent from one lane to another. */
+  /** Returns the number of messages sent from one lane to another. */
   sent(from: number, to: number): number {
-    return this.#steady.sent(from, to) + (this.#links[from]?.[to]?.sent ?? 0)
+    return this.#constantLinks.sent(from, to) + (this.#links[from]?.[to]?.sent ?? 0)
   }
 
-  /** The direction between two lanes, where something can happen on it. */
+  /** Returns the full model of the link from one lane to another. */
   link(from: number, to: number): Link {
     const known = this.#links[from]?.[to]
     if (known !== undefined) return known
@@ -113,9 +113,11 @@ export class Network {
     const faults = this.#faults.filter(
       (fault) => matchesTarget(fault.from, a) && matchesTarget(fault.to, b),
     )
-    const cuts = mergedCuts(this.#cuts.filter((cut) => isBetween(cut, a, b)))
+    const partitions = mergedCuts(
+      this.#partitions.filter((partition) => isBetween(partition, a, b)),
+    )
     const isShared = a.kind === 'broker' || b.kind === 'broker'
-    const link = new Link(this.#modelFor(a, b), faults, cuts, isShared)
+    const link = new Link(this.#getModel(a, b), faults, partitions, isShared)
     while (this.#links.length <= from) this.#links.push([])
     const row = this.#links[from]!
     while (row.length < to) row.push(undefined)
@@ -123,7 +125,7 @@ export class Network {
     return link
   }
 
-  /** Links that were used: the lanes at their ends, and how many messages they carried. */
+  /** Lists the links that carried messages, with their lanes and message counts. */
   used(): { from: number; to: number; sent: number }[] {
     const lanes = [...this.#lanes.keys()]
     return lanes.flatMap((from) =>
@@ -141,29 +143,29 @@ export class Network {
 
   /** Whether a partition has a participant on each side, among those that have existed so far. */
   separates(sides: Pick<NamedCut, 'a' | 'b'>): boolean {
-    const named = (name: string) =>
+    const findLanes = (name: string) =>
       this.#lanes.filter((lane, index) => index > 0 && matchesTarget(name, lane))
-    const others = named(sides.b)
-    return named(sides.a).some((one) => others.some((other) => isBetween(sides, one, other)))
+    const others = findLanes(sides.b)
+    return findLanes(sides.a).some((lane) => others.some((other) => isBetween(sides, lane, other)))
   }
 
-  #modelFor(a: Lane, b: Lane): LinkModel {
-    const spec = this.#specFor(a, b)
+  #getModel(a: Lane, b: Lane): LinkModel {
+    const spec = this.#findSpec(a, b)
     const model = this.#models.get(spec) ?? new LinkModel(spec)
     this.#models.set(spec, model)
     return model
   }
 
-  /** The last spec that matches; what is written for names beats places, and these `*`. */
-  #specFor(a: Lane, b: Lane): LinkSpec | null {
+  /** Returns the most specific matching spec. Ties go to the last one. */
+  #findSpec(a: Lane, b: Lane): LinkSpec | null {
     let best: LinkSpec | null = null
     let bestRank = -1
     for (const spec of this.#specs) {
-      const there = matchesTarget(spec.from, a) && matchesTarget(spec.to, b)
-      const back =
+      const matchesForward = matchesTarget(spec.from, a) && matchesTarget(spec.to, b)
+      const matchesBackward =
         spec.bothWays !== false && matchesTarget(spec.from, b) && matchesTarget(spec.to, a)
-      if (!there && !back) continue
-      const rank = rankOf(spec.from) + rankOf(spec.to)
+      if (!matchesForward && !matchesBackward) continue
+      const rank = getSpecificity(spec.from) + getSpecificity(spec.to)
       if (rank < bestRank) continue
       best = spec
       bestRank = rank
@@ -172,15 +174,15 @@ export class Network {
   }
 }
 
-/** A name says more than a place, and a place more than `*`. */
-function rankOf(name: string): number {
+/** A name is more specific than a region, and a region is more specific than `*`. */
+function getSpecificity(name: string): number {
   if (name === '*') return 0
   return name.startsWith(placePrefix) ? 1 : 2
 }
 
 function isBetween({ a, b }: Pick<NamedCut, 'a' | 'b'>, from: Lane, to: Lane): boolean {
   if (from.name === to.name) return false
-  // Who is cut off with their place is not cut off from it.
+  // Partitioning a region does not separate the lanes inside it.
   const place = [a, b].find((name) => name.startsWith(placePrefix))
   if (place !== undefined && matchesTarget(place, from) && matchesTarget(place, to)) return false
   return (

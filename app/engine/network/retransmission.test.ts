@@ -8,8 +8,11 @@ import { type Cut, mergedCuts, type Over, type SendOutcome } from './retransmiss
 const second = 1_000_000
 const ends = { from: 'a', to: 'b' }
 
-/** When messages sent at these times arrive, in ms; `given up 3000`: their connection ends. */
-function fates(
+/**
+ * Returns the arrival time in ms of a message sent at each time, or `given up 3000` if its
+ * connection breaks at 3,000 ms.
+ */
+function getArrivals(
   cuts: readonly Cut[],
   sends: readonly number[],
   { over = 'open' as Over, isShared = true, loss = 0 } = {},
@@ -23,52 +26,56 @@ function fates(
   })
 }
 
-test('transmission: a short cut makes late what is sent into it, and keeps the order', () => {
-  // The first is tried again at 200, 600 (cut until 500), and what came after it waits for it.
+test('delays messages sent during a short partition and preserves their order', () => {
+  // The first message is retransmitted at 200 ms and 600 ms, and later messages wait behind it.
   const cuts = [{ from: 0, until: 0.5 * second }]
-  expect(fates(cuts, [0, 100, 450, 550, 700])).toEqual([601, 601, 601, 601, 701])
+  expect(getArrivals(cuts, [0, 100, 450, 550, 700])).toEqual([601, 601, 601, 601, 701])
 })
 
-test('transmission: calls do not wait for each other', () => {
+test('retransmits RPC calls independently of each other', () => {
   const cuts = [{ from: 0, until: 0.5 * second }]
   const own = { over: 'own' as const, isShared: false }
-  expect(fates(cuts, [0, 100, 450, 550, 700], own)).toEqual([601, 701, 651, 551, 701])
+  expect(getArrivals(cuts, [0, 100, 450, 550, 700], own)).toEqual([601, 701, 651, 551, 701])
 })
 
-test('transmission: a cut of more than 3 s breaks a connection 3 s after it began', () => {
+test('breaks a connection 3 s into a longer partition', () => {
   const cuts = [{ from: second, until: 4 * second + 1 }]
-  expect(fates(cuts, [999, 1_000, 3_900])).toEqual([1_000, 'given up 4000', 'given up 4000'])
-  // One that was made meanwhile has its own time; one to come is there when the cut is over.
+  expect(getArrivals(cuts, [999, 1_000, 3_900])).toEqual([1_000, 'given up 4000', 'given up 4000'])
+  // A connection opened during the partition has its own timeout. An awaited connection opens when
+  // the partition heals.
   const own = { over: 'own' as const, isShared: false }
-  expect(fates(cuts, [1_000, 3_900], own)).toEqual(['given up 4000', 4_101])
-  expect(fates(cuts, [1_000, 3_900], { over: 'awaited' })).toEqual([4_001.001, 4_001.001])
-  expect(fates([{ from: second, until: 4 * second }], [1_000])).toEqual([4_001])
+  expect(getArrivals(cuts, [1_000, 3_900], own)).toEqual(['given up 4000', 4_101])
+  expect(getArrivals(cuts, [1_000, 3_900], { over: 'awaited' })).toEqual([4_001.001, 4_001.001])
+  expect(getArrivals([{ from: second, until: 4 * second }], [1_000])).toEqual([4_001])
 })
 
-test('transmission: where everything is lost, the connection is given up after the fourth try', () => {
-  expect(fates([], [0, 50], { loss: 1, isShared: false })).toEqual([
+test('breaks the connection after the fourth retransmission when every message is lost', () => {
+  expect(getArrivals([], [0, 50], { loss: 1, isShared: false })).toEqual([
     'given up 3000',
     'given up 3050',
   ])
 })
 
-test('transmission: whatever is cut, all that arrives is in order and after its cut', () => {
+test('delivers messages in order and outside partitions for any set of partitions', () => {
   const ms = fc.nat(4_000)
-  const cut = fc.tuple(ms, fc.nat(2_500)).map(([from, long]): Cut => {
-    return { from: from * 1000, until: (from + long) * 1000 }
+  const cut = fc.tuple(ms, fc.nat(2_500)).map(([from, durationMs]): Cut => {
+    return { from: from * 1000, until: (from + durationMs) * 1000 }
   })
   fc.assert(
     fc.property(fc.array(cut, { maxLength: 4 }), fc.array(ms, { maxLength: 40 }), (raw, times) => {
       const cuts = mergedCuts(raw)
       const sends = times.toSorted((a, b) => a - b)
-      const arrivals = fates(cuts, sends).filter((fate) => typeof fate === 'number')
+      const arrivals = getArrivals(cuts, sends).filter((arrival) => typeof arrival === 'number')
       expect(arrivals).toEqual(arrivals.toSorted((a, b) => a - b))
       for (const at of arrivals) {
         const left = (at - 1) * 1000
         expect(cuts.some(({ from, until }) => left >= from && left < until)).toBe(false)
       }
-      for (const [i, fate] of fates(cuts, sends, { over: 'own', isShared: false }).entries()) {
-        if (typeof fate === 'number') expect(fate - sends[i]!).toBeLessThanOrEqual(3_001)
+      for (const [i, arrival] of getArrivals(cuts, sends, {
+        over: 'own',
+        isShared: false,
+      }).entries()) {
+        if (typeof arrival === 'number') expect(arrival - sends[i]!).toBeLessThanOrEqual(3_001)
       }
     }),
     { seed: 20260101, numRuns: 300 },

@@ -1,48 +1,52 @@
 /**
- * What a connection makes of cuts and losses. What does not get through is sent again after 0.2 s,
- * and then after waits that double, as TCP does it; when nothing has got through for 3 s, both ends
- * give the connection up.
+ * Models retransmission after loss or during a partition. As in TCP, a message is retransmitted
+ * after 0.2 s and then at doubling intervals. If nothing gets through for 3 s, both ends abandon
+ * the connection.
  */
 import type { Random } from '../random.ts'
 
-/** Nothing passes from `from` up to, not including, `until`: virtual µs. */
+/** A partition blocks messages from `from` up to, but not including, `until`, in virtual µs. */
 export interface Cut {
   readonly from: number
   readonly until: number
 }
 
 /**
- * What a message travels over. `own`: a connection made for it, as a call makes one. `open`: one
- * that is there already. `awaited`: one that is made as soon as nothing is cut.
+ * The connection that a message uses.
+ * - `own`: a new connection for this message, as with an RPC call.
+ * - `open`: an existing connection.
+ * - `awaited`: a connection that opens as soon as there is no partition.
  */
 export type Over = 'own' | 'open' | 'awaited'
 
-/** The outcome of `Link.send`; one object is reused. `arrival` −1: it does not arrive. */
+/** The outcome of a send. The object is reused. `arrival` is −1 if the message does not arrive. */
 export interface SendOutcome {
   arrival: number
-  /** When it gets through, for the first or another time of being sent, µs. */
+  /** The time of the transmission that gets through, in µs. */
   leaves: number
-  /** Time of a second copy; −1 for none. */
+  /** The arrival time of a duplicate, or −1 if there is none. */
   second: number
-  /** When both ends give its connection up, and so know of it; −1: nobody is told. */
+  /** The time at which both ends abandon the connection, or −1 if they do not. */
   brokenAt: number
-  /** What befell it; '' for nothing. */
+  /** The reason for a delay, drop, or duplicate, or '' if there was none. */
   why: string
 }
 
 const firstRetryUs = 200_000
-/** The fourth try is the last; where nothing is sent, heartbeats find out as soon. */
+/**
+ * The time of the fourth and last retransmission. Heartbeats break an idle connection just as fast.
+ */
 export const givenUpAfterUs = 3_000_000
 
-const never: Cut = { from: Number.POSITIVE_INFINITY, until: Number.POSITIVE_INFINITY }
+const noPartition: Cut = { from: Number.POSITIVE_INFINITY, until: Number.POSITIVE_INFINITY }
 
-/** Does this cut break the connections that it finds? */
+/** Whether the partition lasts long enough to break existing connections. */
 export const isBreaking = ({ from, until }: Cut): boolean => until - from > givenUpAfterUs
 
-/** Cuts in order, those that meet or overlap as one. */
-export function mergedCuts(cuts: readonly Cut[]): readonly Cut[] {
+/** Sorts partitions and merges those that touch or overlap. */
+export function mergedCuts(partitions: readonly Cut[]): readonly Cut[] {
   const merged: Cut[] = []
-  for (const { from, until } of cuts.toSorted((a, b) => a.from - b.from)) {
+  for (const { from, until } of partitions.toSorted((a, b) => a.from - b.from)) {
     const last = merged.at(-1)
     if (until <= from) continue
     if (last === undefined || from > last.until) merged.push({ from, until })
@@ -51,28 +55,30 @@ export function mergedCuts(cuts: readonly Cut[]): readonly Cut[] {
   return merged
 }
 
-/** One direction of a link, as far as messages have to be sent again. */
+/** The retransmission state of one direction of a link. */
 export class Transmission {
-  readonly #cuts: readonly Cut[]
+  readonly #partitions: readonly Cut[]
   readonly #loss: number
-  /** All messages go over one connection, in order; else each call has its own. */
+  /** Whether all messages use one ordered connection. Otherwise, each call has its own. */
   readonly isShared: boolean
-  /** The cut in force or the next, and its number. */
-  #cut: Cut
-  #number = 0
-  /** On a shared connection all wait until the one before them has got through, µs. */
+  /** The current or next partition, and its index. */
+  #partition: Cut
+  #partitionIndex = 0
+  /**
+   * On a shared connection, messages wait until the previous one gets through at this time, in µs.
+   */
   #clearAt = 0
 
-  constructor(cuts: readonly Cut[], loss: number, isShared: boolean) {
-    this.#cuts = cuts
-    this.#cut = cuts[0] ?? never
+  constructor(partitions: readonly Cut[], loss: number, isShared: boolean) {
+    this.#partitions = partitions
+    this.#partition = partitions[0] ?? noPartition
     this.#loss = loss
     this.isShared = isShared
   }
 
-  /** What is sent now leaves now, unless it is lost. */
+  /** Whether a message sent now leaves immediately, unless it is lost at random. */
   isClear(now: number): boolean {
-    return now < this.#cut.from && now >= this.#clearAt
+    return now < this.#partition.from && now >= this.#clearAt
   }
 
   /** When the last retransmitted message of a shared connection gets through, µs. */
@@ -80,48 +86,56 @@ export class Transmission {
     return this.#clearAt
   }
 
-  /** The cut in force, null for none. `now` never goes back. */
+  /** Returns the active partition, or null. `now` must never decrease between calls. */
   cutAt(now: number): Cut | null {
-    while (now >= this.#cut.until) this.#cut = this.#cuts[++this.#number] ?? never
-    return now >= this.#cut.from ? this.#cut : null
+    while (now >= this.#partition.until)
+      this.#partition = this.#partitions[++this.#partitionIndex] ?? noPartition
+    return now >= this.#partition.from ? this.#partition : null
   }
 
-  /** Is a connection of old given up because of a cut that began at `from`? */
+  /** Whether a partition that began at `from` breaks existing connections. */
   isBrokenBy(from: number): boolean {
-    return this.#cuts.some((cut) => cut.from === from && isBreaking(cut))
+    return this.#partitions.some((partition) => partition.from === from && isBreaking(partition))
   }
 
   /**
-   * When a message gets through, µs. −1: its connection is given up before, at `out.brokenAt`.
-   * `isSure`: whatever befalls it befalls nobody behind it.
+   * Returns the time at which a message gets through, in µs, or −1 if its connection breaks first,
+   * at `out.brokenAt`. If `isForced` is true, the message's retransmissions do not delay later
+   * messages.
    */
-  send(now: number, over: Over, random: Random, isSure: boolean, out: SendOutcome): number {
-    const cut = this.cutAt(now)
-    if (cut !== null) {
+  send(
+    now: number,
+    connectionMode: Over,
+    random: Random,
+    isForced: boolean,
+    out: SendOutcome,
+  ): number {
+    const partition = this.cutAt(now)
+    if (partition !== null) {
       out.why = 'the network is cut: sent again until it gets through'
-      if (over === 'awaited') return cut.until
-      if (over === 'open' && isBreaking(cut)) {
-        out.brokenAt = Math.max(now, cut.from + givenUpAfterUs)
+      if (connectionMode === 'awaited') return partition.until
+      if (connectionMode === 'open' && isBreaking(partition)) {
+        out.brokenAt = Math.max(now, partition.from + givenUpAfterUs)
         return -1
       }
     }
-    let at = this.isShared ? Math.max(now, this.#clearAt) : now
-    if (at > now && cut === null) out.why = 'waits behind what is sent again'
-    const first = at
-    for (let wait = firstRetryUs; this.#fails(at, random); wait *= 2) {
+    let time = this.isShared ? Math.max(now, this.#clearAt) : now
+    if (time > now && partition === null) out.why = 'waits behind what is sent again'
+    const first = time
+    for (let wait = firstRetryUs; this.#isLost(time, random); wait *= 2) {
       if (out.why === '') out.why = 'lost on its way, and sent again'
-      if (at - first >= givenUpAfterUs) {
-        out.brokenAt = at
+      if (time - first >= givenUpAfterUs) {
+        out.brokenAt = time
         return -1
       }
-      at += wait
+      time += wait
     }
-    if (!isSure) this.#clearAt = at
-    return at
+    if (!isForced) this.#clearAt = time
+    return time
   }
 
-  #fails(at: number, random: Random): boolean {
-    if (this.#cuts.some(({ from, until }) => at >= from && at < until)) return true
+  #isLost(time: number, random: Random): boolean {
+    if (this.#partitions.some(({ from, until }) => time >= from && time < until)) return true
     return this.#loss > 0 && random.chance(this.#loss)
   }
 }

@@ -1,13 +1,14 @@
-/** Which of a trace's columns are in the fingerprint, and as which bytes. */
 import { type Chunk, columns } from '../../trace/format.ts'
 import type { Hash } from './recorder-types.ts'
 
-/** Not behaviour: where a payload lies, and which line of the source asked. */
-const hashed = columns.filter(({ name }) => name !== 'payload' && name !== 'line')
+/**
+ * The fingerprint excludes payload offsets and source lines, because they do not describe behavior.
+ */
+const hashedColumns = columns.filter(({ name }) => name !== 'payload' && name !== 'line')
 
-/** Hashes rows of a chunk, column by column, where they lie. */
+/** Hashes a range of a chunk's rows, column by column, without copying them. */
 export function hashRows(hash: Hash, chunk: Chunk, first: number, rows: number): void {
-  for (const { name, bytes } of hashed) {
+  for (const { name, bytes } of hashedColumns) {
     const { buffer, byteOffset } = chunk[name]
     hash.update(new Uint8Array(buffer, byteOffset + first * bytes, rows * bytes))
   }

@@ -1,10 +1,10 @@
-/** The payloads of a trace: bytes in chunks, hashed as they are written. */
 import { payloadChunkBytes } from '../../trace/format.ts'
 import { PayloadWriter } from '../../trace/payload.ts'
 import type { Hash } from './recorder-types.ts'
 
 /**
- * Chunks of payload bytes; past the limit one chunk is written over and over, only to be hashed.
+ * Stores trace payloads in chunks and hashes them. After the size limit is reached, payloads are
+ * written to a reused scratch chunk and are only hashed.
  */
 export class Payloads {
   readonly chunks: Uint8Array[] = []
@@ -13,16 +13,16 @@ export class Payloads {
   readonly #hash: Hash | null
   readonly #allocate: (bytes: number) => ArrayBufferLike
   readonly #writer: PayloadWriter
-  /** False once the limit is reached, or where nothing is kept. */
+  /** False if payloads are not stored or the limit has been reached. */
   keeping: boolean
-  /** The limit was reached. */
+  /** Whether the limit has been reached. */
   truncated = false
-  /** Whoever watches has all that is kept. */
+  /** Whether every stored payload is also visible to observers of the run. */
   isShownWhole = true
-  /** Position in the present chunk, and up to where it was hashed. */
-  #at = 0
-  #hashedAt = 0
-  /** Position of the present chunk over all chunks. */
+  /** The write offset in the current chunk, and the offset up to which it has been hashed. */
+  #offset = 0
+  #hashedOffset = 0
+  /** The global offset of the current chunk. */
   #base = 0
 
   constructor(
@@ -46,33 +46,33 @@ export class Payloads {
     return bytes
   }
 
-  /** Where the next payload will lie, over all chunks. */
+  /** The global offset of the next payload. */
   get end(): number {
-    return this.#base + this.#at
+    return this.#base + this.#offset
   }
 
-  /** Writes a value and returns its size in bytes; it then lies right before {@link end}. */
+  /** Writes a value, which then ends at {@link end}, and returns its size in bytes. */
   put(value: unknown): number {
-    let end = this.#writer.put(value, this.#at)
+    let end = this.#writer.put(value, this.#offset)
     if (end < 0) {
-      this.#turnPage()
+      this.#startNextChunk()
       end = this.#writer.put(value, 0)
       if (end < 0) end = this.#writer.put({ cut: 'too large to keep' }, 0)
     }
-    const bytes = end - this.#at
-    this.#at = end
+    const bytes = end - this.#offset
+    this.#offset = end
     return bytes
   }
 
-  /** No row will point to further ones: the present chunk is the last that is kept. */
+  /** Makes the current chunk the last one stored, because no row will refer to later payloads. */
   keepNoMore(): void {
     this.#limitBytes = 0
   }
 
-  #turnPage(): void {
+  #startNextChunk(): void {
     this.hashNew()
-    this.#at = 0
-    this.#hashedAt = 0
+    this.#offset = 0
+    this.#hashedOffset = 0
     if (!this.keeping) return
     if (this.#base + 2 * payloadChunkBytes > this.#limitBytes) {
       this.keeping = false
@@ -84,10 +84,10 @@ export class Payloads {
     this.#writer.bytes = this.#newChunk()
   }
 
-  /** Hashes what was written since the last time. */
+  /** Hashes the bytes that were written since the previous call. */
   hashNew(): void {
-    if (this.#hash === null || this.#at === this.#hashedAt) return
-    this.#hash.update(this.#writer.bytes.subarray(this.#hashedAt, this.#at))
-    this.#hashedAt = this.#at
+    if (this.#hash === null || this.#offset === this.#hashedOffset) return
+    this.#hash.update(this.#writer.bytes.subarray(this.#hashedOffset, this.#offset))
+    this.#hashedOffset = this.#offset
   }
 }

@@ -1,29 +1,33 @@
-/** What a recorder is given. */
 import type { Lane } from '../../trace/format.ts'
 
-/** A running hash over bytes. */
+/** An incremental hash. */
 export interface Hash {
   update(bytes: Uint8Array): void
-  /** Hexadecimal digest of all bytes so far and of these; the hash goes on without them. */
+  /** Returns the hexadecimal digest of the input so far plus `bytes`, without changing the hash. */
   sofar(bytes: Uint8Array): string
-  /** Hexadecimal digest; ends the hash. */
+  /** Finalizes the hash and returns its hexadecimal digest. */
   digest(): string
 }
 
-/** Whom a recorder tells, and where its memory comes from. */
+/** The recorder's memory allocator and its listeners for new names and lanes. */
 export interface RecorderPorts {
-  /** Memory for a chunk of rows or payloads that is shown; shared where somebody watches. */
+  /**
+   * Allocates a chunk of visible rows or payloads. The memory is shared if the run has an observer.
+   */
   allocate(kind: 'rows' | 'payloads', bytes: number): ArrayBufferLike
   named(name: string): void
   joined(lane: Lane): void
 }
-/** How much is kept, and whether it is hashed. */
+/** Controls how much of the trace is stored and whether it is hashed. */
 export interface RecorderOptions {
-  /** Keep at most this many rows; 0 keeps none, for runs that are only counted or fingerprinted. */
+  /** The maximum number of rows to store. Use 0 for runs that are only counted or fingerprinted. */
   rows: number
   payloadBytes: number
-  /** What of it goes to whoever watches the run: the rest is for its checks. All, unless said. */
+  /**
+   * Limits the part that observers of the run receive. Checks also see the rest. Defaults to
+   * everything.
+   */
   shown?: { readonly rows: number; readonly payloadBytes: number }
-  /** null: no fingerprint, as in sweeps. */
+  /** Null disables the fingerprint, as in sweeps. */
   hash: Hash | null
 }

@@ -5,8 +5,8 @@ import { EventKind, payloadChunkBytes } from '../../trace/format.ts'
 import type { Simulation } from '../simulation.ts'
 import { Recorder } from './recorder.ts'
 
-/** Some thousand requests whose payloads fill several arena chunks. */
-const busy = (more: Partial<Setup>) =>
+/** Runs thousands of requests whose payloads fill several chunks. */
+const runBusy = (overrides: Partial<Setup>) =>
   run({
     seed: 5,
     endMs: 4_000,
@@ -27,42 +27,45 @@ const busy = (more: Partial<Setup>) =>
         payload: (n) => ({ n, text: `${n}-`.repeat(60) }),
       }),
     ],
-    ...more,
+    ...overrides,
   })
 
-test('recorder: the fingerprint is the same however much is kept', async () => {
-  const full = await busy({})
+test('computes the same fingerprint regardless of how much is stored', async () => {
+  const full = await runBusy({})
   expect(full.sim.recorder.payloads.chunks.length).toBeGreaterThan(2)
   expect(full.sim.recorder.chunks.length).toBeGreaterThan(1)
-  const nothing = await busy({ rows: 0 })
-  const some = await busy({ rows: 10_000, payloadBytes: 2 * payloadChunkBytes })
+  const nothing = await runBusy({ rows: 0 })
+  const some = await runBusy({ rows: 10_000, payloadBytes: 2 * payloadChunkBytes })
   expect(nothing.fingerprint).toBe(full.fingerprint)
   expect(some.fingerprint).toBe(full.fingerprint)
   expect(nothing.sim.recorder.kept).toBe(0)
-  expect((await busy({ seed: 6 })).fingerprint).not.toBe(full.fingerprint)
+  expect((await runBusy({ seed: 6 })).fingerprint).not.toBe(full.fingerprint)
 })
 
-test('recorder: payloads of rows that are not kept take no memory', async () => {
-  const [full, cut] = [await busy({ endMs: 8_000 }), await busy({ endMs: 8_000, rows: 1 })]
-  const chunksOf = ({ sim }: typeof full) => sim.recorder.payloads.chunks.length
-  expect(chunksOf(cut)).toBeLessThanOrEqual(chunksOf(full) / 2)
-  expect(cut.fingerprint).toBe(full.fingerprint)
+test('does not store the payloads of rows that are not stored', async () => {
+  const [full, truncated] = [
+    await runBusy({ endMs: 8_000 }),
+    await runBusy({ endMs: 8_000, rows: 1 }),
+  ]
+  const countChunks = ({ sim }: typeof full) => sim.recorder.payloads.chunks.length
+  expect(countChunks(truncated)).toBeLessThanOrEqual(countChunks(full) / 2)
+  expect(truncated.fingerprint).toBe(full.fingerprint)
 })
 
-test('recorder: a limit keeps the beginning, and says that it cut', async () => {
-  const full = await busy({})
-  const cut = await busy({ rows: 10_000 })
-  expect([full.sim.recorder.truncated, cut.sim.recorder.truncated]).toEqual([false, true])
-  // A limit is looked at when a chunk is full.
-  expect(cut.trace.count).toBe(16_384)
-  expect(cut.sim.recorder.count).toBe(full.sim.recorder.count)
+test('keeps the start of the trace at the row limit and reports the truncation', async () => {
+  const full = await runBusy({})
+  const truncated = await runBusy({ rows: 10_000 })
+  expect([full.sim.recorder.truncated, truncated.sim.recorder.truncated]).toEqual([false, true])
+  // The limit is checked only when a chunk is full.
+  expect(truncated.trace.count).toBe(16_384)
+  expect(truncated.sim.recorder.count).toBe(full.sim.recorder.count)
   const rows = [1, 5_000, 16_383, 16_384]
   const shown = ({ trace }: typeof full) =>
     rows.map((row) => [trace.kindName(row), trace.time(row), trace.payload(row)])
-  expect(shown(cut)).toEqual(shown(full))
+  expect(shown(truncated)).toEqual(shown(full))
 })
 
-test('recorder: checks read on where whoever watches has no more', async () => {
+test('stores rows for checks beyond the limit for observers', async () => {
   const shown = { rows: 10_000, payloadBytes: payloadChunkBytes }
   const allocated: string[] = []
   const allocate = (kind: string, bytes: number) => {
@@ -78,7 +81,7 @@ test('recorder: checks read on where whoever watches has no more', async () => {
     recorder.row(row, EventKind.log, 0, 0, 0, 0, 0, 0, row)
     recorder.payload({ row, text })
   }
-  // A chunk of rows is 16,384, and full before the limit is looked at.
+  // A chunk holds 16,384 rows and fills up before the limit is checked.
   expect([recorder.shown, recorder.kept]).toEqual([16_384, 20_000])
   expect([recorder.truncated, recorder.isShownWhole]).toEqual([false, false])
   expect(allocated).toEqual(['rows', 'payloads'])
@@ -88,23 +91,23 @@ test('recorder: checks read on where whoever watches has no more', async () => {
   })
 })
 
-test('recorder: payloads past their limit are not kept, rows are', async () => {
-  const full = await busy({})
-  const cut = await busy({ payloadBytes: payloadChunkBytes })
-  expect(cut.sim.recorder.truncated).toBe(true)
-  expect(cut.trace.count).toBe(full.trace.count)
+test('keeps storing rows after the payload limit is reached', async () => {
+  const full = await runBusy({})
+  const truncated = await runBusy({ payloadBytes: payloadChunkBytes })
+  expect(truncated.sim.recorder.truncated).toBe(true)
+  expect(truncated.trace.count).toBe(full.trace.count)
   let firstWithout = 0
   for (let row = 1; row <= full.trace.count && firstWithout === 0; row++) {
-    if (full.trace.hasPayload(row) && !cut.trace.hasPayload(row)) firstWithout = row
+    if (full.trace.hasPayload(row) && !truncated.trace.hasPayload(row)) firstWithout = row
   }
   expect(firstWithout).toBeGreaterThan(1_000)
   for (let row = 1; row < firstWithout; row += 97)
-    expect(cut.trace.payload(row)).toEqual(full.trace.payload(row))
+    expect(truncated.trace.payload(row)).toEqual(full.trace.payload(row))
 })
 
-test('recorder: any column but line and payload place is in the fingerprint', () => {
+test('includes every column except the line and the payload offset in the fingerprint', () => {
   const base = [1, EventKind.log, 1, 2, 1, 10, 3, 4, 5] as const
-  const print = (values: readonly number[], payload: unknown = 'x') => {
+  const computeFingerprint = (values: readonly number[], payload: unknown = 'x') => {
     const recorder = new Recorder(
       { rows: 10, payloadBytes: payloadChunkBytes, hash: sha256() },
       { allocate: (_kind, size) => new ArrayBuffer(size), named: () => {}, joined: () => {} },
@@ -115,19 +118,19 @@ test('recorder: any column but line and payload place is in the fingerprint', ()
     recorder.payload(payload)
     return recorder.fingerprint()
   }
-  const different = base.map((_, at) => {
+  const different = base.map((_, index) => {
     const other: number[] = [...base]
-    other[at]! += 1
-    return print(other) !== print(base)
+    other[index]! += 1
+    return computeFingerprint(other) !== computeFingerprint(base)
   })
-  // time, kind, instance, peer, name, line, parent, request, value.
+  // The columns are time, kind, instance, peer, name, line, parent, request, and value.
   expect(different).toEqual([true, true, true, true, true, false, true, true, true])
-  expect(print(base, 'y')).not.toBe(print(base))
-  expect(print(base)).toBe(print(base))
+  expect(computeFingerprint(base, 'y')).not.toBe(computeFingerprint(base))
+  expect(computeFingerprint(base)).toBe(computeFingerprint(base))
 })
 
-test('recorder: the spelling of names and lanes is in the fingerprint', () => {
-  const print = (name: string, lane: string) => {
+test('includes the text of names and lanes in the fingerprint', () => {
+  const computeFingerprint = (name: string, lane: string) => {
     const recorder = new Recorder(
       { rows: 10, payloadBytes: payloadChunkBytes, hash: sha256() },
       { allocate: (_kind, size) => new ArrayBuffer(size), named: () => {}, joined: () => {} },
@@ -136,10 +139,16 @@ test('recorder: the spelling of names and lanes is in the fingerprint', () => {
     recorder.lane({ name: lane, service: lane, kind: 'service' })
     return recorder.fingerprint()
   }
-  expect(new Set([print('a', 'b'), print('a', 'c'), print('c', 'b')]).size).toBe(3)
+  expect(
+    new Set([
+      computeFingerprint('a', 'b'),
+      computeFingerprint('a', 'c'),
+      computeFingerprint('c', 'b'),
+    ]).size,
+  ).toBe(3)
 })
 
-test('recorder: too many names share one; too large a payload is told to be cut', () => {
+test('gives excess names one shared ID and replaces an oversized payload with a marker', () => {
   const recorder = new Recorder(
     { rows: 10, payloadBytes: 4 * payloadChunkBytes, hash: null },
     { allocate: (_kind, size) => new ArrayBuffer(size), named: () => {}, joined: () => {} },
@@ -155,7 +164,7 @@ test('recorder: too many names share one; too large a payload is told to be cut'
   expect([trace.payload(1), trace.payload(2)]).toEqual([{ cut: 'too large to keep' }, 'next'])
 })
 
-test('recorder: the first batch that differs holds the first difference', () => {
+test('changes the digest of the first batch that contains a difference', () => {
   const batches = (change: { row?: number; name?: string; payload?: unknown }) => {
     const recorder = new Recorder(
       { rows: 10, payloadBytes: payloadChunkBytes, hash: sha256() },
@@ -168,14 +177,15 @@ test('recorder: the first batch that differs holds the first difference', () => 
     }
     return recorder.batches
   }
-  const usual = batches({})
-  expect(usual).toHaveLength(3)
-  expect(new Set(usual).size).toBe(3)
-  const first = (other: string[]) => other.findIndex((one, i) => one !== usual[i])
-  expect(first(batches({}))).toBe(-1)
-  expect(first(batches({ row: 1_000, payload: 'other' }))).toBe(0)
-  expect(first(batches({ row: 1_025, payload: 'other' }))).toBe(1)
-  expect(first(batches({ row: 1_500, name: 'other' }))).toBe(1)
-  // The same number in another spelling.
-  expect(first(batches({ row: 2_100, name: 'anew' }))).toBe(2)
+  const baseline = batches({})
+  expect(baseline).toHaveLength(3)
+  expect(new Set(baseline).size).toBe(3)
+  const findFirstDifference = (other: string[]) =>
+    other.findIndex((digest, i) => digest !== baseline[i])
+  expect(findFirstDifference(batches({}))).toBe(-1)
+  expect(findFirstDifference(batches({ row: 1_000, payload: 'other' }))).toBe(0)
+  expect(findFirstDifference(batches({ row: 1_025, payload: 'other' }))).toBe(1)
+  expect(findFirstDifference(batches({ row: 1_500, name: 'other' }))).toBe(1)
+  // The name has the same ID but different text.
+  expect(findFirstDifference(batches({ row: 2_100, name: 'anew' }))).toBe(2)
 })

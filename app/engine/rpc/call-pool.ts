@@ -1,13 +1,13 @@
-/** Calls taken from a pool, and those that are at an instance. */
-
 import { Call, type Instance } from '../instances/instance.ts'
 import type { Outcomes } from './call-types.ts'
 
-/** Calls used again: a call and its two closures cost more than all it does. */
+/**
+ * Reuses call objects, because allocating a call and its two closures costs more than handling it.
+ */
 export class CallPool {
-  /** Linked by `next`. */
+  /** The free list, linked by `next`. */
   #free: Call | null = null
-  /** Calls that are not over, for caller or callee. */
+  /** The number of calls that the caller or the callee is still using. */
   open = 0
   readonly #outcomes: Outcomes<Call>
 
@@ -15,7 +15,7 @@ export class CallPool {
     this.#outcomes = outcomes
   }
 
-  /** A call nobody else knows. */
+  /** Returns an unused call. */
   take(): Call {
     this.open++
     const call = this.#free ?? new Call(this.#outcomes)
@@ -24,7 +24,7 @@ export class CallPool {
     return call
   }
 
-  /** Takes a call back once nobody can touch it any more. */
+  /** Returns a call to the pool if nothing refers to it anymore. */
   release(call: Call): void {
     if (!call.settled || !call.answered || call.pending > 0) return
     call.from = null
@@ -49,7 +49,7 @@ export class CallPool {
   }
 }
 
-/** Enters a call among those at an instance. */
+/** Adds a call to an instance's list of active calls. */
 export function attach(instance: Instance, call: Call): void {
   call.previous = null
   call.next = instance.calls
@@ -58,7 +58,7 @@ export function attach(instance: Instance, call: Call): void {
   instance.callCount++
 }
 
-/** Takes a call out of those at an instance. */
+/** Removes a call from an instance's list of active calls. */
 export function detach(instance: Instance, call: Call): void {
   if (call.previous === null) instance.calls = call.next
   else call.previous.next = call.next

@@ -1,28 +1,30 @@
-/** What is known of calls without knowing who makes them: how they fail, and their way. */
+/** RPC types that do not depend on instances or load generators. */
 
-/** Whether and how a call may have had its effect: see `CallError` in the SDK. */
+/** Indicates whether a failed call may have had an effect. See `CallError` in the SDK. */
 export type FailureCode = 'refused' | 'failed' | 'timeout' | 'lost'
-/** Why a call failed, before the SDK makes it a CallError. */
+/** The reason that a call failed, before the SDK converts it to a `CallError`. */
 export interface CallFailure {
   readonly code: FailureCode
   readonly message: string
   readonly cause?: { name: string; message: string }
 }
 
-/** A call's way to its callee while something is in it; a second copy shares it. */
+/** The state of a request that is being retransmitted. A duplicate of the request shares it. */
 export interface Attempt {
-  /** When it gets through, µs; Infinity: its connection is given up before. */
+  /**
+   * The time at which the request gets through, in µs, or Infinity if its connection breaks first.
+   */
   readonly until: number
   isOver: boolean
 }
 
-/** A load, as its calls know it. */
+/** The load generator that made a call. */
 export interface Caller {
-  /** The outcome of one request is known. */
-  settled(tookUs: number, failure: CallFailure | null): void
+  /** Records the outcome of a request. */
+  settled(latencyUs: number, failure: CallFailure | null): void
 }
 
-/** What becomes of the handlers of calls. */
+/** Callbacks for a handler that returns or throws. */
 export interface Outcomes<Call> {
   finish(call: Call, value: unknown): void
   fail(call: Call, error: unknown): void

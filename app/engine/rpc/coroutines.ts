@@ -1,7 +1,7 @@
 /**
- * Handlers that wait for nothing but the engine. It has them go on itself, where an async function
- * takes a promise, its closures and two turns of the microtasks for each wait. All happens in the
- * order that promises would have given it.
+ * Runs handlers that the compiler turned into generators because they await only `call`, `sleep`,
+ * or `work`. Resuming a generator directly saves a promise, its closures, and two microtasks per
+ * await. Events must occur in the same order as with async functions.
  */
 
 import type { Call } from '../instances/instance.ts'
@@ -9,47 +9,47 @@ import type { RpcContext } from './send-request.ts'
 import { failCall, finish } from './send-response.ts'
 import { wake } from './wake.ts'
 
-/** Each instance's generators have a prototype of their own, where looking this up is slow. */
+/** Cached because every instance has its own generator prototype, which makes the lookup slow. */
 const { next } = Object.getPrototypeOf(function* () {}).prototype as Generator
 
-/** Runs the handler of a call to where it waits first. */
-export function begin(sim: RpcContext, call: Call, body: Generator): void {
+/** Runs the handler up to its first `yield`. */
+export function begin(sim: RpcContext, call: Call, generator: Generator): void {
   sim.handled = call
   try {
-    const { done, value } = next.call(body)
+    const { done, value } = next.call(generator)
     if (done) wake(sim, call, value)
-    else call.body = body
+    else call.body = generator
   } catch (error) {
     wake(sim, call, error, true)
   }
 }
 
-/** The event that woke a handler is over: it goes on, before any microtask. */
+/** Resumes a handler after the event that woke it, before any microtask runs. */
 export function goOn(sim: RpcContext, call: Call): void {
-  const { body } = call
-  const { given, isThrown } = sim
+  const { body: generator } = call
+  const { given: value, isThrown } = sim
   sim.woken = null
   sim.given = undefined
-  if (body === null) {
-    answer(sim, call, given, isThrown)
+  if (generator === null) {
+    completeCall(sim, call, value, isThrown)
     return
   }
   sim.handled = call
-  let turn: IteratorResult<unknown>
+  let step: IteratorResult<unknown>
   try {
-    turn = isThrown ? body.throw(given) : next.call(body, given)
+    step = isThrown ? generator.throw(value) : next.call(generator, value)
   } catch (error) {
     call.body = null
-    answer(sim, call, error, true)
+    completeCall(sim, call, error, true)
     return
   }
-  if (!turn.done) return
+  if (!step.done) return
   call.body = null
-  answer(sim, call, turn.value, false)
+  completeCall(sim, call, step.value, false)
 }
 
-/** Its outcome is known at once, unless microtasks of this event may have to come before. */
-function answer(sim: RpcContext, call: Call, outcome: unknown, isError: boolean): void {
+/** Completes the call immediately, unless microtasks of the current event may have to run first. */
+function completeCall(sim: RpcContext, call: Call, outcome: unknown, isError: boolean): void {
   if (sim.awaits === 0 && (isError || !isThenable(outcome))) {
     if (isError) failCall(sim, call, outcome)
     else finish(sim, call, outcome)

@@ -1,4 +1,4 @@
-/** A call at its instance: received, waiting for its turn, handled. */
+/** Receives RPC requests at an instance, queues them if necessary, and runs their handlers. */
 import { EventKind } from '../../trace/format.ts'
 import { withSourceLocation } from '../error-location.ts'
 import type { Call, Handler, Instance } from '../instances/instance.ts'
@@ -10,7 +10,7 @@ import { hasArrived } from './pending-requests.ts'
 import { bounce, type RpcContext } from './send-request.ts'
 import { failCall, finish } from './send-response.ts'
 
-/** Event: a call reaches its replica. */
+/** Handles a request's arrival at its replica. */
 export function onReceive(sim: RpcContext, event: ScheduledEvent): boolean {
   const call = event.subject as Call
   if (call.attempt !== null && !hasArrived(call)) return false
@@ -31,7 +31,7 @@ export function onReceive(sim: RpcContext, event: ScheduledEvent): boolean {
   return receive(sim, call, instance, row)
 }
 
-/** Hands a call to its handler, now or when its turn comes. True when user code ran. */
+/** Runs the call's handler now or queues the call. Returns true if service code ran. */
 export function receive(sim: RpcContext, call: Call, instance: Instance, row: number): boolean {
   call.span = row
   call.receivedAt = sim.now
@@ -44,12 +44,12 @@ export function receive(sim: RpcContext, call: Call, instance: Instance, row: nu
   return dispatch(sim, call, instance)
 }
 
-/** Event: a call that came too early finds its handler. */
+/** Dispatches a call that arrived before its instance was ready. */
 export function onDispatch(sim: RpcContext, event: ScheduledEvent): boolean {
   return dispatch(sim, event.subject as Call, event.owner as Instance)
 }
 
-/** Finds the handler of a call that is at a ready instance. */
+/** Finds and runs the handler for a call at a ready instance. */
 function dispatch(sim: RpcContext, call: Call, instance: Instance): boolean {
   const last = instance.lastHandler
   const handler = last?.method === call.method ? last : instance.handlers.get(call.method)
@@ -74,7 +74,7 @@ function dispatch(sim: RpcContext, call: Call, instance: Instance): boolean {
   return run(sim, call, handler)
 }
 
-/** Event: a call that waited for its turn begins. */
+/** Starts a call that was queued by the handler's concurrency limit. */
 export function onBegin(sim: RpcContext, event: ScheduledEvent): boolean {
   const call = event.subject as Call
   const { lane } = call.at!
@@ -89,7 +89,7 @@ function run(sim: RpcContext, call: Call, handler: Handler): boolean {
   sim.begins(call.name, handler.line)
   let result: unknown
   try {
-    const from = handler.asksWho ? callerOf(sim, call) : undefined
+    const from = handler.asksWho ? createCallerInfo(sim, call) : undefined
     const { run } = handler
     result = run(call.payload, from)
   } catch (error) {
@@ -102,7 +102,7 @@ function run(sim: RpcContext, call: Call, handler: Handler): boolean {
   return true
 }
 
-/** What a handler's second parameter tells. */
-function callerOf(sim: RpcContext, call: Call): { from: string; id: number } {
+/** Builds the handler's second argument. */
+function createCallerInfo(sim: RpcContext, call: Call): { from: string; id: number } {
   return { from: sim.recorder.lanes[call.fromLane]!.name, id: call.request }
 }

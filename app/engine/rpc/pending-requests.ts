@@ -1,29 +1,29 @@
 /**
- * Requests that have not got through yet. A call has a connection of its own: until that is made
- * nothing has been asked, and whoever gives up or dies by then never will have.
+ * Tracks requests that are still being retransmitted. Each call has its own connection, so the
+ * request is never delivered if the caller times out or crashes before it gets through.
  */
 import { EventKind } from '../../trace/format.ts'
 import type { Call } from '../instances/instance.ts'
 import type { Journal } from '../simulation-context.ts'
 
-/** Notes that a request has to be sent again until then. */
+/** Marks a request as being retransmitted until the given time. */
 export function attempt(call: Call, until: number): void {
   call.attempt = { until, isOver: false }
   call.from?.attempts.add(call)
 }
 
-/** Did a request arrive that was sent again, or had its caller given up? */
+/** Ends a request's retransmission. Returns false if the caller had already abandoned it. */
 export function hasArrived(call: Call): boolean {
   call.from?.attempts.delete(call)
   return !call.attempt!.isOver
 }
 
-/** Nobody goes on trying: what has not got through never will. */
-export function abandon(sim: Journal, call: Call, why: string): void {
+/** Stops retransmitting a request that has not gotten through, and records it as dropped. */
+export function abandon(sim: Journal, call: Call, reason: string): void {
   const { attempt, from, fromLane, to, name, sentRow, request } = call
   if (attempt === null || attempt.isOver || attempt.until <= sim.now) return
   attempt.isOver = true
   from?.attempts.delete(call)
   sim.record(EventKind.drop, fromLane, to!.lane, name, 0, sentRow, request, 0)
-  sim.payload(why)
+  sim.payload(reason)
 }

@@ -6,8 +6,8 @@ import { Messages } from '../../trace/indexes/link-messages.ts'
 
 const links = [{ from: '*', to: '*', latencyMs: 2 }]
 
-test('calls: a request goes to the handler and back, over links of 2 ms', async () => {
-  const ran = await run({
+test('carries a request to its handler and the response back over 2 ms links', async () => {
+  const result = await run({
     links,
     services: {
       web: ({ handle, call }) => {
@@ -22,7 +22,7 @@ test('calls: a request goes to the handler and back, over links of 2 ms', async 
     },
     loads: [once('web', 'page')],
   })
-  expect(ran.text()).toMatchInlineSnapshot(`
+  expect(result.text()).toMatchInlineSnapshot(`
     "
     0.000 000 s  clients  send     → web page { n: 1 }
     0.002 000 s  web      receive  ← clients page { n: 1 }
@@ -36,11 +36,11 @@ test('calls: a request goes to the handler and back, over links of 2 ms', async 
     0.013 000 s  clients  resume   ← web page { title: 'article 1' } after 13 ms
     "
   `)
-  expect(ran.sim.metrics.totals(1_000)['clients.page']).toMatchObject({ count: 1, mean: 13 })
+  expect(result.sim.metrics.totals(1_000)['clients.page']).toMatchObject({ count: 1, mean: 13 })
 })
 
-test('calls: replicas take turns; one is meant by its own name', async () => {
-  const ran = await run({
+test('selects replicas round robin or by instance name', async () => {
+  const result = await run({
     services: {
       web: ({ handle, call, log }) => {
         handle('all', async () => {
@@ -59,11 +59,11 @@ test('calls: replicas take turns; one is meant by its own name', async () => {
     },
     loads: [once('web', 'all')],
   })
-  expect(ran.logged).toEqual(['0 store#1 store#2 store#3 store#1 store#1'])
+  expect(result.logged).toEqual(['0 store#1 store#2 store#3 store#1 store#1'])
 })
 
-test('calls: one at a time in order of arrival (concurrency 1); none is begun in its own event', async () => {
-  const ran = await run({
+test('handles calls one at a time in arrival order with a concurrency of 1', async () => {
+  const result = await run({
     services: {
       store: ({ handle, sleep }) => {
         handle('get', () => sleep(10), { concurrency: 1 })
@@ -71,7 +71,7 @@ test('calls: one at a time in order of arrival (concurrency 1); none is begun in
     },
     loads: [once('store', 'get', { size: 3 })],
   })
-  expect(ran.text('arrive', 'start', 'sleep', 'reply')).toMatchInlineSnapshot(`
+  expect(result.text('arrive', 'start', 'sleep', 'reply')).toMatchInlineSnapshot(`
     "
     0.000 000 s  clients  arrive   → store get { n: 1 }
     0.000 000 s  store    sleep    10 ms
@@ -88,10 +88,10 @@ test('calls: one at a time in order of arrival (concurrency 1); none is begun in
   `)
 })
 
-/** How a call of `web` to `store` ends, with everything that may befall it. */
-async function outcome(given: Partial<Parameters<typeof run>[0]> & { timeoutMs?: number }) {
-  const { timeoutMs, ...more } = given
-  const ran = await run({
+/** Returns the log of a call from `web` to `store` with the given setup overrides. */
+async function runCall(options: Partial<Parameters<typeof run>[0]> & { timeoutMs?: number }) {
+  const { timeoutMs, ...overrides } = options
+  const result = await run({
     links,
     services: {
       web: ({ handle, call, log, CallError }) => {
@@ -118,44 +118,44 @@ async function outcome(given: Partial<Parameters<typeof run>[0]> & { timeoutMs?:
       },
     },
     loads: [once('web', 'page')],
-    ...more,
+    ...overrides,
   })
-  return ran.logged
+  return result.logged
 }
 
-test('calls: a dead instance refuses, a dying one loses', async () => {
-  expect(await outcome({ faults: [crash('store').at(0)] })).toEqual([
+test('fails with refused if the callee is down and with lost if it crashes during the call', async () => {
+  expect(await runCall({ faults: [crash('store').at(0)] })).toEqual([
     '6 [true,"refused","store is down: connection refused",undefined]',
   ])
-  expect(await outcome({ faults: [crash('store').at(10)] })).toEqual([
+  expect(await runCall({ faults: [crash('store').at(10)] })).toEqual([
     '12 [true,"lost","store crashed: connection lost",undefined]',
   ])
 })
 
-test('calls: a lost request or answer is missed only by who set a timeout', async () => {
-  expect(await outcome({ faults: [drop('web', 'store', 1)] })).toEqual([])
-  expect(await outcome({ faults: [drop('store', 'web', 1)], timeoutMs: 50 })).toEqual([
+test('detects a dropped request or response only if the call has a timeout', async () => {
+  expect(await runCall({ faults: [drop('web', 'store', 1)] })).toEqual([])
+  expect(await runCall({ faults: [drop('store', 'web', 1)], timeoutMs: 50 })).toEqual([
     '52 [true,"timeout","no answer to get from store within 50 ms",undefined]',
   ])
 })
 
-test('calls: an answer after the timeout is ignored', async () => {
-  expect(await outcome({ timeoutMs: 10 })).toEqual([
+test('ignores a response that arrives after the timeout', async () => {
+  expect(await runCall({ timeoutMs: 10 })).toEqual([
     '12 [true,"timeout","no answer to get from store within 10 ms",undefined]',
   ])
-  expect(await outcome({ timeoutMs: 25 })).toEqual(['26 ok found'])
+  expect(await runCall({ timeoutMs: 25 })).toEqual(['26 ok found'])
 })
 
-test('calls: what reaches a paused instance that dies is lost, not forgotten', async () => {
+test('fails a call with lost when the paused instance that holds it crashes', async () => {
   const faults = [pause('store').from(1).until(500), crash('store').at(10)]
-  expect(await outcome({ faults })).toEqual([
+  expect(await runCall({ faults })).toEqual([
     '12 [true,"lost","store crashed: connection lost",undefined]',
   ])
 })
 
-test('calls: a duplicated request is handled twice and answered once', async () => {
+test('handles a duplicated request twice and settles the call once', async () => {
   let handled = 0
-  const ran = await run({
+  const result = await run({
     links,
     services: {
       web: ({ handle, call, log }) => {
@@ -169,16 +169,16 @@ test('calls: a duplicated request is handled twice and answered once', async () 
     faults: [duplicate('web', 'store', 1)],
   })
   expect(handled).toBe(2)
-  expect(ran.logged).toEqual(['6 1'])
+  expect(result.logged).toEqual(['6 1'])
 })
 
-test('calls: what a handler throws reaches the caller with its own fields', async () => {
+test("passes a handler's exception to the caller with its own fields", async () => {
   class SoldOut extends Error {
     override name = 'SoldOut'
     item = 'lamp'
     left = 0
   }
-  const logged = await outcome({
+  const logged = await runCall({
     services: {
       web: ({ handle, call, log, CallError }) => {
         handle('page', () =>
@@ -198,9 +198,9 @@ test('calls: what a handler throws reaches the caller with its own fields', asyn
   expect(logged).toEqual([`6 ["failed","store.get failed: no lamp left",${cause}]`])
 })
 
-test('calls: a method nobody handles, and an answer that cannot be copied, fail', async () => {
+test('fails a call to an unknown method or with a response that cannot be copied', async () => {
   const failing = (method: string) =>
-    outcome({
+    runCall({
       services: {
         web: ({ handle, call, log }) => {
           handle('page', () => call('store', method).catch((error) => log(error.message)))
@@ -218,8 +218,8 @@ test('calls: a method nobody handles, and an answer that cannot be copied, fail'
   ])
 })
 
-test('calls: what the sender changes after sending stays its own', async () => {
-  const ran = await run({
+test('ignores changes that the sender makes to a payload after sending it', async () => {
+  const result = await run({
     links,
     services: {
       web: ({ handle, call }) => {
@@ -236,11 +236,11 @@ test('calls: what the sender changes after sending stays its own', async () => {
     },
     loads: [once('web', 'page')],
   })
-  expect(ran.logged).toEqual(['4 {"items":["lamp"]}'])
+  expect(result.logged).toEqual(['4 {"items":["lamp"]}'])
 })
 
-test('calls: those that come before the code is ready wait for it', async () => {
-  const ran = await run({
+test("queues calls until the callee's top-level code has finished", async () => {
+  const result = await run({
     services: {
       store: async ({ handle, sleep, log }) => {
         await sleep(30)
@@ -250,11 +250,11 @@ test('calls: those that come before the code is ready wait for it', async () => 
     },
     loads: [once('store', 'get', { size: 2, startMs: 5 })],
   })
-  expect(ran.logged).toEqual(['30 ready', '30 1', '30 2'])
+  expect(result.logged).toEqual(['30 ready', '30 1', '30 2'])
 })
 
-test('calls: all replicas down is a refusal that names the service', async () => {
-  const ran = await run({
+test('refuses a call and names the service when all replicas are down', async () => {
+  const result = await run({
     services: {
       web: ({ handle, call, log }) => {
         handle('page', () => call('store', 'get').catch(({ code, message }) => log(code, message)))
@@ -264,11 +264,11 @@ test('calls: all replicas down is a refusal that names the service', async () =>
     loads: [once('web', 'page', { startMs: 10 })],
     faults: [crash('store').at(5)],
   })
-  expect(ran.logged).toEqual(['10 refused no instance of store is up: connection refused'])
+  expect(result.logged).toEqual(['10 refused no instance of store is up: connection refused'])
 })
 
-test('calls: the request follows the work through calls, timers and messages', async () => {
-  const ran = await run({
+test('propagates the request ID through calls, timers, and messages', async () => {
+  const result = await run({
     services: {
       web: ({ handle, call, publish, setTimeout, log }) => {
         handle('page', async ({ n }, request) => {
@@ -288,10 +288,10 @@ test('calls: the request follows the work through calls, timers and messages', a
     loads: [once('web', 'page', { size: 2, startMs: 1 })],
   })
   const byRequest = new Map<number, string[]>()
-  for (let row = 1; row <= ran.trace.count; row++) {
-    if (ran.trace.kindName(row) !== 'log') continue
-    const own = byRequest.get(ran.trace.request(row)) ?? []
-    byRequest.set(ran.trace.request(row), [...own, String(ran.trace.payload(row))])
+  for (let row = 1; row <= result.trace.count; row++) {
+    if (result.trace.kindName(row) !== 'log') continue
+    const lines = byRequest.get(result.trace.request(row)) ?? []
+    byRequest.set(result.trace.request(row), [...lines, String(result.trace.payload(row))])
   }
   expect([...byRequest.values()]).toEqual([
     ['1 seen', '1 timer', '1 store', '1 from clients'],
@@ -299,24 +299,24 @@ test('calls: the request follows the work through calls, timers and messages', a
   ])
 })
 
-test('calls: a statement with a parameter too few is a mistake, a constraint an answer', async () => {
-  const refuse = (code: string) => () => {
+test('reports a missing SQL parameter as a programming error, but not a constraint violation', async () => {
+  const throwDatabaseError = (code: string) => () => {
     throw Object.assign(new Error(code), { name: 'DatabaseError', code })
   }
-  const ran = await run({
+  const result = await run({
     services: {
       store: ({ handle }) => {
-        handle('few', refuse('08P01'))
-        handle('taken', refuse('23505'))
+        handle('few', throwDatabaseError('08P01'))
+        handle('taken', throwDatabaseError('23505'))
       },
     },
     loads: [once('store', 'few'), once('store', 'taken')],
   })
-  expect([...ran.sim.failures.problems.values()]).toMatchObject([{ handler: 'few' }])
+  expect([...result.sim.failures.problems.values()]).toMatchObject([{ handler: 'few' }])
 })
 
-test('calls: a handler that takes the place of one that was called gets the next call', async () => {
-  const ran = await run({
+test('routes the next call to a handler that replaced the previous one', async () => {
+  const result = await run({
     services: {
       web: ({ handle, call, log }) => {
         handle('all', async () => log(await call('store', 'get'), await call('store', 'get')))
@@ -330,11 +330,11 @@ test('calls: a handler that takes the place of one that was called gets the next
     },
     loads: [once('web', 'all')],
   })
-  expect(ran.text()).toMatch(/log .*first.*second/)
+  expect(result.text()).toMatch(/log .*first.*second/)
 })
 
-test('calls: thousands of messages are all in the log, each with its number on its link', async () => {
-  const ran = await run({
+test('logs thousands of messages with their sequence numbers on the link', async () => {
+  const result = await run({
     services: {
       web: ({ handle, call }) => {
         handle('all', async () => {
@@ -345,8 +345,8 @@ test('calls: thousands of messages are all in the log, each with its number on i
     },
     loads: [once('web', 'all')],
   })
-  const trace = readerOf(ran.sim)
-  const messages = new Messages(trace, ran.sim.messageLog!.bytes())
+  const trace = readerOf(result.sim)
+  const messages = new Messages(trace, result.sim.messageLog!.bytes())
   const rows = Array.from({ length: trace.count }, (_, i) => i + 1)
   const numbers = rows.flatMap((row) =>
     trace.kind(row) === EventKind.send ? messages.at(row)?.nth : [],

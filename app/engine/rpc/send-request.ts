@@ -1,4 +1,4 @@
-/** Requests on their way: from a load or an instance, over a link, to an instance. */
+/** Sends RPC requests from a load generator or an instance, and schedules their failures. */
 
 import type { Call, Instance } from '../instances/instance.ts'
 import type { LateRequests } from '../load/untraced-requests.ts'
@@ -11,17 +11,17 @@ import type { CallFailure, FailureCode } from './call-types.ts'
 import { attempt } from './pending-requests.ts'
 import type { CoroutineRun } from './wake.ts'
 
-/** A run with calls. */
+/** The parts of a simulation that RPC calls use. */
 export interface RpcContext extends CoroutineRun {
   readonly calls: CallPool
   readonly lateRequests: LateRequests
-  /** Null in a run nobody will look at. */
+  /** Null if the run is not displayed. */
   readonly messageLog: MessageLog | null
 }
 
 /**
- * Sends a call whose caller, method and payload are set and whose row is written. `target` is the
- * name that was called, for the sentence when `to` is nobody.
+ * Sends a call whose fields are set and whose trace row is recorded. `target` is the name that was
+ * called, which the error message uses if no replica is up.
  */
 export function send(
   sim: RpcContext,
@@ -36,8 +36,8 @@ export function send(
     bounce(sim, call, 'refused', `no instance of ${target} is up: connection refused`)
     return
   }
-  const decision = sim.carry(fromLane, to.lane, bytes, name, sentRow, request, 'own')
-  const { arrival, leaves, second, brokenAt } = decision
+  const outcome = sim.carry(fromLane, to.lane, bytes, name, sentRow, request, 'own')
+  const { arrival, leaves, second, brokenAt } = outcome
   if (leaves > sim.now) attempt(call, leaves)
   if (arrival < 0) {
     if (brokenAt >= 0) lose(sim, call, brokenAt)
@@ -45,39 +45,49 @@ export function send(
   }
   sim.agenda.add(arrival, ActionCode.receive, null, call, null, sentRow, request)
   if (second >= 0) {
-    sim.agenda.add(second, ActionCode.receive, null, twinOf(sim, call), null, sentRow, request)
+    sim.agenda.add(
+      second,
+      ActionCode.receive,
+      null,
+      duplicateCall(sim, call),
+      null,
+      sentRow,
+      request,
+    )
   }
 }
 
-/** Has the caller give up after a time. */
+/** Schedules the caller's timeout. */
 export function watch(sim: RpcContext, call: Call, timeoutUs: number): void {
   call.pending++
   const { from, sentRow, request } = call
   sim.agenda.addDeadline(timeoutUs, ActionCode.timeout, from, call, sentRow, request)
 }
 
-/** Its caller knows the outcome, and need not give up any more. */
+/** Marks the outcome as known to the caller and cancels the timeout. */
 export function settled(sim: RpcContext, call: Call): void {
   call.settled = true
   if (sim.agenda.met(call)) call.pending--
 }
 
-/** A second copy of a message; nobody waits for its answer. */
-function twinOf(sim: RpcContext, call: Call): Call {
-  const twin = sim.calls.take()
-  twin.to = call.to
-  twin.fromLane = call.fromLane
-  twin.sentRow = call.sentRow
-  twin.method = call.method
-  twin.name = call.name
-  twin.payload = copy(call.payload)
-  twin.request = call.request
-  twin.attempt = call.attempt
-  twin.settled = true
-  return twin
+/** Creates a duplicate of a request. Its response is discarded. */
+function duplicateCall(sim: RpcContext, call: Call): Call {
+  const duplicate = sim.calls.take()
+  duplicate.to = call.to
+  duplicate.fromLane = call.fromLane
+  duplicate.sentRow = call.sentRow
+  duplicate.method = call.method
+  duplicate.name = call.name
+  duplicate.payload = copy(call.payload)
+  duplicate.request = call.request
+  duplicate.attempt = call.attempt
+  duplicate.settled = true
+  return duplicate
 }
 
-/** The caller learns of a failure when news of it comes, or when nothing has for too long. */
+/**
+ * Fails a call when the failure notification reaches the caller, or when its connection times out.
+ */
 export function bounce(sim: RpcContext, call: Call, code: FailureCode, message: string): void {
   const { fromLane } = call
   const { arrival, brokenAt } = sim.network.news(sim.now, call.to?.lane ?? fromLane, fromLane)
@@ -85,19 +95,19 @@ export function bounce(sim: RpcContext, call: Call, code: FailureCode, message: 
   else failAt(sim, call, arrival, { code, message })
 }
 
-/** The caller gives up the connection of its call at a time, and never learns what became of it. */
-export function lose(sim: RpcContext, call: Call, at: number): void {
-  const forSo = `${givenUpAfterUs / 1e6} s`
-  const message = `nothing got through to ${call.to!.name} for ${forSo}: connection lost`
-  failAt(sim, call, at, { code: 'lost', message })
+/** Fails a call with `lost` at the given time. The caller never learns whether it had an effect. */
+export function lose(sim: RpcContext, call: Call, time: number): void {
+  const duration = `${givenUpAfterUs / 1e6} s`
+  const message = `nothing got through to ${call.to!.name} for ${duration}: connection lost`
+  failAt(sim, call, time, { code: 'lost', message })
 }
 
-function failAt(sim: RpcContext, call: Call, at: number, failure: CallFailure): void {
+function failAt(sim: RpcContext, call: Call, time: number, failure: CallFailure): void {
   call.pending++
-  sim.agenda.add(at, ActionCode.settle, call.from, call, failure, sim.span, call.request)
+  sim.agenda.add(time, ActionCode.settle, call.from, call, failure, sim.span, call.request)
 }
 
-/** Calls that an instance has not answered, the oldest first; then those it has not noticed. */
+/** Lists an instance's unsettled calls, oldest first, followed by those deferred by a pause. */
 export function unansweredAt(instance: Instance): Call[] {
   const calls: Call[] = []
   for (let call = instance.calls; call !== null; call = call.next) calls.push(call)

@@ -1,4 +1,4 @@
-/** Outcomes of calls: from the handler, over the link, back to the caller. */
+/** Sends a handler's result or exception back to the caller. */
 import { EventKind } from '../../trace/format.ts'
 import { withSourceLocation } from '../error-location.ts'
 import type { Call, Instance } from '../instances/instance.ts'
@@ -13,13 +13,12 @@ import { abandon } from './pending-requests.ts'
 import { lose, type RpcContext, settled } from './send-request.ts'
 import { wake } from './wake.ts'
 
-/** What becomes of the handlers of a run. */
 export const outcomesOf = (sim: RpcContext): Outcomes<Call> => ({
   finish: (call, value) => finish(sim, call, value),
   fail: (call, error) => failCall(sim, call, error),
 })
 
-/** The handler returned. */
+/** Responds with the handler's return value. */
 export function finish(sim: RpcContext, call: Call, value: unknown): void {
   const instance = call.at
   if (instance === null || !instance.alive || call.answered) return
@@ -27,7 +26,7 @@ export function finish(sim: RpcContext, call: Call, value: unknown): void {
   try {
     result = copy(value)
   } catch (error) {
-    // Nothing of the service runs any more: its stack would not say whose answer it was.
+    // The handler has returned, so the stack has no frame in service code to locate the error.
     failCall(
       sim,
       call,
@@ -40,10 +39,10 @@ export function finish(sim: RpcContext, call: Call, value: unknown): void {
   const row = sim.record(EventKind.reply, lane, fromLane, name, 0, sim.span, request, sentRow)
   const bytes = sim.payload(result)
   call.handler!.latency.step.record(sim.now - call.receivedAt)
-  answer(sim, call, instance, row, bytes, result, null)
+  respond(sim, call, instance, row, bytes, result, null)
 }
 
-/** The handler threw, or there is none. */
+/** Responds with a failure, because the handler threw or does not exist. */
 export function failCall(sim: RpcContext, call: Call, error: unknown): void {
   const instance = call.at
   if (instance === null || !instance.alive || call.answered) return
@@ -53,11 +52,11 @@ export function failCall(sim: RpcContext, call: Call, error: unknown): void {
   const row = sim.record(EventKind.fail, lane, fromLane, name, 0, sim.span, request, sentRow)
   const bytes = sim.payload(cause)
   const message = `${instance.service.name}.${call.method} failed: ${cause.message}`
-  answer(sim, call, instance, row, bytes, undefined, { code: 'failed', message, cause })
+  respond(sim, call, instance, row, bytes, undefined, { code: 'failed', message, cause })
 }
 
-/** Sends the outcome back and lets the next call of the handler begin. */
-function answer(
+/** Sends the response and starts the handler's next queued call. */
+function respond(
   sim: RpcContext,
   call: Call,
   instance: Instance,
@@ -70,8 +69,8 @@ function answer(
   call.answered = true
   detach(instance, call)
   if (!call.settled) {
-    const isOver = call.atTheDoor && sim.network.passes(sim.now, instance.lane, call.fromLane)
-    if (isOver) {
+    const isInline = call.atTheDoor && sim.network.passes(sim.now, instance.lane, call.fromLane)
+    if (isInline) {
       sim.messageLog?.inline(instance.lane, call.fromLane, 0)
       settleLoad(sim, call, failure, row, true)
     } else {
@@ -108,7 +107,7 @@ function sendBack(
   sim.agenda.add(arrival, ActionCode.settle, call.from, call, null, row, request)
 }
 
-/** Event: the outcome reaches the caller. */
+/** Handles an outcome's arrival at the caller. */
 export function onSettle(sim: RpcContext, event: ScheduledEvent): boolean {
   const call = event.subject as Call
   call.pending--
@@ -117,12 +116,12 @@ export function onSettle(sim: RpcContext, event: ScheduledEvent): boolean {
     sim.calls.release(call)
     return false
   }
-  // Its callee may have answered, and the answer not have got through.
+  // A failure in the event takes precedence, because the callee's response may have been lost.
   const failure = (event.value as CallFailure | null) ?? call.failure
   return settle(sim, call, failure, call.result, event.span)
 }
 
-/** Event: the caller has waited long enough. */
+/** Handles a call's timeout. */
 export function onTimeout(sim: RpcContext, event: ScheduledEvent): boolean {
   const call = event.subject as Call
   call.pending--
@@ -132,12 +131,12 @@ export function onTimeout(sim: RpcContext, event: ScheduledEvent): boolean {
   }
   abandon(sim, call, 'given up before it got through')
   const waitedMs = (sim.now - call.sentAt) / 1000
-  const whom = call.to?.name ?? 'anyone'
-  const message = `no answer to ${call.method} from ${whom} within ${waitedMs} ms`
+  const calleeName = call.to?.name ?? 'anyone'
+  const message = `no answer to ${call.method} from ${calleeName} within ${waitedMs} ms`
   return settle(sim, call, { code: 'timeout', message }, undefined, event.span)
 }
 
-/** Tells the caller; true when that is code. */
+/** Passes the outcome to the caller. Returns true if the caller is service code. */
 function settle(
   sim: RpcContext,
   call: Call,
@@ -160,7 +159,9 @@ function settle(
   return true
 }
 
-/** A request of the load is over. `inline`: no network between, the reply's row says it all. */
+/**
+ * Completes a load request. An `inline` request bypassed the network, so its reply row is its end.
+ */
 function settleLoad(
   sim: RpcContext,
   call: Call,
@@ -169,7 +170,7 @@ function settleLoad(
   inline: boolean,
 ): boolean {
   settled(sim, call)
-  const took = sim.now - call.sentAt
+  const latencyUs = sim.now - call.sentAt
   let row = span
   if (!inline) {
     const kind = failure === null ? EventKind.resume : EventKind.reject
@@ -178,7 +179,7 @@ function settleLoad(
     if (failure !== null) sim.payload({ code: failure.code, message: failure.message })
   }
   if (sim.recorder.truncated) sim.lateRequests.ends(call, row, sim.now, failure?.code ?? null)
-  call.load!.settled(took, failure)
+  call.load!.settled(latencyUs, failure)
   if (!inline) sim.calls.release(call)
   return false
 }

@@ -1,4 +1,4 @@
-/** Explains why a call made by a service's top-level code did not get an answer. */
+/** Explains why a call made by a service's top-level code did not get a response. */
 import type { Deployment } from '../instances/deployment.ts'
 import type { Instance } from '../instances/instance.ts'
 
@@ -28,8 +28,8 @@ export function explainStartupFailure(
 export function explainQueuedCall(deployment: Deployment, caller: Instance): string {
   const callee = findUnreadyCallee(deployment, caller)
   if (callee === undefined) return ''
-  const place = callee.line > 0 ? ` (it is waiting at ${callee.program}.ts:${callee.line})` : ''
-  const cause = `${callee.name} handles calls only after its top-level code has finished${place}.`
+  const location = callee.line > 0 ? ` (it is waiting at ${callee.program}.ts:${callee.line})` : ''
+  const cause = `${callee.name} handles calls only after its top-level code has finished${location}.`
   const visited = new Set<Instance>()
   let next: Instance | undefined = callee
   while (next !== undefined && next !== caller && !visited.has(next)) {

@@ -1,27 +1,31 @@
-/** How code that waits for the engine is told that it may go on. */
 import type { Call, Waiter } from '../instances/instance.ts'
 import type { SimulationContext } from '../simulation-context.ts'
 
-/** A run with coroutines. */
+/** The parts of a simulation that coroutines use. */
 export interface CoroutineRun extends SimulationContext {
-  /** The call whose handler runs, or ran last. */
+  /** The call whose handler is running or ran most recently. */
   handled: Call | null
-  /** The call whose handler goes on once the present event is over: no event wakes two. */
+  /** The call whose handler resumes after the current event. An event wakes at most one call. */
   woken: Call | null
-  /** What it goes on with, or what has ended it. */
+  /** The value that the handler resumes with, or the result or exception that ended it. */
   given: unknown
   isThrown: boolean
-  /** Awaits and `then`s of the present event. */
+  /** The number of awaits and `then` calls in the current event. */
   readonly awaits: number
 }
 
-/** Settles a promise now, or has a coroutine go on after this event. */
-export function wake(sim: CoroutineRun, waiter: Waiter, given: unknown, isThrown = false): void {
-  if (typeof waiter === 'function') {
-    waiter(given)
+/** Settles a promise now, or marks a coroutine to be resumed after the current event. */
+export function wake(
+  sim: CoroutineRun,
+  continuation: Waiter,
+  value: unknown,
+  isThrown = false,
+): void {
+  if (typeof continuation === 'function') {
+    continuation(value)
     return
   }
-  sim.woken = waiter
-  sim.given = given
+  sim.woken = continuation
+  sim.given = value
   sim.isThrown = isThrown
 }

@@ -1,4 +1,4 @@
-/** Numbers of the things an event can do; the table behind them is `dispatch.ts`. */
+/** The kinds of scheduled event. `action-handlers.ts` maps each one to its handler. */
 export const ActionCode = {
   boot: 0,
   arrival: 1,
@@ -30,29 +30,29 @@ export const ActionCode = {
   answer: 27,
   gone: 28,
   publishTimeout: 29,
-  /** A call that came before its instance was ready finds its handler. */
+  /** A call that arrived before its instance was ready is dispatched. */
   dispatch: 30,
-  /** An overtaken delivery has waited long enough. */
+  /** An overtaken delivery times out. */
   patience: 31,
-  /** A cut has lasted as long as a connection bears. */
+  /** A partition reaches the connection timeout. */
   silence: 32,
-  /** A connection to the broker is given up, and what was not confirmed over it. */
+  /** A broker connection breaks (`giveUp`), and its unconfirmed publishes fail (`unconfirmed`). */
   giveUp: 33,
   unconfirmed: 34,
-  /** An instance connects to the broker again. */
+  /** An instance reconnects to the broker. */
   connect: 35,
-  /** A connection is given up with a message in it. */
+  /** A message is lost with its broken connection. */
   lapse: 36,
-  /** A consumer comes to a message that was sent to it ahead. */
+  /** A consumer starts on a prefetched message. */
   takeUp: 37,
-  /** Records of a log have been kept long enough. */
+  /** Log records reach the end of their retention period. */
   forget: 38,
-  /** The platform has started an instance. */
+  /** An instance's startup delay ends. */
   launched: 40,
-  /** One that is being stopped has finished, or its time is up. */
+  /** A draining instance finishes its work or reaches its deadline. */
   leave: 41,
-  /** Who asked the platform learns that it is done. */
+  /** A platform request completes, and its caller is notified. */
   obeyed: 42,
-  /** A fault has the platform stop instances. */
+  /** A `stop` fault takes effect. */
   stop: 43,
 } as const

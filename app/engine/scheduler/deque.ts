@@ -1,4 +1,4 @@
-/** A first-in first-out queue in a ring of references; grows by doubling, from the first. */
+/** A FIFO queue in a ring buffer that is allocated on first use and grows by doubling. */
 export class Deque<T> {
   #ring: (T | null)[] = []
   #head = 0

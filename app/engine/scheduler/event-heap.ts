@@ -1,40 +1,42 @@
-/** Events in a binary heap: the first by time, and then by order, lies at its top. */
+/** A binary min-heap of events, ordered by time and then by scheduling order. */
 import type { ScheduledEvent } from './event.ts'
 
-/** Adds an event. */
 export function rise(heap: ScheduledEvent[], event: ScheduledEvent): void {
   const { time, order } = event
-  let at = heap.length
+  let index = heap.length
   heap.push(event)
-  while (at > 0) {
-    const up = (at - 1) >> 1
-    const parent = heap[up]!
+  while (index > 0) {
+    const parentIndex = (index - 1) >> 1
+    const parent = heap[parentIndex]!
     if (parent.time < time || (parent.time === time && parent.order < order)) break
-    heap[at] = parent
-    at = up
+    heap[index] = parent
+    index = parentIndex
   }
-  heap[at] = event
+  heap[index] = event
 }
 
-/** Puts an event in place of the first. */
+/** Replaces the top of the heap with an event and restores the heap order. */
 export function sink(heap: ScheduledEvent[], event: ScheduledEvent): void {
   const size = heap.length
   const { time, order } = event
-  let at = 0
+  let index = 0
   for (;;) {
-    let child = 2 * at + 1
+    let child = 2 * index + 1
     if (child >= size) break
-    let least = heap[child]!
+    let smallest = heap[child]!
     if (child + 1 < size) {
       const other = heap[child + 1]!
-      if (other.time < least.time || (other.time === least.time && other.order < least.order)) {
-        least = other
+      if (
+        other.time < smallest.time ||
+        (other.time === smallest.time && other.order < smallest.order)
+      ) {
+        smallest = other
         child++
       }
     }
-    if (time < least.time || (time === least.time && order < least.order)) break
-    heap[at] = least
-    at = child
+    if (time < smallest.time || (time === smallest.time && order < smallest.order)) break
+    heap[index] = smallest
+    index = child
   }
-  heap[at] = event
+  heap[index] = event
 }

@@ -1,40 +1,40 @@
 /**
- * An event of the agenda. Deadlines among them are mostly met: whoever set one takes it back long
- * before it is due, so they have queues of their own.
+ * Scheduled events and the queues that hold them. Most deadlines are canceled long before they are
+ * due, so they have their own queues.
  */
 import { Deque } from './deque.ts'
 
-/** A scheduled event. `action` says what it does; the rest is for the action. Pooled. */
+/** A pooled event. `action` selects the handler, which interprets `subject` and `value`. */
 export class ScheduledEvent {
   time = 0
   order = 0
   action = 0
-  /** Whose code it may run; null for the engine's own. */
+  /** The instance whose code the event may run, or null for an engine event. */
   owner: unknown = null
   subject: unknown = null
   value: unknown = null
-  /** Row that caused it. */
+  /** The trace row that caused the event. */
   span = 0
-  /** Request it is work for. */
+  /** The request that the event belongs to. */
   request = 0
   next: ScheduledEvent | null = null
-  /** Those it was put off with; null for none. */
+  /** The equal-delay queue that holds the event, or null. */
   delayed: Delayed | null = null
-  /** The deadlines it waits among, and its neighbour there; null for none. */
+  /** The deadline queue that holds the event, or null. `previous` is its predecessor there. */
   queue: EventQueue | null = null
   previous: ScheduledEvent | null = null
   isWithdrawn = false
 }
 
-/** Events that were put off equally long. The agenda has the first; none is ever taken back. */
+/** Events with the same delay. The scheduler's heap holds the first. They cannot be canceled. */
 export class Delayed {
   readonly behind = new Deque<ScheduledEvent>()
-  /** Time of the last; −1 while there is not even a first. */
+  /** The time of the last event, or −1 if the queue is empty. */
   latest = -1
   taken = 0
 }
 
-/** An event put off while its instance is paused. */
+/** An event that is deferred while its instance or database is paused. */
 export interface Held {
   readonly action: number
   readonly subject: unknown
@@ -43,20 +43,22 @@ export interface Held {
   readonly request: number
 }
 
-/** What has a deadline, and may come before it. */
+/** An operation with a deadline that is canceled if the operation finishes first. */
 export interface Awaited {
-  /** The event that ends the wait; null for none, or where it cannot be withdrawn. */
+  /** The timeout event, or null if there is none or it cannot be canceled. */
   deadline: ScheduledEvent | null
-  /** That event's `order`: events are used again. */
+  /** The timeout event's `order`, which detects whether the pooled event has been reused. */
   deadlineOrder: number
 }
 
-/** Lengths with a queue of their own. Deadlines of further ones lie in the agenda like all else. */
-const mostQueues = 16
+/** The maximum number of durations with their own queue. Other deadlines are ordinary events. */
+const maxDeadlineQueues = 16
 
-/** Deadlines that are due in the order they were added, so the agenda waits for the first. */
+/**
+ * Deadlines with the same duration. They are due in FIFO order, so the heap needs only the first.
+ */
 export class EventQueue {
-  /** Their length. */
+  /** The duration of the deadlines. */
   readonly us: number
   first: ScheduledEvent | null = null
   last: ScheduledEvent | null = null
@@ -85,10 +87,10 @@ export class EventQueue {
   }
 }
 
-/** The queue for deadlines so many µs ahead, among `queues`; null when there are too many. */
+/** Finds or creates the queue for a duration. Returns null if there are already too many queues. */
 export function queueFor(queues: EventQueue[], us: number): EventQueue | null {
   for (const queue of queues) if (queue.us === us) return queue
-  if (queues.length >= mostQueues) return null
+  if (queues.length >= maxDeadlineQueues) return null
   const queue = new EventQueue(us)
   queues.push(queue)
   return queue

@@ -1,8 +1,8 @@
 /**
- * Among thousands of machines a run waits for memory: each event leads to a call, that to an
- * instance, that to a handler, and none of them is in the processor's cache. One after another
- * they cost a wait each; read for many events side by side, one wait together. So this reads what
- * the next events will need. It changes nothing, and what it leaves out is only slower.
+ * With thousands of instances, a run is limited by memory latency: each event points to a call, an
+ * instance, and a handler, and none of them is in the CPU cache. Reading these objects for many
+ * upcoming events at once lets the cache misses overlap. Prefetching affects only speed, never
+ * results.
  */
 
 import type { Call, Instance, Replica } from '../instances/instance.ts'
@@ -10,78 +10,79 @@ import { ActionCode } from './action-codes.ts'
 import type { Deque } from './deque.ts'
 import type { ScheduledEvent } from './event.ts'
 
-/** So many events are read ahead at once. */
+/** The number of events that are prefetched together. */
 export const foreseen = 96
 
-/** What was read has to go somewhere, or the compiler would not read it. */
-const read = new Int32Array(1)
+/** The values must be stored somewhere, or the compiler would eliminate the reads. */
+const sink = new Int32Array(1)
 
 /**
- * Reads for the first events of a queue that has enough. Each loop goes one object further, over
- * things of one kind: the processor reads ahead only as far as it guesses every branch.
+ * Prefetches for the first events of a queue, which must hold a full batch. Each loop follows one
+ * more pointer for objects of one type, because the CPU reads ahead only while it predicts every
+ * branch.
  */
 export function foresee(events: Deque<ScheduledEvent>): void {
   let sum = 0
   for (let i = 0; i < foreseen; i++) sum ^= events.at(i).action ^ +events.at(i).isWithdrawn
   const arriving: Call[] = []
-  const answered: Call[] = []
+  const settling: Call[] = []
   const waking: unknown[] = []
   for (let i = 0; i < foreseen; i++) {
     const { action, subject } = events.at(i)
     if (action === ActionCode.receive) arriving.push(subject as Call)
-    else if (action === ActionCode.settle) answered.push(subject as Call)
+    else if (action === ActionCode.settle) settling.push(subject as Call)
     else if (action === ActionCode.worked || action === ActionCode.wake) waking.push(subject)
   }
-  for (let i = 0; i < answered.length; i++) {
-    sum ^= ofCall(answered[i]!)
-    waking.push(answered[i]!.resolve)
+  for (let i = 0; i < settling.length; i++) {
+    sum ^= touchCall(settling[i]!)
+    waking.push(settling[i]!.resolve)
   }
-  read[0] = sum ^ ofArriving(arriving) ^ ofWaking(waking)
+  sink[0] = sum ^ touchArriving(arriving) ^ touchWaking(waking)
 }
 
-// An object lies in several lines of the cache: a field of each.
-const ofCall = (call: Call) => call.fromLane ^ call.sentRow ^ call.late ^ call.deadlineOrder
-const ofInstance = (instance: Instance) => instance.lane ^ instance.callCount ^ instance.line
-/** Has V8 look at its hidden class too, of which each instance's generators have their own. */
-const ofCode = (code: unknown) => +(typeof code === 'object')
+// An object spans several cache lines, so read one field from each.
+const touchCall = (call: Call) => call.fromLane ^ call.sentRow ^ call.late ^ call.deadlineOrder
+const touchInstance = (instance: Instance) => instance.lane ^ instance.callCount ^ instance.line
+/** Makes V8 load the hidden class too, which differs between the generators of each instance. */
+const touchCode = (code: unknown) => +(typeof code === 'object')
 
-function ofArriving(calls: readonly Call[]): number {
+function touchArriving(calls: readonly Call[]): number {
   let sum = 0
-  const places: Replica[] = []
+  const replicas: Replica[] = []
   for (let i = 0; i < calls.length; i++) {
     const call = calls[i]!
-    sum ^= ofCall(call)
-    if (call.to !== null) places.push(call.to)
+    sum ^= touchCall(call)
+    if (call.to !== null) replicas.push(call.to)
   }
-  const count = places.length
-  for (let i = 0; i < count; i++) sum ^= places[i]!.calls
-  for (let i = 0; i < count; i++) sum ^= ofInstance(places[i]!.instance)
+  const count = replicas.length
+  for (let i = 0; i < count; i++) sum ^= replicas[i]!.calls
+  for (let i = 0; i < count; i++) sum ^= touchInstance(replicas[i]!.instance)
   for (let i = 0; i < count; i++) {
-    const { lastHandler, processor, calls: first } = places[i]!.instance
+    const { lastHandler, processor, calls: first } = replicas[i]!.instance
     sum ^= (lastHandler?.active ?? 0) ^ processor.working ^ (first?.deadlineOrder ?? 0)
   }
-  for (let i = 0; i < count; i++) sum ^= ofCode(places[i]!.instance.lastHandler?.run)
+  for (let i = 0; i < count; i++) sum ^= touchCode(replicas[i]!.instance.lastHandler?.run)
   return sum
 }
 
-/** Of those who wait, the calls whose handlers the engine has go on itself. */
-function ofWaking(waiters: readonly unknown[]): number {
+/** Prefetches the continuations that are coroutine calls. */
+function touchWaking(waiters: readonly unknown[]): number {
   let sum = 0
   const calls: Call[] = []
   for (let i = 0; i < waiters.length; i++) {
     const waiter = waiters[i]
     if (typeof waiter !== 'object' || waiter === null) continue
-    sum ^= ofCall(waiter as Call)
+    sum ^= touchCall(waiter as Call)
     if ((waiter as Call).handler !== null) calls.push(waiter as Call)
   }
   const count = calls.length
   for (let i = 0; i < count; i++) {
     const { at, body, handler } = calls[i]!
-    sum ^= ofInstance(at!) ^ ofCode(body) ^ handler!.active
+    sum ^= touchInstance(at!) ^ touchCode(body) ^ handler!.active
   }
   for (let i = 0; i < count; i++) {
     const { at, handler } = calls[i]!
-    sum ^= at!.processor.working ^ at!.replica.calls ^ ofCode(handler!.run)
+    sum ^= at!.processor.working ^ at!.replica.calls ^ touchCode(handler!.run)
   }
   for (let i = 0; i < count; i++) {
     const call = calls[i]!

@@ -1,42 +1,42 @@
-/** What happens next: events ordered by (time, order of scheduling). */
 import { Deque } from './deque.ts'
 import { type Awaited, Delayed, type EventQueue, queueFor, ScheduledEvent } from './event.ts'
 import { rise, sink } from './event-heap.ts'
 import { foresee, foreseen } from './prefetch.ts'
 
-/** With so many events ahead, those that are put off equally long are worth a queue. */
-const crowded = 24
-/** 2⁴ such queues, chosen by a hash of the delay. */
+/** The number of pending events at which equal-delay queues become worthwhile. */
+const delayQueueThreshold = 24
+/** There are 2⁴ equal-delay queues, selected by a hash of the delay. */
 const delayBits = 4
 
 /**
- * A binary heap of pooled events, and beside it a plain queue for the present instant: most events
- * are due at once, and in a queue they keep exactly the (time, order) order without the heap.
- * Events that come due in the order they were added wait in queues too, of which the heap holds the
- * first: thousands of messages over links of one latency cost it no more than one.
+ * Orders pooled events by time and then by scheduling order, using a binary heap.
+ *
+ * Most events are due immediately, so they go into a FIFO queue that preserves this order without
+ * the heap. Events that become due in insertion order also wait in queues, and the heap holds only
+ * the first of each. Thousands of messages with the same latency therefore need one heap entry.
  */
 export class Agenda {
   #heap: ScheduledEvent[] = []
-  #instant = new Deque<ScheduledEvent>()
+  #immediate = new Deque<ScheduledEvent>()
   #free: ScheduledEvent | null = null
   #order = 0
   readonly #deadlines: EventQueue[] = []
   readonly #delayed: (Delayed | undefined)[] = []
-  /** Events behind the first of their queue. */
+  /** The number of queued events that are not in the heap. */
   #waiting = 0
-  /** The present, virtual µs. */
+  /** The current virtual time in µs. */
   now = 0
 
   get size(): number {
-    return this.#heap.length + this.#instant.length + this.#waiting
+    return this.#heap.length + this.#immediate.length + this.#waiting
   }
 
-  /** Events scheduled so far: the `order` of the next. */
+  /** The number of events scheduled so far, which is also the `order` of the next event. */
   get scheduled(): number {
     return this.#order
   }
 
-  /** Schedules; `time` must not be in the past. */
+  /** Schedules an event. `time` must not be in the past. */
   add(
     time: number,
     action: number,
@@ -46,16 +46,16 @@ export class Agenda {
     span: number,
     request: number,
   ): void {
-    const event = this.#make(time, action, owner, subject, value, span, request)
-    if (time === this.now) this.#instant.push(event)
-    else if (this.#heap.length + this.#waiting < crowded) rise(this.#heap, event)
-    else this.#addAmongMany(event)
+    const event = this.#createEvent(time, action, owner, subject, value, span, request)
+    if (time === this.now) this.#immediate.push(event)
+    else if (this.#heap.length + this.#waiting < delayQueueThreshold) rise(this.#heap, event)
+    else this.#addToDelayQueue(event)
   }
 
-  #addAmongMany(event: ScheduledEvent): void {
-    const place = Math.imul(event.time - this.now, 0x9e3779b9) >>> (32 - delayBits)
-    this.#delayed[place] ??= new Delayed()
-    const delayed = this.#delayed[place]
+  #addToDelayQueue(event: ScheduledEvent): void {
+    const slot = Math.imul(event.time - this.now, 0x9e3779b9) >>> (32 - delayBits)
+    this.#delayed[slot] ??= new Delayed()
+    const delayed = this.#delayed[slot]
     if (delayed.latest > event.time) rise(this.#heap, event)
     else {
       event.delayed = delayed
@@ -68,7 +68,9 @@ export class Agenda {
     }
   }
 
-  /** Schedules what happens if `subject` does not come within `us`: see {@link met}. */
+  /**
+   * Schedules a timeout for `subject` after `us` microseconds. {@link cancelDeadline} cancels it.
+   */
   addDeadline(
     us: number,
     action: number,
@@ -82,7 +84,7 @@ export class Agenda {
       this.add(this.now + us, action, owner, subject, null, span, request)
       return
     }
-    const event = this.#make(this.now + us, action, owner, subject, null, span, request)
+    const event = this.#createEvent(this.now + us, action, owner, subject, null, span, request)
     queue.append(event)
     if (queue.first === event) rise(this.#heap, event)
     else this.#waiting++
@@ -90,7 +92,7 @@ export class Agenda {
     subject.deadlineOrder = event.order
   }
 
-  /** Withdraws a deadline that was met; false if there is none any more. */
+  /** Cancels a deadline. Returns false if it has passed or cannot be canceled. */
   met(subject: Awaited): boolean {
     const { deadline: event, deadlineOrder } = subject
     if (event === null) return false
@@ -98,7 +100,7 @@ export class Agenda {
     const { queue } = event
     if (queue === null || event.order !== deadlineOrder) return false
     if (queue.first === event) {
-      // The heap lets it go when its time comes.
+      // The event is in the heap, so it is discarded when it reaches the top.
       event.isWithdrawn = true
       event.owner = null
       event.subject = null
@@ -110,7 +112,7 @@ export class Agenda {
     return true
   }
 
-  #make(
+  #createEvent(
     time: number,
     action: number,
     owner: unknown,
@@ -133,13 +135,13 @@ export class Agenda {
     return event
   }
 
-  /** Takes the next event, or null. The caller gives it back with {@link free}. */
+  /** Removes and returns the next event, or null. The caller must return it with {@link free}. */
   take(): ScheduledEvent | null {
     const heap = this.#heap
-    while (heap.length !== 0 && (this.#instant.length === 0 || heap[0]!.time === this.now)) {
+    while (heap.length !== 0 && (this.#immediate.length === 0 || heap[0]!.time === this.now)) {
       const event = heap[0]!
       const next = event.queue === null && event.delayed === null ? null : behind(event)
-      // The next of its queue takes its place.
+      // The next event in the same queue takes its place in the heap.
       if (next !== null) {
         this.#waiting--
         sink(heap, next)
@@ -151,7 +153,7 @@ export class Agenda {
       event.isWithdrawn = false
       this.free(event)
     }
-    return this.#instant.shift() ?? null
+    return this.#immediate.shift() ?? null
   }
 
   free(event: ScheduledEvent): void {
@@ -163,7 +165,7 @@ export class Agenda {
   }
 }
 
-/** Takes the first of a queue out of it, and answers the next; null for none. */
+/** Removes the first event from its queue and returns the next one, or null. */
 function behind(event: ScheduledEvent): ScheduledEvent | null {
   const { queue, delayed } = event
   if (delayed === null) {
