@@ -84,14 +84,19 @@ export function scheduleFaults(sim: FaultRun, faults: readonly Fault[]): void {
 
 function validateBrokerFault(fault: Fault): void {
   if (fault.kind === 'restart' || (fault.kind === 'crash' && 'atMs' in fault.when)) return
-  throw new TypeError(`The broker can be crashed at a time, and restarted, but no ${fault.kind} so`)
+  throw new TypeError(
+    `This ${fault.kind} fault is not supported for the broker. ` +
+      'Use a restart or a crash at a fixed time.',
+  )
 }
 
 function validateDatabaseFault(fault: Fault): void {
   if (['restart', 'pause', 'slow'].includes(fault.kind)) return
   if (fault.kind === 'crash' && 'atMs' in fault.when) return
-  const may = 'can be crashed at a time, restarted, paused and slowed'
-  throw new TypeError(`A database ${may}, but no ${fault.kind} so`)
+  throw new TypeError(
+    `This ${fault.kind} fault is not supported for a database. ` +
+      'Use a restart, a pause, a slowdown, or a crash at a fixed time.',
+  )
 }
 
 /** Handles a `start` fault, which adds a replica. */
