@@ -5,7 +5,7 @@ import { differenceWordsOf, signs } from '../../app/compare/format-diff.ts'
 import { servicesOf } from '../../app/trace/indexes/lane-order.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
 import { describeEventDetail, partnersOf } from '../../app/trace/text/describe-event.ts'
-import { formatCount, formatDuration, formatTime } from '../../app/trace/text/format-value.ts'
+import { formatCount, formatDuration, formatTimestamp } from '../../app/trace/text/format-value.ts'
 import { Switch } from '../controls/Switch.tsx'
 import { LongList } from '../controls/VirtualList.tsx'
 import { useStore } from '../create-store.ts'
@@ -135,7 +135,7 @@ function EventCell(props: {
   const lane = trace.instance(row)
   return (
     <span className="compare-half">
-      <span className="compare-time">{formatTime(trace.time(row))}</span>
+      <span className="compare-time">{formatTimestamp(trace.time(row))}</span>
       <i className="swatch" style={{ background: colours[lane] ?? 'var(--s0)' }} />
       <span className="cut compare-text">
         {trace.lane(lane).name} <b>{trace.kindName(row)}</b> {partnersOf(trace, row)}{' '}

@@ -4,37 +4,37 @@ import { servicesOf } from '../../app/trace/indexes/lane-order.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { laneColour } from '../theme/colours.ts'
 
-/** A lane that has a column. */
+/** A lane that is displayed, with its color. */
 export interface ShownLane {
-  /** Its number in the trace. */
+  /** The lane's number in the trace. */
   readonly number: number
   readonly lane: Lane
   readonly colour: string
 }
 
-/** The run's lanes as they stand side by side. */
+/** Returns the run's lanes in display order. */
 export function useLanes(): readonly ShownLane[] {
   const readings = useRun((run) => run.readings)
   const rows = useRun((run) => run.rows)
-  // The order is the same array until a lane joins, so the lanes are too.
+  // `order` keeps its identity until a lane joins, so the result does too.
   const { order } = readings.lanes
-  const shown = readings.lanes.shown.length
-  // rows, order and shown say when it changes
+  const laneCount = readings.lanes.shown.length
+  // The trace is mutated in place, so the other dependencies signal when to recompute.
   return useMemo(() => {
     const services = servicesOf(readings.trace)
     return readings.lanes.shown.map((number) => {
       const lane = readings.trace.lane(number)
       return { number, lane, colour: laneColour(services, lane) }
     })
-  }, [readings, order, shown, rows === 0])
+  }, [readings, order, laneCount, rows === 0])
 }
 
-/** Colours by lane number. */
+/** Returns a function that maps a lane number to its color. */
 export function useLaneColours(): (lane: number) => string {
   const reader = useRun((run) => run.reader)
   const rows = useRun((run) => run.rows)
   const lanes = reader.lanes.length
-  // the reader grows; the count says so
+  // The trace is mutated in place, so the lane count signals when to recompute.
   return useMemo(() => {
     const services = servicesOf(reader)
     const colours = reader.lanes.map((lane) => laneColour(services, lane))

@@ -119,8 +119,8 @@ class SvgCopier {
       if (style.strokeOpacity !== '1') paint['stroke-opacity'] = style.strokeOpacity
     }
     for (const [property, value] of styleDefaults) {
-      const newId = style.getPropertyValue(property)
-      if (newId !== '' && newId !== value) paint[property] = newId.replaceAll('px', '')
+      const computed = style.getPropertyValue(property)
+      if (computed !== '' && computed !== value) paint[property] = computed.replaceAll('px', '')
     }
     if (textTags.has(original.localName))
       Object.assign(paint, omitUndefined(letters(this.#doc, style)))

@@ -54,7 +54,7 @@ export function chartsOf(
   const chartedNames = new Set([...latencies, ...waiting, ...utilisation].map(({ name }) => name))
   const charts: Chart[] = []
   /** The latency series whose percentiles already appear in a lab-defined chart. */
-  const told = new Set<string>()
+  const chartedLatencies = new Set<string>()
   for (const { title, unit, series: names, windowMs } of declared) {
     const requested = names.flatMap((name) => {
       const [, metric = name, percentile] = /^(.+)\.(p50|p95|p99)$/.exec(name) ?? []
@@ -65,13 +65,13 @@ export function chartsOf(
     for (const { name } of requestedSeries) chartedNames.add(name)
     if (windowMs !== undefined) {
       const counters = requestedSeries.filter(({ kind }) => kind === 'count')
-      const told = counters.map(({ name }) => getObservations(name))
-      const points = windowed(told, windowMs)
+      const observations = counters.map(({ name }) => getObservations(name))
+      const points = windowed(observations, windowMs)
       const lines = counters.map(({ name }, i) => {
         // Lines with equal values overlap, so each gets a different dash pattern.
         const dash = dashes[i % dashes.length]!
         const service = findService(name, services)
-        return { label: name, service, dash, points: points[i]!, told: told[i]! }
+        return { label: name, service, dash, points: points[i]!, told: observations[i]! }
       })
       charts.push({ ...createChart(`lab-${title}`, title, unit, lines), windowMs })
       continue
@@ -83,7 +83,7 @@ export function chartsOf(
       if (inTotal) return [createTotalLine(entry, services)]
       // A per-second unit selects the rate of a latency series instead of its percentiles.
       if (/\/\s*s$/.test(unit)) return [createRateLine(entry, services)]
-      told.add(entry.name)
+      chartedLatencies.add(entry.name)
       if (percentile !== undefined) return [createPercentileLine(entry, services, percentile)]
       if (requestedSeries.length === 1 || !isDistribution(entry))
         return createLines(entry, services)
@@ -94,7 +94,7 @@ export function chartsOf(
   const rates = latencies.map((entry) => createRateLine(entry, services))
   charts.push(createChart('throughput', t('charts.throughput'), '1/s', rates))
   for (const entry of selectClientLatencies(latencies, services)) {
-    if (told.has(entry.name)) continue
+    if (chartedLatencies.has(entry.name)) continue
     const title = t('charts.latencyOf', { name: entry.name })
     charts.push(
       createChart(`latency-${entry.name}`, title, 'ms', createPercentileLines(entry, services)),

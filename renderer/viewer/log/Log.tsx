@@ -1,7 +1,7 @@
 import { useDeferredValue, useEffect, useMemo, useState } from 'react'
 import type { TraceReader } from '../../../app/trace/reader.ts'
 import { describeEventDetail, partnersOf } from '../../../app/trace/text/describe-event.ts'
-import { formatTime } from '../../../app/trace/text/format-value.ts'
+import { formatTimestamp } from '../../../app/trace/text/format-value.ts'
 import { Empty } from '../../controls/Empty.tsx'
 import { Segments } from '../../controls/Segments.tsx'
 import { LongList } from '../../controls/VirtualList.tsx'
@@ -127,7 +127,7 @@ function LogLines({ log }: { log: LogRows }) {
 function LogLine({ trace, row, colour }: { trace: TraceReader; row: number; colour: string }) {
   return (
     <>
-      <span className="step-time">{formatTime(trace.time(row))}</span>
+      <span className="step-time">{formatTimestamp(trace.time(row))}</span>
       <span className="log-lane">
         <i className="swatch" style={{ background: colour }} />
         {trace.lane(trace.instance(row)).name}

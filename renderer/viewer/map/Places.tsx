@@ -3,11 +3,14 @@ import type { MapLayout } from './layout/layout-types.ts'
 import type { Lanes } from './nodes.ts'
 import { framesOf } from './place-frames.ts'
 
-/** A frame around all that is at one place, where nothing of another stands between. */
+/**
+ * Draws a frame around the cards of each region, unless it would enclose a card from another
+ * region.
+ */
 export function Places({ map, lanes }: { map: MapLayout; lanes: Lanes }) {
   const trace = useRun((run) => run.readings.trace)
-  const placeOf = (party: string) => trace.lane(lanes.get(party)?.[0] ?? 0).place
-  return framesOf(map.cards, placeOf).map(({ place, x, y, w, h }) => (
+  const getRegion = (nodeId: string) => trace.lane(lanes.get(nodeId)?.[0] ?? 0).place
+  return framesOf(map.cards, getRegion).map(({ place, x, y, w, h }) => (
     <div key={place} className="map-frame" style={{ left: x, top: y, width: w, height: h }} />
   ))
 }

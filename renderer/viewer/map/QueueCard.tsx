@@ -6,18 +6,18 @@ import type { CardProps } from './card-props.ts'
 import { queueId } from './nodes.ts'
 import { PartitionRows } from './PartitionRows.tsx'
 
-/** Messages that are drawn one by one. */
-const drawn = 5
+/** The number of waiting messages to draw individually. */
+const visibleSlots = 5
 
-/** Where messages wait: a topic or queue, or the broker with all of them. */
+/** The card for a topic or queue, or for the broker when it represents all of them. */
 export function QueueCard({ card, tabIndex, onFocus }: CardProps) {
   const readings = useRun((run) => run.readings)
   const row = useRun((run) => run.cursorRow)
-  const waits = new Map(
+  const backlogs = new Map(
     readings.queues.backlogsAt(row).map(({ name, count }) => [queueId(name), count]),
   )
   const queues = card.topics.length > 0 ? card.topics : [card.party]
-  const total = queues.reduce((sum, id) => sum + (waits.get(id) ?? 0), 0)
+  const total = queues.reduce((sum, id) => sum + (backlogs.get(id) ?? 0), 0)
   return (
     <div
       role="option"
@@ -28,57 +28,57 @@ export function QueueCard({ card, tabIndex, onFocus }: CardProps) {
       onFocus={onFocus}
     >
       {card.topics.length > 0 ? (
-        <Topics card={card} waits={waits} />
+        <BrokerQueueList card={card} waits={backlogs} />
       ) : (
         <>
           <span className="cut">{card.name}</span>
-          <Inside name={card.name} waiting={total} />
+          <QueueDetails name={card.name} waiting={total} />
         </>
       )}
     </div>
   )
 }
 
-/** What an exchange, a log or a queue has to show below its name. */
-function Inside({ name, waiting }: { name: string; waiting: number }) {
+/** The details of an exchange, log, or queue, shown below its name. */
+function QueueDetails({ name, waiting }: { name: string; waiting: number }) {
   const { bindings, partitions } = useRun((run) => run.readings)
   const type = bindings.types.get(name)
   if (type !== undefined) return <span>{t('map.exchange', { type })}</span>
   if (partitions.countOf(name) > 0) return <PartitionRows topic={name} />
-  const by = bindings.of(name)
+  const bindingKeys = bindings.of(name)
   return (
     <>
-      {by !== '' && <span className="cut map-key">{by}</span>}
-      <Waiting count={waiting} />
+      {bindingKeys !== '' && <span className="cut map-key">{bindingKeys}</span>}
+      <BacklogSlots count={waiting} />
       <b className="num">{formatCount(waiting)}</b>
       <span className="hidden-text"> {t('map.waiting')}</span>
     </>
   )
 }
 
-function Waiting({ count }: { count: number }) {
+function BacklogSlots({ count }: { count: number }) {
   return (
     <span className="map-waiting">
-      {Array.from({ length: drawn }, (_, i) => (
+      {Array.from({ length: visibleSlots }, (_, i) => (
         <i key={i} className={i < count ? 'full' : undefined} />
       ))}
     </span>
   )
 }
 
-/** The longest queues first, as far as there is room. */
-function Topics(props: { card: CardProps['card']; waits: ReadonlyMap<string, number> }) {
-  const { card, waits } = props
-  const sorted = [...card.topics].sort((a, b) => (waits.get(b) ?? 0) - (waits.get(a) ?? 0))
-  const room = 3 + card.lines
-  const shown = sorted.length > room ? sorted.slice(0, room - 1) : sorted
+/** Lists as many queues as fit, longest first. */
+function BrokerQueueList(props: { card: CardProps['card']; waits: ReadonlyMap<string, number> }) {
+  const { card, waits: backlogs } = props
+  const sorted = [...card.topics].sort((a, b) => (backlogs.get(b) ?? 0) - (backlogs.get(a) ?? 0))
+  const maxLines = 3 + card.lines
+  const shown = sorted.length > maxLines ? sorted.slice(0, maxLines - 1) : sorted
   return (
     <>
       <b>{t('map.broker')}</b>
       {shown.map((id) => (
         <span key={id} className="map-fact">
           <span className="cut">{id.slice(queueId('').length)}</span>
-          <b className="num">{formatCount(waits.get(id) ?? 0)}</b>
+          <b className="num">{formatCount(backlogs.get(id) ?? 0)}</b>
         </span>
       ))}
       {shown.length < sorted.length && (

@@ -15,27 +15,27 @@ import { useCodeLine } from './code-line.ts'
 import { Disk } from './Disk.tsx'
 import { type Inside, type InstanceAt, insideOf, instanceAt } from './scene.ts'
 
-/** A service's instance, or all of them where they share a card. */
+/** The card for one instance of a service, or for all instances if they share a card. */
 export function ServiceCard(props: CardProps & { lanes: readonly number[] }) {
   const { card, lanes, isApart, tabIndex, onFocus } = props
   const readings = useRun((run) => run.readings)
-  const whole = useRun((run) => (run.cover?.run ?? run).readings)
+  const fullTrace = useRun((run) => (run.cover?.run ?? run).readings)
   const row = useRun((run) => run.cursorRow)
   const colours = useLaneColours()
-  const lineAt = useCodeLine()
+  const getCodeLine = useCodeLine()
   const isShared = card.chips > 0
-  const own = isShared ? lanes : [lanes[Math.max(0, card.replica - 1)]!]
-  const instances = own
+  const cardLanes = isShared ? lanes : [lanes[Math.max(0, card.replica - 1)]!]
+  const instances = cardLanes
     .filter((lane) => lane !== undefined)
-    .map((lane) => instanceAt(readings, lane, row, whole))
-  const [one] = instances
-  if (one === undefined) return null
-  const inside = insideOf(readings, one, row, isShared ? 0 : card.lines)
-  const line = isShared ? '' : lineAt(inside.executing)
-  const { state } = isShared ? { state: 'idle' as const } : one
-  const { service, place } = readings.trace.lane(one.lane)
-  const open = () => {
-    showFile(inside.executing?.file ?? `${service}.ts`)
+    .map((lane) => instanceAt(readings, lane, row, fullTrace))
+  const [instance] = instances
+  if (instance === undefined) return null
+  const activity = insideOf(readings, instance, row, isShared ? 0 : card.lines)
+  const line = isShared ? '' : getCodeLine(activity.executing)
+  const { state } = isShared ? { state: 'idle' as const } : instance
+  const { service, place } = readings.trace.lane(instance.lane)
+  const openCode = () => {
+    showFile(activity.executing?.file ?? `${service}.ts`)
     showView('code')
   }
   return (
@@ -43,11 +43,11 @@ export function ServiceCard(props: CardProps & { lanes: readonly number[] }) {
       role="option"
       aria-selected={false}
       className={`map-card service ${state}${isApart ? ' apart' : ''}`}
-      style={placeOf(card, colours(one.lane))}
-      onClick={open}
+      style={placeOf(card, colours(instance.lane))}
+      onClick={openCode}
       onDoubleClick={() => showRunView('tables')}
       onKeyDown={({ key, shiftKey }) => {
-        if (key === 'Enter') shiftKey ? showRunView('tables') : open()
+        if (key === 'Enter') shiftKey ? showRunView('tables') : openCode()
       }}
       tabIndex={tabIndex}
       onFocus={onFocus}
@@ -56,8 +56,8 @@ export function ServiceCard(props: CardProps & { lanes: readonly number[] }) {
         <header>
           <i className="swatch" />
           <b className="cut">
-            {isShared ? card.name : one.name.replace('#', ' ')}
-            {!isShared && one.version !== firstVersion && ` ${one.version}`}
+            {isShared ? card.name : instance.name.replace('#', ' ')}
+            {!isShared && instance.version !== firstVersion && ` ${instance.version}`}
           </b>
           {!isShared && place !== undefined && <span className="map-at cut">{place}</span>}
           <span className="grow" />
@@ -67,53 +67,53 @@ export function ServiceCard(props: CardProps & { lanes: readonly number[] }) {
               {isApart
                 ? t('map.takesNoPart')
                 : isShared
-                  ? howMany(instances.filter(isThere))
-                  : wordsOf(one)}
+                  ? formatInstanceCount(instances.filter(isPresent))
+                  : formatStatus(instance)}
             </span>
           </span>
         </header>
-        {isShared && <Chips instances={instances} />}
-        <Facts inside={inside} line={line} room={card.lines} now={row} />
-        {state === 'idle' && !isApart && inside.values.length < card.lines && (
-          <WaitsFor lanes={lanes} />
+        {isShared && <ReplicaChips instances={instances} />}
+        <InstanceDetails inside={activity} line={line} room={card.lines} now={row} />
+        {state === 'idle' && !isApart && activity.values.length < card.lines && (
+          <IdleHint lanes={lanes} />
         )}
       </div>
-      {card.disk > 0 && <Disk lane={one.lane} rows={card.disk} widthPx={card.w} />}
+      {card.disk > 0 && <Disk lane={instance.lane} rows={card.disk} widthPx={card.w} />}
     </div>
   )
 }
 
-const away: ReadonlySet<string> = new Set(['absent', 'starting', 'gone'])
-const isThere = ({ state }: InstanceAt): boolean => !away.has(state)
+const absentStates: ReadonlySet<string> = new Set(['absent', 'starting', 'gone'])
+const isPresent = ({ state }: InstanceAt): boolean => !absentStates.has(state)
 
-/** `×5`; `4 v1, 1 v2` while versions stand side by side. */
-function howMany(there: readonly InstanceAt[]): string {
-  const versions = new Set(there.map(({ version }) => version))
-  if (versions.size < 2) return `×${there.length}`
+/** Formats the instance count as `×5`, or as `4 v1, 1 v2` while several versions are running. */
+function formatInstanceCount(present: readonly InstanceAt[]): string {
+  const versions = new Set(present.map(({ version }) => version))
+  if (versions.size < 2) return `×${present.length}`
   const counts = [...versions].sort().map((version) => {
-    return `${there.filter((one) => one.version === version).length} ${version}`
+    return `${present.filter((instance) => instance.version === version).length} ${version}`
   })
   return counts.join(', ')
 }
 
-/** States in which nothing is worked on. */
-const unable: ReadonlySet<string> = new Set(['crashed', 'frozen', 'starting', 'gone'])
+/** The states in which an instance does no work. */
+const inactiveStates: ReadonlySet<string> = new Set(['crashed', 'frozen', 'starting', 'gone'])
 
-function wordsOf({ state, working, waiting }: InstanceAt): string {
+function formatStatus({ state, working, waiting }: InstanceAt): string {
   if (state === 'absent') return t('map.notThereYet')
-  if (unable.has(state)) return t('map.state', { state })
-  const words = [
+  if (inactiveStates.has(state)) return t('map.state', { state })
+  const parts = [
     ...(state === 'slow' || state === 'draining' ? [t('map.state', { state })] : []),
     t('map.works', { working }),
     ...(waiting > 0 ? [t('map.wait', { waiting })] : []),
   ]
-  return words.join(', ')
+  return parts.join(', ')
 }
 
-/** The line that runs, then values of its state, as many as there is room for. */
-function Facts(props: { inside: Inside; line: string; room: number; now: number }) {
-  const { inside, line, room, now } = props
-  const { executing, values } = inside
+/** Shows the executing line, followed by as many state values as fit. */
+function InstanceDetails(props: { inside: Inside; line: string; room: number; now: number }) {
+  const { inside: activity, line, room, now } = props
+  const { executing, values } = activity
   const shown = values.slice(0, room - (line === '' ? 0 : 1))
   return (
     <>
@@ -123,26 +123,27 @@ function Facts(props: { inside: Inside; line: string; room: number; now: number 
         </code>
       )}
       {shown.map((value) => (
-        <Fact key={value.name} value={value} isNew={value.row === now} />
+        <StateValueRow key={value.name} value={value} isNew={value.row === now} />
       ))}
     </>
   )
 }
 
-/** What wakes a service that has nothing to do. */
-function WaitsFor({ lanes }: { lanes: readonly number[] }) {
+/** Lists the calls and messages that an idle service waits for. */
+function IdleHint({ lanes }: { lanes: readonly number[] }) {
   const readings = useRun((run) => run.readings)
-  const links = useRun((run) => (run.rows === 0 ? 0 : run.readings.traffic.count))
-  // The readings grow: their count says when there is another link.
+  const linkCount = useRun((run) => (run.rows === 0 ? 0 : run.readings.traffic.count))
+  // The indexed trace is mutated in place, so the link count signals when to recompute.
   const names = useMemo(() => {
-    const into = links === 0 ? [] : readings.traffic.all.filter(({ to }) => lanes.includes(to))
-    return [...new Set(into.map(({ name }) => name))]
-  }, [readings, links, lanes])
+    const incoming =
+      linkCount === 0 ? [] : readings.traffic.all.filter(({ to }) => lanes.includes(to))
+    return [...new Set(incoming.map(({ name }) => name))]
+  }, [readings, linkCount, lanes])
   if (names.length === 0) return null
   return <span className="map-rests cut">{t('map.waitsFor', { names: names.join(', ') })}</span>
 }
 
-function Fact({ value, isNew }: { value: StateValue; isNew: boolean }) {
+function StateValueRow({ value, isNew }: { value: StateValue; isNew: boolean }) {
   const text = typeof value.value === 'string' ? value.value : formatValue(value.value, 24)
   return (
     <span className={isNew ? 'map-fact new' : 'map-fact'}>
@@ -152,7 +153,7 @@ function Fact({ value, isNew }: { value: StateValue; isNew: boolean }) {
   )
 }
 
-function Chips({ instances }: { instances: readonly InstanceAt[] }) {
+function ReplicaChips({ instances }: { instances: readonly InstanceAt[] }) {
   return (
     <span className="map-chips">
       {instances.map(({ lane, name, version, state }, i) => (

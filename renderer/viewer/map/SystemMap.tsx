@@ -15,7 +15,7 @@ import { Places } from './Places.tsx'
 import { useMap } from './use-map.ts'
 import './map.css'
 
-/** The system at one instant: services on their disks, queues, and the messages between them. */
+/** Shows the system at the cursor: services, their databases, queues, and in-flight messages. */
 export function SystemMap() {
   const { ref, widthPx, heightPx } = useSize<HTMLDivElement>()
   const map = useMap(widthPx, heightPx)
@@ -28,29 +28,29 @@ export function SystemMap() {
           <PressRun />
         </Empty>
       ) : (
-        map && <Drawn map={map} />
+        map && <MapContent map={map} />
       )}
     </div>
   )
 }
 
-const none: ReadonlySet<string> = new Set()
+const emptySet: ReadonlySet<string> = new Set()
 
-function Drawn({ map }: { map: MapLayout }) {
+function MapContent({ map }: { map: MapLayout }) {
   const readings = useRun((run) => run.readings)
-  const count = useRun((run) => (run.rows === 0 ? 0 : run.readings.lanes.shown.length))
-  // The readings grow: the count says when a lane has joined.
+  const laneCount = useRun((run) => (run.rows === 0 ? 0 : run.readings.lanes.shown.length))
+  // The indexed trace is mutated in place, so the lane count signals when to recompute.
   const lanes = useMemo(
-    (): Lanes => (count === 0 ? new Map() : lanesOf(readings)),
-    [readings, count],
+    (): Lanes => (laneCount === 0 ? new Map() : lanesOf(readings)),
+    [readings, laneCount],
   )
-  const whole = useRun(({ phase, cover, readings }) =>
+  const fullTrace = useRun(({ phase, cover, readings }) =>
     phase === 'done' ? (cover?.run.readings ?? readings) : null,
   )
-  const links = useRun(() => whole?.traffic.count ?? 0)
-  const apart = useMemo(
-    () => (whole === null || links === 0 ? none : apartIn(whole)),
-    [whole, links],
+  const linkCount = useRun(() => fullTrace?.traffic.count ?? 0)
+  const unusedNodes = useMemo(
+    () => (fullTrace === null || linkCount === 0 ? emptySet : apartIn(fullTrace)),
+    [fullTrace, linkCount],
   )
   const { width, height, scale } = map
   return (
@@ -58,7 +58,7 @@ function Drawn({ map }: { map: MapLayout }) {
       <Places map={map} lanes={lanes} />
       <Lines map={map} lanes={lanes} />
       <Calls map={map} lanes={lanes} />
-      <Cards map={map} lanes={lanes} apart={apart} />
+      <Cards map={map} lanes={lanes} apart={unusedNodes} />
       <Messages map={map} lanes={lanes} />
       <NeverSentOnes map={map} lanes={lanes} />
     </div>

@@ -9,17 +9,17 @@ import { px } from './layout/constants.ts'
 import { sharedLines, spareLines } from './table-preview-lines.ts'
 import { type Token, type Tray, trayOf } from './table-previews.ts'
 
-/** Width of a table's name and count beside its rows. */
-const besidePx = 116
-const rimPx = 22
+/** The width of a table's name and row count when they share a line with its rows. */
+const inlineLabelPx = 116
+const paddingPx = 22
 
-/** The tables on a disk as they are at this instant, a token a row. */
+/** Previews a database's tables at the cursor, with one token per row. */
 export function Trays(props: {
-  /** Services or instances whose tables they are. */
+  /** The services or instances that own the tables. */
   keepers: ReadonlySet<string>
   rows: number
   widthPx: number
-  /** What ails their database. */
+  /** A label for the database's fault state. */
   ails?: ReactNode
 }) {
   const { keepers, rows, widthPx, ails } = props
@@ -33,24 +33,29 @@ export function Trays(props: {
   const missing = checks?.flatMap((check) => check.missing ?? []) ?? []
   const sought = isEnd ? missing.map(({ value }) => value) : []
   const request = row === 0 ? 0 : reader.request(row)
-  const own = tables?.seek(row).filter(({ service }) => keepers.has(service)) ?? []
-  // A line for the name and one for the rows, or both in one where there is less room.
-  const isRoomy = rows >= 2 * own.length
-  const room = widthPx - rimPx - (isRoomy ? 0 : besidePx)
-  const wishes = spareLines({
+  const ownedTables = tables?.seek(row).filter(({ service }) => keepers.has(service)) ?? []
+  // The name and the rows each get a line, or share one if space is limited.
+  const hasSeparateLines = rows >= 2 * ownedTables.length
+  const availablePx = widthPx - paddingPx - (hasSeparateLines ? 0 : inlineLabelPx)
+  const wantedLines = spareLines({
     shapes: shapes.filter(({ service }) => keepers.has(service)),
     changes,
   })
-  const lines = sharedLines(wishes, rows - 2 * own.length)
+  const lines = sharedLines(wantedLines, rows - 2 * ownedTables.length)
   const follows = (event: number) =>
     request !== 0 && event !== 0 && reader.request(event) === request
   const services = servicesOf(reader)
-  return own.slice(0, isRoomy ? own.length : rows).map((table, i) => {
+  return ownedTables.slice(0, hasSeparateLines ? ownedTables.length : rows).map((table, i) => {
     const { service, table: name } = table
-    const isSame = (one: { service: string; table: string }) =>
-      one.service === service && one.table === name
-    const look = { row, follows, missing: missing.filter(isSame), isEnd, sought }
-    const tray = trayOf(table, shapes.find(isSame), { widthPx: room, lines: lines[i] ?? 1 }, look)
+    const isSame = (candidate: { service: string; table: string }) =>
+      candidate.service === service && candidate.table === name
+    const context = { row, follows, missing: missing.filter(isSame), isEnd, sought }
+    const preview = trayOf(
+      table,
+      shapes.find(isSame),
+      { widthPx: availablePx, lines: lines[i] ?? 1 },
+      context,
+    )
     return (
       <div
         key={`${service} ${name}`}
@@ -58,20 +63,32 @@ export function Trays(props: {
         style={{ '--c': colourOf(services, serviceOf(service)) } as CSSProperties}
         title={t('map.of', { name, service })}
       >
-        <TrayLine tray={tray} lines={isRoomy ? (lines[i] ?? 1) : 0} ails={i === 0 && ails} />
+        <TablePreviewRows
+          tray={preview}
+          lines={hasSeparateLines ? (lines[i] ?? 1) : 0}
+          ails={i === 0 && ails}
+        />
       </div>
     )
   })
 }
 
-const looksOf = ({ isFollowed, isFresh, isMissing }: Token): string =>
+const getTokenClass = ({ isFollowed, isFresh, isMissing }: Token): string =>
   [isFollowed && 'followed', isFresh && 'fresh', isMissing && 'missing'].filter(Boolean).join(' ')
 
-/** With no lines of their own the tokens stand beside the name. */
-function TrayLine({ tray, lines, ails }: { tray: Tray; lines: number; ails: ReactNode }) {
-  const { table, count, tokens } = tray
+/** If `lines` is 0, the tokens appear next to the table name. */
+function TablePreviewRows({
+  tray: preview,
+  lines,
+  ails,
+}: {
+  tray: Tray
+  lines: number
+  ails: ReactNode
+}) {
+  const { table, count, tokens } = preview
   const cells = tokens.map((token) => (
-    <i key={`${token.slot} ${token.key}`} className={looksOf(token)}>
+    <i key={`${token.slot} ${token.key}`} className={getTokenClass(token)}>
       {token.isMissing && <span className="hidden-text">{t('map.missing')} </span>}
       {token.key}
     </i>

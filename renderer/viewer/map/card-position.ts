@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react'
 import type { Card } from './layout/layout-types.ts'
 
-/** A card's place on its sheet. */
+/** Returns the inline style that positions and colors a card on the map. */
 export const placeOf = ({ x, y, w, h }: Card, colour = 'var(--s0)'): CSSProperties =>
   ({ left: x, top: y, width: w, height: h, '--c': colour }) as CSSProperties

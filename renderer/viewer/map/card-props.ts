@@ -1,10 +1,9 @@
-/** What every card of the map is given. */
 import type { Card } from './layout/layout-types.ts'
 
-/** What every card is given: where it stands, and its place in the order of the keyboard. */
+/** The props of every map card: its layout and its keyboard focus state. */
 export interface CardProps {
   readonly card: Card
-  /** The run does without it. */
+  /** True if the node is unused in this run. */
   readonly isApart: boolean
   readonly tabIndex: number
   readonly onFocus: () => void

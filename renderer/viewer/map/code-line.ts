@@ -1,4 +1,4 @@
-/** The text of a line that ran: of the very code the run was made with. */
+/** Looks up the text of an executed line in the exact code that the run used. */
 import { createContext, useContext, useMemo } from 'react'
 import type { LabContents } from '../../../app/contract/api.ts'
 import type { Executing } from '../../../app/trace/indexes/executing-lines.ts'
@@ -8,32 +8,40 @@ import { useRun } from '../../current-run/use-run.ts'
 import { labStore } from '../../store/lab.ts'
 import { pattern, userVariant } from '../../store/variant-files.ts'
 
-/** Code by file, where it is not that of the open lab. */
+/** Provides source code by file name when the run does not belong to the open lab. */
 export const CodeContext = createContext<Readonly<Record<string, string>> | null>(null)
 
-function sourceOf(
+function findSource(
   contents: LabContents | null,
   spec: RunState['spec'],
   file: string,
 ): string | undefined {
   if (spec === null || contents?.summary.id !== spec.lab) return undefined
-  const own = spec.variant === userVariant ? spec.code?.[file] : undefined
-  return own ?? contents.variants[spec.variant === userVariant ? pattern : spec.variant]?.[file]
+  const userSource = spec.variant === userVariant ? spec.code?.[file] : undefined
+  return (
+    userSource ?? contents.variants[spec.variant === userVariant ? pattern : spec.variant]?.[file]
+  )
 }
 
-/** Reads the line an instance is at, without its indent; '' where there is no text of it. */
-export function useCodeLine(): (at: Executing | null) => string {
+/**
+ * Returns a function that looks up an instance's current line, trimmed, or '' if the source is
+ * unavailable.
+ */
+export function useCodeLine(): (location: Executing | null) => string {
   const contents = useStore(labStore, (state) => state.contents)
-  const given = useContext(CodeContext)
+  const providedCode = useContext(CodeContext)
   const spec = useRun((run) => run.ran)
   return useMemo(() => {
     const files = new Map<string, readonly string[]>()
-    return (at) => {
-      if (at === null) return ''
-      const source = () => (given === null ? sourceOf(contents, spec, at.file) : given[at.file])
-      const lines = files.get(at.file) ?? source()?.split('\n') ?? []
-      files.set(at.file, lines)
-      return lines[at.line - 1]?.trim() ?? ''
+    return (location) => {
+      if (location === null) return ''
+      const source = () =>
+        providedCode === null
+          ? findSource(contents, spec, location.file)
+          : providedCode[location.file]
+      const lines = files.get(location.file) ?? source()?.split('\n') ?? []
+      files.set(location.file, lines)
+      return lines[location.line - 1]?.trim() ?? ''
     }
-  }, [contents, spec, given])
+  }, [contents, spec, providedCode])
 }

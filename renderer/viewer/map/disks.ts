@@ -1,28 +1,34 @@
-/** Where tables lie: beneath the card of who has a database alone, or on a card of their own. */
+/**
+ * Decides where tables appear on the map: below a service that has a dedicated database, or on a
+ * separate card for a shared one.
+ */
 import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 import type { Link, MapNode } from './layout/system.ts'
 import { spareLines, type Tables } from './table-preview-lines.ts'
 
-const mostRows = 6
-/** More replicas than these share a card, and their disk is beneath it. */
-const mostApart = 6
+const maxRows = 6
+/** With more replicas than this, the replicas share one card and the database appears below it. */
+const maxSeparateReplicas = 6
 
-/** A database with a card of its own. */
+/** A database that has its own card. */
 export interface SharedDisk {
   readonly id: string
   readonly name: string
-  /** Parties, and which of their replicas are connected, from 1. */
+  /** Maps each connected node to the one-based numbers of its connected replicas. */
   readonly users: ReadonlyMap<string, readonly number[]>
   readonly tables: Tables
 }
 
 const prefix = 'disk:'
 
-/** The database that a party of the map stands for; undefined for all others. */
-export const databaseOn = (party: string): string | undefined =>
-  party.startsWith(prefix) ? party.slice(prefix.length) : undefined
+/** Returns the database that a map node represents, or undefined for other nodes. */
+export const databaseOn = (nodeId: string): string | undefined =>
+  nodeId.startsWith(prefix) ? nodeId.slice(prefix.length) : undefined
 
-/** Databases with tables that several services use, or a few replicas of one. */
+/**
+ * Finds the databases that have tables and are used by several services or by a few replicas of one
+ * service.
+ */
 export function sharedDisks(
   readings: IndexedTrace,
   lanes: ReadonlyMap<string, readonly number[]>,
@@ -30,24 +36,24 @@ export function sharedDisks(
 ): SharedDisk[] {
   const { trace } = readings
   const disks = new Map<string, Map<string, number[]>>()
-  for (const [party, own] of lanes) {
-    own.forEach((lane, i) => {
+  for (const [nodeId, nodeLanes] of lanes) {
+    nodeLanes.forEach((lane, i) => {
       const { database } = trace.lane(lane)
       if (database === undefined) return
       const users = disks.get(database) ?? new Map<string, number[]>()
-      disks.set(database, users.set(party, [...(users.get(party) ?? []), i + 1]))
+      disks.set(database, users.set(nodeId, [...(users.get(nodeId) ?? []), i + 1]))
     })
   }
   return [...disks].flatMap(([name, users]) => {
     const [first] = users.values()
-    const isShared = users.size > 1 || (first!.length > 1 && first!.length <= mostApart)
-    const keepers = keepersOn(readings, name)
-    const tables = { shapes: shapes.filter(({ service }) => keepers.has(service)), changes }
+    const isShared = users.size > 1 || (first!.length > 1 && first!.length <= maxSeparateReplicas)
+    const owners = keepersOn(readings, name)
+    const tables = { shapes: shapes.filter(({ service }) => owners.has(service)), changes }
     return isShared && tables.shapes.length > 0 ? [{ id: prefix + name, name, users, tables }] : []
   })
 }
 
-/** Each of its users has a line to it. */
+/** Returns a link from each connected node to the database. */
 export const linksTo = ({ id, users }: SharedDisk): Link[] =>
   [...users].map(([from, replicas]) => ({
     from,
@@ -55,30 +61,36 @@ export const linksTo = ({ id, users }: SharedDisk): Link[] =>
     between: replicas.map((replica) => [replica, 1]),
   }))
 
-/** Services and instances whose tables may lie on a shared disk. */
+/** Returns the services that are connected to a database and may own tables in it. */
 export const keepersOn = ({ trace }: IndexedTrace, database: string): ReadonlySet<string> =>
   new Set(trace.lanes.flatMap((lane) => (lane.database === database ? [lane.service] : [])))
 
-/** Its card has a name, and the tables of all who use it. */
+/** Creates the map node for a shared database, sized for all of its tables. */
 export const diskParty = ({ id, name, tables }: SharedDisk): MapNode => ({
   id,
   name,
   kind: 'disk',
-  ...rowsFor(tables),
+  ...computePreferredRows(tables),
 })
 
-/** Rows that the disk beneath an instance's card would like to have. */
+/** Returns the preferred number of rows for the database below an instance's card. */
 export function ownRows({ trace }: IndexedTrace, lane: number, { shapes, changes }: Tables): Rows {
   const { name, service } = trace.lane(lane)
-  const keeper = shapes.some((shape) => shape.service === name) ? name : service
-  return rowsFor({ shapes: shapes.filter((shape) => shape.service === keeper), changes })
+  const owner = shapes.some((shape) => shape.service === name) ? name : service
+  return computePreferredRows({
+    shapes: shapes.filter((shape) => shape.service === owner),
+    changes,
+  })
 }
 
 type Rows = Pick<MapNode, 'disk' | 'spare'>
 
-/** One for a table's name and one for its tokens; more only where all have those. */
-function rowsFor(tables: Tables): Rows {
+/**
+ * Each table needs one row for its name and one for its tokens. Spare rows are requested only if
+ * all tables fit.
+ */
+function computePreferredRows(tables: Tables): Rows {
   const disk = 2 * tables.shapes.length
   const spare = spareLines(tables).reduce((sum, lines) => sum + lines, 0)
-  return disk > mostRows || spare === 0 ? { disk: Math.min(mostRows, disk) } : { disk, spare }
+  return disk > maxRows || spare === 0 ? { disk: Math.min(maxRows, disk) } : { disk, spare }
 }

@@ -1,4 +1,3 @@
-/** Which maps are laid out while a run grows. */
 import { expect, test, vi } from 'vitest'
 import type { MapLayout } from './layout/layout-types.ts'
 import type { System } from './layout/system.ts'
@@ -21,25 +20,25 @@ vi.mock('./layout.worker.ts?worker', () => ({
 }))
 
 const stage = { width: 880, height: 300 }
-const systemOf = (size: number): System => ({
+const createSystem = (size: number): System => ({
   parties: Array.from({ length: size }, (_, n) => ({ id: `${n}`, name: `${n}`, kind: 'service' })),
   links: [],
 })
 const map: MapLayout = { scale: 1, width: 880, height: 300, cards: [], lines: [] }
 
-test('maps nobody waits for any more are not laid out', () => {
-  const shown: number[] = []
-  const ask = (size: number) =>
-    layOut({ system: systemOf(size), stage }, () => {
-      shown.push(size)
+test('skips layout requests that were canceled', () => {
+  const completed: number[] = []
+  const request = (size: number) =>
+    layOut({ system: createSystem(size), stage }, () => {
+      completed.push(size)
     })
-  ask(1)
-  const giveUps = [2, 3, 4].map(ask)
-  for (const giveUp of giveUps) giveUp()
-  ask(5)
+  request(1)
+  const cancels = [2, 3, 4].map(request)
+  for (const cancel of cancels) cancel()
+  request(5)
   worker.answer({ data: map })
   worker.answer({ data: map })
   expect(worker.tasks.map(({ system }) => system.parties.length)).toEqual([1, 5])
-  expect(shown).toEqual([1, 5])
-  expect(knownLayout(systemOf(5), stage)).toBe(map)
+  expect(completed).toEqual([1, 5])
+  expect(knownLayout(createSystem(5), stage)).toBe(map)
 })

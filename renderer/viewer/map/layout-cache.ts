@@ -1,80 +1,83 @@
-/** Maps that were laid out, by what they are of: a system keeps its map from run to run. */
+/** Caches layouts by system and viewport size, so that a system keeps its map from run to run. */
 import type { MapLayout } from './layout/layout-types.ts'
 import type { Stage, System } from './layout/system.ts'
 import type { LayoutTask } from './layout.worker.ts'
 import LayoutWorker from './layout.worker.ts?worker'
 
-interface Asked {
+interface LayoutRequest {
   readonly task: LayoutTask
   readonly done: (map: MapLayout) => void
 }
 
-const mostKept = 60
-/** Sizes are rounded down, so that a dragged separator does not ask for each pixel. */
+const maxCacheSize = 60
+/**
+ * Sizes are rounded down to this step, so that dragging a divider does not request a layout for
+ * every pixel.
+ */
 const stepPx = 20
 
-const known = new Map<string, MapLayout>()
-/** Asked for and not begun, the oldest first. */
-const waiting: Asked[] = []
-let current: Asked | undefined
+const cache = new Map<string, MapLayout>()
+/** Requests that have not started, oldest first. */
+const queue: LayoutRequest[] = []
+let current: LayoutRequest | undefined
 let worker: Worker | undefined
 
-/** Size for which a map is laid out on a stage. */
+/** Rounds a viewport to the size for which its map is laid out. */
 export const roundedStage = ({ width, height }: Stage): Stage => ({
   width: Math.max(320, Math.floor(width / stepPx) * stepPx),
   height: Math.max(160, Math.floor(height / stepPx) * stepPx),
 })
 
-const keyOf = (system: System, stage: Stage): string => JSON.stringify([stage, system])
+const getCacheKey = (system: System, stage: Stage): string => JSON.stringify([stage, system])
 
-/** The map if it is known, else undefined: {@link laidOut} then makes it. */
+/** Returns the cached layout, or undefined if it has not been computed. */
 export function knownLayout(system: System, stage: Stage): MapLayout | undefined {
-  return known.get(keyOf(system, stage))
+  return cache.get(getCacheKey(system, stage))
 }
 
 /**
- * Makes the map of a system beside the window, one after the other. Returns how to give up: a run
- * that grows asks for many maps, and only the last is worth its time.
+ * Queues a layout in the worker, which handles one request at a time. Returns a function that
+ * cancels the request, because a growing run requests many layouts and only the last one matters.
  */
 export function layOut(task: LayoutTask, done: (map: MapLayout) => void): () => void {
-  const asked = { task, done }
-  waiting.push(asked)
-  next()
+  const request = { task, done }
+  queue.push(request)
+  processNext()
   return () => {
-    const at = waiting.indexOf(asked)
-    if (at >= 0) waiting.splice(at, 1)
+    const index = queue.indexOf(request)
+    if (index >= 0) queue.splice(index, 1)
   }
 }
 
-function next(): void {
+function processNext(): void {
   if (current !== undefined) return
-  current = waiting.shift()
+  current = queue.shift()
   if (current === undefined) return
   const { system, stage } = current.task
-  const there = knownLayout(system, stage)
-  if (there === undefined) started().postMessage(current.task)
-  else finish(there)
+  const cached = knownLayout(system, stage)
+  if (cached === undefined) getWorker().postMessage(current.task)
+  else finish(cached)
 }
 
 function finish(map: MapLayout): void {
-  const asked = current!
+  const request = current!
   current = undefined
-  asked.done(map)
-  next()
+  request.done(map)
+  processNext()
 }
 
-function started(): Worker {
+function getWorker(): Worker {
   if (worker !== undefined) return worker
   worker = new LayoutWorker()
   worker.addEventListener('message', ({ data }: MessageEvent<MapLayout>) => {
     const { system, stage } = current!.task
-    if (known.size >= mostKept) known.delete(known.keys().next().value!)
-    known.set(keyOf(system, stage), data)
+    if (cache.size >= maxCacheSize) cache.delete(cache.keys().next().value!)
+    cache.set(getCacheKey(system, stage), data)
     finish(data)
   })
   worker.addEventListener('error', () => {
     current = undefined
-    next()
+    processNext()
   })
   return worker
 }

@@ -1,8 +1,7 @@
-/** Lays maps out beside the window: a large system takes longer than a frame. */
+/** Computes map layouts off the UI thread, because a large system takes longer than a frame. */
 import { layoutMap } from './layout/layout.ts'
 import type { Stage, System } from './layout/system.ts'
 
-/** What the worker is asked. */
 export interface LayoutTask {
   readonly system: System
   readonly stage: Stage

@@ -1,4 +1,4 @@
-/** Which system a run is of: who has a card on the map, and who sends whom anything. */
+/** Derives the system topology from a trace: the nodes on the map and the links between them. */
 import type { Lane } from '../../../app/trace/format.ts'
 import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 import { diskParty, linksTo, ownRows, sharedDisks } from './disks.ts'
@@ -6,23 +6,25 @@ import type { End } from './layout/message-path.ts'
 import type { Link, MapNode, System } from './layout/system.ts'
 import type { Tables } from './table-preview-lines.ts'
 
-/** Values a card would like to show, besides the line that runs. */
-const mostValues = 4
-/** Partitions that a log's card shows one by one. */
+/** The maximum number of state values on a card, in addition to the executing line. */
+const maxValues = 4
+/** The maximum number of partitions listed on a log's card. */
 export const mostPartitions = 8
 
-/** Lanes by party: a service's replicas, or a load. */
+/** Maps each node ID to its lanes: a service's replicas, or a load. */
 export type Lanes = ReadonlyMap<string, readonly number[]>
 
-/** Id of a service or load on the map; where there are places, of its part at one of them. */
+/**
+ * Returns the node ID of a service or load. If the lab has regions, each region has its own node.
+ */
 export const idOf = ({ kind, service, place = '' }: Lane): string =>
   `${kind}:${service}${place === '' ? '' : ` ${place}`}`
-/** Id of a topic or queue of the broker. */
+/** Returns the node ID of a topic or queue. */
 export const queueId = (name: string): string => `queue:${name}`
-/** Where messages end that were tried too often. */
-const dead = '.dead'
+/** The name suffix of a dead-letter queue. */
+const deadLetterSuffix = '.dead'
 
-/** Lanes of each service, its replicas in the order of their numbers; loads too. */
+/** Groups the lanes of services and loads by node, with replicas in numerical order. */
 export function lanesOf(readings: IndexedTrace): Lanes {
   const groups = new Map<string, number[]>()
   for (const number of readings.lanes.shown) {
@@ -34,54 +36,62 @@ export function lanesOf(readings: IndexedTrace): Lanes {
   return groups
 }
 
-/** Services that nothing came to or went from in a whole run: its variant does without them. */
+/**
+ * Returns the nodes that sent and received nothing in the whole run, because the variant does not
+ * use them.
+ */
 export function apartIn(readings: IndexedTrace): ReadonlySet<string> {
   const ends = readings.traffic.all.flatMap(({ from, to }) => [from, to])
-  const met = new Set(ends.map((lane) => idOf(readings.trace.lane(lane))))
-  return new Set([...lanesOf(readings).keys()].filter((id) => !met.has(id)))
+  const activeIds = new Set(ends.map((lane) => idOf(readings.trace.lane(lane))))
+  return new Set([...lanesOf(readings).keys()].filter((id) => !activeIds.has(id)))
 }
 
-/** The system as far as the run has shown it. `tables` are those its services made. */
+/** Builds the topology from the trace so far. `tables` are the tables that the services created. */
 export function systemOf(readings: IndexedTrace, tables: Tables): System {
   const lanes = lanesOf(readings)
-  const messages = linksOf(readings, lanes)
+  const messages = buildLinks(readings, lanes)
   const queues = [...new Set(messages.flatMap(({ from, to }) => [from, to]))].filter(
     (id) => !lanes.has(id),
   )
   const disks = sharedDisks(readings, lanes, tables)
-  const parties = new Map<string, MapNode>()
-  for (const [id, own] of lanes) {
-    const { service, kind, place } = readings.trace.lane(own[0]!)
+  const nodes = new Map<string, MapNode>()
+  for (const [id, nodeLanes] of lanes) {
+    const { service, kind, place } = readings.trace.lane(nodeLanes[0]!)
     const name = place === undefined || place === service ? service : `${service} ${place}`
-    if (kind !== 'service') parties.set(id, { id, name, kind: 'load', place })
+    if (kind !== 'service') nodes.set(id, { id, name, kind: 'load', place })
     else {
-      const values = Math.max(...own.map((lane) => readings.values.countOf(lane)))
+      const values = Math.max(...nodeLanes.map((lane) => readings.values.countOf(lane)))
       const isShared = disks.some(({ users }) => users.has(id))
-      const rows = isShared ? { disk: 0 } : ownRows(readings, own[0]!, tables)
-      const lines = 1 + Math.min(mostValues, values)
-      parties.set(id, { id, name, kind, place, replicas: own.length, lines, ...rows })
+      const rows = isShared ? { disk: 0 } : ownRows(readings, nodeLanes[0]!, tables)
+      const lines = 1 + Math.min(maxValues, values)
+      nodes.set(id, { id, name, kind, place, replicas: nodeLanes.length, lines, ...rows })
     }
   }
-  for (const id of queues) parties.set(id, queueParty(readings, id))
-  for (const disk of disks) parties.set(disk.id, diskParty(disk))
+  for (const id of queues) nodes.set(id, createQueueNode(readings, id))
+  for (const disk of disks) nodes.set(disk.id, diskParty(disk))
   const links = [...messages, ...disks.flatMap(linksTo)]
-  return { parties: inFlow([...parties.values()], links, busiest(readings)), links }
+  return {
+    parties: sortByMessageFlow([...nodes.values()], links, countSentMessages(readings)),
+    links,
+  }
 }
 
-/** The card of a log has a line for each partition, that of a bound queue one for its bindings. */
-function queueParty({ partitions, bindings }: IndexedTrace, id: string): MapNode {
+/**
+ * A log's card has one line per partition, and a bound queue's card has a line for its bindings.
+ */
+function createQueueNode({ partitions, bindings }: IndexedTrace, id: string): MapNode {
   const name = id.slice('queue:'.length)
-  const party: MapNode = { id, name, kind: 'queue' }
+  const node: MapNode = { id, name, kind: 'queue' }
   const lines = Math.min(mostPartitions, partitions.countOf(name))
-  if (lines > 0) return { ...party, size: { w: 150, h: 28 + 16 * lines } }
+  if (lines > 0) return { ...node, size: { w: 150, h: 28 + 16 * lines } }
   const type = bindings.types.get(name)
-  if (type !== undefined) return { ...party, size: { w: 112, h: 58 } }
-  const by = bindings.of(name)
-  if (by === '') return party
-  return { ...party, size: { w: Math.min(170, Math.round(by.length * 6.3 + 14)), h: 74 } }
+  if (type !== undefined) return { ...node, size: { w: 112, h: 58 } }
+  const bindingKeys = bindings.of(name)
+  if (bindingKeys === '') return node
+  return { ...node, size: { w: Math.min(170, Math.round(bindingKeys.length * 6.3 + 14)), h: 74 } }
 }
 
-function linksOf(readings: IndexedTrace, lanes: Lanes): Link[] {
+function buildLinks(readings: IndexedTrace, lanes: Lanes): Link[] {
   const links = new Map<string, { from: string; to: string; between: [number, number][] }>()
   const add = (from: End, to: End) => {
     const key = `${from.party} ${to.party}`
@@ -99,23 +109,23 @@ function linksOf(readings: IndexedTrace, lanes: Lanes): Link[] {
     add({ party: queueId(exchange), replica: 1 }, { party: queueId(to), replica: 1 })
   }
   for (const name of queues) {
-    const alive = name.slice(0, -dead.length)
-    if (!name.endsWith(dead) || !queues.has(alive)) continue
-    add({ party: queueId(alive), replica: 1 }, { party: queueId(name), replica: 1 })
+    const sourceQueue = name.slice(0, -deadLetterSuffix.length)
+    if (!name.endsWith(deadLetterSuffix) || !queues.has(sourceQueue)) continue
+    add({ party: queueId(sourceQueue), replica: 1 }, { party: queueId(name), replica: 1 })
   }
   return [...links.values()]
 }
 
-/** The place of a lane on the map; the broker's is that of the topic or queue. */
+/** Returns the map endpoint of a lane. For the broker, that is the named topic or queue. */
 export function endOf(readings: IndexedTrace, lanes: Lanes, lane: number, name: string): End {
-  const found = readings.trace.lane(lane)
-  if (lane === 0 || found.kind === 'broker') return { party: queueId(name), replica: 1 }
-  const party = idOf(found)
-  return { party, replica: (lanes.get(party)?.indexOf(lane) ?? 0) + 1 }
+  const laneInfo = readings.trace.lane(lane)
+  if (lane === 0 || laneInfo.kind === 'broker') return { party: queueId(name), replica: 1 }
+  const nodeId = idOf(laneInfo)
+  return { party: nodeId, replica: (lanes.get(nodeId)?.indexOf(lane) ?? 0) + 1 }
 }
 
-/** Requests by load. */
-function busiest({ traffic, trace }: IndexedTrace): ReadonlyMap<string, number> {
+/** Counts the messages that each node sent. */
+function countSentMessages({ traffic, trace }: IndexedTrace): ReadonlyMap<string, number> {
   const sent = new Map<string, number>()
   for (const { from, count } of traffic.all) {
     const id = idOf(trace.lane(from))
@@ -124,13 +134,13 @@ function busiest({ traffic, trace }: IndexedTrace): ReadonlyMap<string, number> 
   return sent
 }
 
-/** In the order in which messages first reach them: along the links, the busiest load first. */
-function inFlow(
-  parties: readonly MapNode[],
+/** Orders nodes breadth-first along the links, starting with the busiest load. */
+function sortByMessageFlow(
+  nodes: readonly MapNode[],
   links: readonly Link[],
   sent: ReadonlyMap<string, number>,
 ): MapNode[] {
-  const order = parties
+  const order = nodes
     .filter(({ kind }) => kind === 'load')
     .map(({ id }) => id)
     .sort((a, b) => (sent.get(b) ?? 0) - (sent.get(a) ?? 0))
@@ -140,7 +150,7 @@ function inFlow(
   for (let i = 0; i < order.length; i++) {
     for (const { from, to } of links) if (from === order[i]) add(to)
   }
-  for (const { id } of parties) add(id)
-  const byId = new Map(parties.map((party) => [party.id, party]))
+  for (const { id } of nodes) add(id)
+  const byId = new Map(nodes.map((node) => [node.id, node]))
   return order.flatMap((id) => byId.get(id) ?? [])
 }

@@ -1,7 +1,6 @@
-/** Frames around the cards of a place. */
 import type { Card } from './layout/layout-types.ts'
 
-/** Where a frame is, px. */
+/** The bounds of a region's frame, in pixels. */
 export interface Frame {
   readonly place: string
   readonly x: number
@@ -10,32 +9,36 @@ export interface Frame {
   readonly h: number
 }
 
-const room = 7
+const paddingPx = 7
 
-/** One for each place with several cards, but for those that would take in the cards of others. */
+/**
+ * Returns a frame for each region that has several cards, unless the frame would overlap a card
+ * outside that region.
+ */
 export function framesOf(
   cards: readonly Card[],
-  placeOf: (party: string) => string | undefined,
+  getRegion: (nodeId: string) => string | undefined,
 ): Frame[] {
-  const places = new Map<string, Card[]>()
+  const cardsByRegion = new Map<string, Card[]>()
   for (const card of cards) {
-    const place = placeOf(card.party)
-    if (place !== undefined) places.set(place, [...(places.get(place) ?? []), card])
+    const place = getRegion(card.party)
+    if (place !== undefined) cardsByRegion.set(place, [...(cardsByRegion.get(place) ?? []), card])
   }
-  const several = [...places].filter(([, own]) => own.length > 1)
-  const frames = several.map(([place, own]): Frame => {
-    const x = Math.min(...own.map((card) => card.x)) - room
-    const y = Math.min(...own.map((card) => card.y)) - room
-    const w = Math.max(...own.map((card) => card.x + card.w)) + room - x
-    const h = Math.max(...own.map((card) => card.y + card.h)) + room - y
+  const multiCardRegions = [...cardsByRegion].filter(([, regionCards]) => regionCards.length > 1)
+  const frames = multiCardRegions.map(([place, regionCards]): Frame => {
+    const x = Math.min(...regionCards.map((card) => card.x)) - paddingPx
+    const y = Math.min(...regionCards.map((card) => card.y)) - paddingPx
+    const w = Math.max(...regionCards.map((card) => card.x + card.w)) + paddingPx - x
+    const h = Math.max(...regionCards.map((card) => card.y + card.h)) + paddingPx - y
     return { place, x, y, w, h }
   })
   return frames.filter(
-    (frame) => !cards.some((card) => placeOf(card.party) !== frame.place && overlap(card, frame)),
+    (frame) =>
+      !cards.some((card) => getRegion(card.party) !== frame.place && overlaps(card, frame)),
   )
 }
 
 type Area = Pick<Frame, 'x' | 'y' | 'w' | 'h'>
 
-const overlap = (a: Area, b: Area): boolean =>
+const overlaps = (a: Area, b: Area): boolean =>
   a.x < b.x + b.w && b.x < a.x + a.w && a.y < b.y + b.h && b.y < a.y + a.h

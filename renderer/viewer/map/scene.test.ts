@@ -14,14 +14,14 @@ import {
 } from './scene.ts'
 import { trayOf } from './table-previews.ts'
 
-function readingsOf(text: string): IndexedTrace {
+function indexTrace(text: string): IndexedTrace {
   const readings = new IndexedTrace()
   for (const part of drawnBy(text).parts()) readings.trace.append(part)
   readings.fold(() => false)
   return readings
 }
 
-const readings = readingsOf(`
+const readings = indexTrace(`
   load shop · service server#1 · service server#2 · broker broker
   0    server#1  ready
   0    server#2  ready
@@ -37,15 +37,15 @@ const readings = readingsOf(`
 `)
 const lanes = lanesOf(readings)
 
-test('map: a load has a rate, counted in the second before', () => {
+test("computes a load's rate over the preceding second", () => {
   const calls = Array.from({ length: 30 }, (_, i) => `${i * 50_000} shop send →server work`)
-  const busy = readingsOf(`\n load shop · service server\n ${calls.join('\n ')}`)
+  const busy = indexTrace(`\n load shop · service server\n ${calls.join('\n ')}`)
   const { traffic, trace } = busy
   const shop = trace.lanes.findIndex(({ name }) => name === 'shop')
   expect([1, 2, 11, 30].map((row) => traffic.rateAt(shop, row))).toEqual([0, 0, 20, 20])
 })
 
-test('map: replicas make one party; a broker nobody uses has no card', () => {
+test('groups replicas into one node and omits an unused broker', () => {
   expect(systemOf(readings, { shapes: [], changes: [] })).toEqual({
     parties: [
       { id: 'load:shop', name: 'shop', kind: 'load' },
@@ -55,8 +55,8 @@ test('map: replicas make one party; a broker nobody uses has no card', () => {
   })
 })
 
-test('map: a database that several use is one disk, with a line from each; its state is seen', () => {
-  const shared = readingsOf(`
+test('shows a shared database as one node with a link from each user, and tracks its state', () => {
+  const shared = indexTrace(`
     service checkout · service reports#1 · service reports#2 · database database/shop
     1  checkout       ready
     2  database/shop  crash   'at 2'
@@ -89,9 +89,9 @@ test('map: a database that several use is one disk, with a line from each; its s
   expect(states).toEqual([undefined, 'crashed', undefined, 'slow'])
 })
 
-test('map: a topic stands between who writes and who reads; what was given up has a queue', () => {
+test('places a topic between its producer and consumer, and links it to its dead-letter queue', () => {
   const { parties, links } = systemOf(
-    readingsOf(`
+    indexTrace(`
       service order · service shipping · broker broker
       1  order     publish →broker created
       2  broker    accept  →order created <1 =1
@@ -119,7 +119,7 @@ test('map: a topic stands between who writes and who reads; what was given up ha
   ])
 })
 
-test('map: what each instance does at an instant, and who has not joined yet', () => {
+test("reports each instance's state at a row, including instances that have not joined yet", () => {
   const at = (row: number) =>
     lanes.get('service:server')!.map((lane) => {
       const { name, state, waiting, working } = instanceAt(readings, lane, row)
@@ -130,7 +130,7 @@ test('map: what each instance does at an instant, and who has not joined yet', (
   expect(at(7)[2]).toBe('server#3 idle 0/0')
 })
 
-test('map: a message is as far as the playhead says, half an answer between 400 and 500', () => {
+test('positions an in-flight message according to the playhead', () => {
   expect(travellingAt(readings, lanes, 3, 150)).toEqual([
     {
       key: 3,
@@ -145,7 +145,7 @@ test('map: a message is as far as the playhead says, half an answer between 400 
   expect(travellingAt(readings, lanes, 0, 0)).toEqual([])
 })
 
-test('map: a cut link is cut both ways', () => {
+test('treats a partitioned link as cut in both directions', () => {
   expect([...cutsAt(readings, lanes, 10)]).toEqual([
     'load:shop service:server',
     'service:server load:shop',
@@ -153,7 +153,7 @@ test('map: a cut link is cut both ways', () => {
   expect(cutsAt(readings, lanes, 9).size).toBe(0)
 })
 
-test('map: a message is known by its id, if that is short', () => {
+test('labels a message with its ID if the ID is short', () => {
   expect([{ id: 'o-5', x: 1 }, { amount: 3, orderId: 7 }, 'tick'].map(idOfMessage)).toEqual([
     'o-5',
     '7',
@@ -166,8 +166,8 @@ test('map: a message is known by its id, if that is short', () => {
   ])
 })
 
-test('map: a crash takes values and leaves the line; what it was about to send is known', () => {
-  const crashed = readingsOf(`
+test('clears state values after a crash, keeps the executing line, and identifies the unsent message', () => {
+  const crashed = indexTrace(`
     load shop · service order
     1  shop   arrive →order placeOrder {"id":"o-5"}
     2  order  state  stored <1 #1 'few'
@@ -175,19 +175,19 @@ test('map: a crash takes values and leaves the line; what it was about to send i
     4  order  crash  <3 #1 :23 'before publish 5'
     5  order  restart
   `)
-  const inside = (row: number) => {
-    const one = instanceAt(crashed, 2, row)
-    return insideOf(crashed, one, row, 3)
+  const getActivity = (row: number) => {
+    const instance = instanceAt(crashed, 2, row)
+    return insideOf(crashed, instance, row, 3)
   }
-  expect(inside(3).values).toEqual([{ name: 'stored', value: 'few', row: 2 }])
-  expect(inside(4)).toMatchObject({ values: [], executing: { line: 23 } })
+  expect(getActivity(3).values).toEqual([{ name: 'stored', value: 'few', row: 2 }])
+  expect(getActivity(4)).toMatchObject({ values: [], executing: { line: 23 } })
   const line = "await publish('order.created', order)"
-  expect(neverSent(crashed, inside(4), line)).toEqual({ id: 'o-5', name: 'order.created' })
-  expect(neverSent(crashed, inside(3), line)).toBeUndefined()
-  expect(neverSent(crashed, inside(4), 'await sleep(5)')).toBeUndefined()
+  expect(neverSent(crashed, getActivity(4), line)).toEqual({ id: 'o-5', name: 'order.created' })
+  expect(neverSent(crashed, getActivity(3), line)).toBeUndefined()
+  expect(neverSent(crashed, getActivity(4), 'await sleep(5)')).toBeUndefined()
 })
 
-test('disk: the last rows, or those around the one that changes; older ones are a number', () => {
+test('previews the last rows or those around a change, and counts the rest', () => {
   const shape = { service: 's', table: 't', columns: ['id', 'n'], key: [0], rows: [] }
   const row = (id: number, n = 0) => [`o-${id}`, String(n)]
   const changes = Array.from({ length: 20 }, (_, i) => ({
@@ -212,7 +212,7 @@ test('disk: the last rows, or those around the one that changes; older ones are 
       tables.seek(event)[0]!,
       shape,
       { widthPx: 150, lines: 1 },
-      { row: event, follows: (wrote) => wrote === 19 },
+      { row: event, follows: (writeEvent) => writeEvent === 19 },
     )
   const keys = (event: number) => at(event).tokens.map(({ key }) => key)
   expect(keys(2)).toEqual(['o-1', 'o-2'])
@@ -227,8 +227,8 @@ test('disk: the last rows, or those around the one that changes; older ones are 
   expect(keys(21)).toContain('o-3')
   expect(keys(21)).toContain('o-4')
 
-  // What never came has its place, as soon as a later row is there.
-  const lost = (event: number, isEnd: boolean) => {
+  // A missing row gets a placeholder as soon as a later row exists.
+  const getKeysWithMissing = (event: number, isEnd: boolean) => {
     const missing = [{ service: 'order', table: 'orders', column: 'id', value: 'o-9a' }]
     const table = tables.seek(event)[0]!
     const { tokens } = trayOf(
@@ -244,20 +244,20 @@ test('disk: the last rows, or those around the one that changes; older ones are 
     )
     return tokens.map(({ key, isMissing }) => (isMissing ? `(${key})` : key))
   }
-  expect(lost(9, false)).toEqual(['o-6', 'o-7', 'o-8', 'o-9'])
-  expect(lost(10, false)).toContain('(o-9a)')
-  expect(lost(20, true)).toEqual(['o-8', 'o-9', '(o-9a)', 'o-10'])
+  expect(getKeysWithMissing(9, false)).toEqual(['o-6', 'o-7', 'o-8', 'o-9'])
+  expect(getKeysWithMissing(10, false)).toContain('(o-9a)')
+  expect(getKeysWithMissing(20, true)).toEqual(['o-8', 'o-9', '(o-9a)', 'o-10'])
 })
 
-test('map: who joins after the covered part of a run is not there yet', () => {
-  const whole = readingsOf(`
+test('shows an instance as absent if it joins after the visible part of a covered run', () => {
+  const fullTrace = indexTrace(`
     load shop · service order · service stock
     0    order  ready
     100  shop   arrive  →order place
     500  stock  ready
   `)
-  const covered = new IndexedTrace(whole.trace, 2)
+  const covered = new IndexedTrace(fullTrace.trace, 2)
   covered.fold(() => false)
-  const states = [2, 3].map((lane) => instanceAt(covered, lane, 1, whole).state)
+  const states = [2, 3].map((lane) => instanceAt(covered, lane, 1, fullTrace).state)
   expect(states).toEqual(['idle', 'absent'])
 })

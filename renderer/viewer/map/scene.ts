@@ -1,4 +1,6 @@
-/** The map at one instant: who is up and what they do, what waits, what is on its way. */
+/**
+ * Computes the state of the map at the cursor: instance states, backlogs, and in-flight messages.
+ */
 
 import { EventKind } from '../../../app/trace/format.ts'
 import type { Executing } from '../../../app/trace/indexes/executing-lines.ts'
@@ -9,7 +11,6 @@ import { databasePrefix } from '../../../app/trace/target-names.ts'
 import type { End } from './layout/message-path.ts'
 import { endOf, type Lanes } from './nodes.ts'
 
-/** How an instance is. */
 export type InstanceState =
   | 'idle'
   | 'working'
@@ -21,112 +22,122 @@ export type InstanceState =
   | 'draining'
   | 'gone'
 
-/** One instance at an instant. */
+/** The state of an instance at one row. */
 export interface InstanceAt {
   readonly lane: number
-  /** `server#2` */
+  /** The instance name, such as `server#2`. */
   readonly name: string
-  /** `v1`, or what the platform started it with. */
+  /** `v1`, or the version that the platform deployed. */
   readonly version: string
   readonly state: InstanceState
-  /** Calls and messages that wait for it, and those it works on. */
+  /** The number of queued calls and messages. `working` is the number in progress. */
   readonly waiting: number
   readonly working: number
 }
 
-/** An instance when `row` has happened; `whole` knows who is still to come in a covered run. */
+/**
+ * Returns an instance's state after `row`. In a covered run, `fullTrace` identifies instances that
+ * join later.
+ */
 export function instanceAt(
   readings: IndexedTrace,
   lane: number,
   row: number,
-  whole = readings,
+  fullTrace = readings,
 ): InstanceAt {
   const { name } = readings.trace.lane(lane)
   const { waiting, working } = readings.queues.loadAt(lane, row)
-  const rest = { lane, name, version: readings.lines.versionAt(lane, row), waiting, working }
-  const state = stateOf(readings.outages.at(row), lane)
-  if (state !== 'starting' && !hasJoined(whole, lane, row)) return { ...rest, state: 'absent' }
-  return { ...rest, state: state ?? (working > 0 ? 'working' : 'idle') }
+  const common = { lane, name, version: readings.lines.versionAt(lane, row), waiting, working }
+  const state = getOutageState(readings.outages.at(row), lane)
+  if (state !== 'starting' && !hasJoined(fullTrace, lane, row))
+    return { ...common, state: 'absent' }
+  return { ...common, state: state ?? (working > 0 ? 'working' : 'idle') }
 }
 
-/** What may befall a database. */
 export type Ailment = 'crashed' | 'frozen' | 'slow'
 
-/** What ails a database; undefined while it is well. */
+/** Returns a database's fault state, or undefined if it is healthy. */
 export function databaseStateAt(
   { trace, outages }: IndexedTrace,
   database: string,
   row: number,
 ): Ailment | undefined {
   const name = `${databasePrefix}${database}`
-  const lane = trace.lanes.findIndex((one) => one.kind === 'database' && one.name === name)
-  return lane < 0 ? undefined : (stateOf(outages.at(row), lane) as Ailment | undefined)
+  const lane = trace.lanes.findIndex(
+    (candidate) => candidate.kind === 'database' && candidate.name === name,
+  )
+  return lane < 0 ? undefined : (getOutageState(outages.at(row), lane) as Ailment | undefined)
 }
 
-function stateOf(outages: readonly Outage[], lane: number): InstanceState | undefined {
-  const own = outages.filter((outage) => outage.lane === lane).map(({ kind }) => kind)
-  if (own.includes('crash')) return 'crashed'
-  if (own.includes('gone')) return 'gone'
-  if (own.includes('starting')) return 'starting'
-  if (own.includes('pause')) return 'frozen'
-  if (own.includes('draining')) return 'draining'
-  return own.includes('slow') ? 'slow' : undefined
+function getOutageState(outages: readonly Outage[], lane: number): InstanceState | undefined {
+  const kinds = outages.filter((outage) => outage.lane === lane).map(({ kind }) => kind)
+  if (kinds.includes('crash')) return 'crashed'
+  if (kinds.includes('gone')) return 'gone'
+  if (kinds.includes('starting')) return 'starting'
+  if (kinds.includes('pause')) return 'frozen'
+  if (kinds.includes('draining')) return 'draining'
+  return kinds.includes('slow') ? 'slow' : undefined
 }
 
-/** All instances that are deployed from the start load their code at time 0; others join later. */
+/** Initially deployed instances load their code at time 0. Other instances join later. */
 function hasJoined(readings: IndexedTrace, lane: number, row: number): boolean {
   const first = readings.lanes.firstRow(lane)
   return first === 0 || first <= row || readings.trace.time(first) === 0
 }
 
-/** The line an instance is at, and what it told of its state. */
+/** An instance's executing line and its reported state values. */
 export interface Inside {
   readonly executing: Executing | null
   readonly values: readonly StateValue[]
 }
 
-/** What an instance shows of itself; who has nothing to do stands at no line. */
+/**
+ * Returns an instance's executing line and state values. An idle instance has no executing line.
+ */
 export function insideOf(
   readings: IndexedTrace,
   { lane, state }: InstanceAt,
   row: number,
-  most: number,
+  maxValues: number,
 ): Inside {
-  const rests = ['idle', 'absent', 'starting', 'gone'].includes(state)
-  const values = readings.values.at(lane, row, most)
-  // `server#1` to `server#4` stand as their cards do, whichever was told of first.
+  const isInactive = ['idle', 'absent', 'starting', 'gone'].includes(state)
+  const values = readings.values.at(lane, row, maxValues)
+  // Numbered names such as `server#1` are sorted like their cards, regardless of which was reported
+  // first.
   if (values.every(({ name }) => /\d$/.test(name))) {
-    values.sort((a, b) => byNumber.compare(a.name, b.name))
+    values.sort((a, b) => numericCollator.compare(a.name, b.name))
   }
-  return { executing: rests ? null : readings.lines.at(lane, row), values }
+  return { executing: isInactive ? null : readings.lines.at(lane, row), values }
 }
-const byNumber = new Intl.Collator('en', { numeric: true })
+const numericCollator = new Intl.Collator('en', { numeric: true })
 
-/** Pairs of parties between which the network is cut, both ways. */
+/** Returns the pairs of nodes that are partitioned from each other, in both directions. */
 export function cutsAt(readings: IndexedTrace, lanes: Lanes, row: number): ReadonlySet<string> {
-  const cuts = new Set<string>()
+  const pairs = new Set<string>()
   for (const { kind, lane, peer } of readings.outages.at(row)) {
     if (kind !== 'partition') continue
-    const [a, b] = [lane, peer].map((one) =>
-      readings.trace.lane(one).kind === 'broker' ? 'broker' : endOf(readings, lanes, one, '').party,
+    const [a, b] = [lane, peer].map((endLane) =>
+      readings.trace.lane(endLane).kind === 'broker'
+        ? 'broker'
+        : endOf(readings, lanes, endLane, '').party,
     )
-    cuts.add(`${a} ${b}`).add(`${b} ${a}`)
+    pairs.add(`${a} ${b}`).add(`${b} ${a}`)
   }
-  return cuts
+  return pairs
 }
 
-/** A message on its way: how far it is, from 0 to 1. */
+/** An in-flight message. `share` is its progress from 0 to 1. */
 export interface Travelling {
-  /** The row where it left. */
+  /** The row at which the message was sent. */
   readonly key: number
   readonly from: End
   readonly to: End
   readonly share: number
-  /** It will be lost on its way. */
+  /** True if the message will be lost in transit. */
   readonly lost: boolean
 }
 
-/** Messages on their way at a row, each as far as the playhead says. */
+/** Returns the messages in flight at a row, positioned according to the playhead. */
 export function travellingAt(
   readings: IndexedTrace,
   lanes: Lanes,
@@ -137,7 +148,7 @@ export function travellingAt(
   const { trace } = readings
   return readings.queues.flightsAt(row).map(({ from, to, left, landed }) => {
     const start = trace.time(left)
-    // One that never lands is shown half way: nobody knows where it is.
+    // A message that never arrives has no known position, so it is shown halfway.
     const end = landed === 0 ? 0 : trace.time(landed)
     const share = landed === 0 ? 0.5 : end === start ? 1 : (nowUs - start) / (end - start)
     const kind = landed === 0 ? 0 : trace.kind(landed)
@@ -151,34 +162,38 @@ export function travellingAt(
   })
 }
 
-const mostId = 9
+const maxIdLength = 9
 
-/** What a message is known by: its id, if it has a short one. */
+/** Returns a message's ID for use as a label, or '' if it has no short ID. */
 export function idOfMessage(payload: unknown): string {
-  if (typeof payload === 'string' || typeof payload === 'number') return cut(payload)
+  if (typeof payload === 'string' || typeof payload === 'number') return toShortId(payload)
   if (typeof payload !== 'object' || payload === null) return ''
   const fields = Object.entries(payload)
-  const named = fields.find(([name]) => name === 'id') ?? fields.find(([name]) => /id$/i.test(name))
-  const value = named?.[1]
-  return typeof value === 'string' || typeof value === 'number' ? cut(value) : ''
+  const idField =
+    fields.find(([name]) => name === 'id') ?? fields.find(([name]) => /id$/i.test(name))
+  const value = idField?.[1]
+  return typeof value === 'string' || typeof value === 'number' ? toShortId(value) : ''
 }
 
-const cut = (value: string | number): string => {
+const toShortId = (value: string | number): string => {
   const text = String(value)
-  return text.length > mostId ? '' : text
+  return text.length > maxIdLength ? '' : text
 }
 
-/** What a crashed instance was about to send, and never did. */
+/** A message that an instance was about to send when it crashed. */
 export interface NeverSent {
-  /** The request's id, if it has one. */
+  /** The request's ID, if it has one. */
   readonly id: string
-  /** Topic, queue or service it was meant for, as the line says it. */
+  /** The destination topic, queue, or service, as written in the source line. */
   readonly name: string
 }
 
-const sending = /\b(publish|enqueue|call)\s*(?:<[^>]*>)?\(\s*['"`]([\w.-]+)['"`]/
+const sendCallPattern = /\b(publish|enqueue|call)\s*(?:<[^>]*>)?\(\s*['"`]([\w.-]+)['"`]/
 
-/** Undefined unless the instance died right before it sent something. `line` is where it died. */
+/**
+ * Returns undefined unless the instance crashed immediately before a send. `line` is the source
+ * line of the crash.
+ */
 export function neverSent(
   readings: IndexedTrace,
   { executing }: Inside,
@@ -186,9 +201,9 @@ export function neverSent(
 ): NeverSent | undefined {
   const { trace } = readings
   if (executing === null || trace.kind(executing.row) !== EventKind.crash) return undefined
-  const why = trace.payload(executing.row)
-  if (typeof why !== 'string' || !/^before (publish|call)\b/.test(why)) return undefined
-  const name = sending.exec(line)?.[2]
+  const reason = trace.payload(executing.row)
+  if (typeof reason !== 'string' || !/^before (publish|call)\b/.test(reason)) return undefined
+  const name = sendCallPattern.exec(line)?.[2]
   const request = trace.request(executing.row)
   if (name === undefined) return undefined
   return { name, id: request === 0 ? '' : idOfMessage(trace.payload(request)) }

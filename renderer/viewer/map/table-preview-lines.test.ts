@@ -4,45 +4,46 @@ import { TableHistory } from '../../../app/trace/indexes/table-history.ts'
 import { sharedLines, spareLines } from './table-preview-lines.ts'
 import { type Look, trayOf } from './table-previews.ts'
 
-const shapeOf = (table: string): TableShape => ({
+const createShape = (table: string): TableShape => ({
   ...{ service: 'order', table },
   ...{ columns: ['id'], key: [0], rows: [] },
 })
 const inserts = (table: string, count: number, prefix = 'o-'): RowChange[] =>
-  Array.from({ length: count }, (_, at) => ({
-    ...{ event: at + 1, service: 'order', table },
-    ...{ op: 'insert', before: null, after: [`${prefix}${at + 10}`] },
+  Array.from({ length: count }, (_, index) => ({
+    ...{ event: index + 1, service: 'order', table },
+    ...{ op: 'insert', before: null, after: [`${prefix}${index + 10}`] },
   }))
 
-test('trays: a table wishes for the lines it fills at its fullest, and they are shared out', () => {
-  const passing = inserts('queue', 40).flatMap((change): RowChange[] => [
+test("requests lines for each table's peak size and distributes the spare lines", () => {
+  const transientChanges = inserts('queue', 40).flatMap((change): RowChange[] => [
     change,
     { ...change, op: 'delete', before: change.after, after: null },
   ])
-  const changes = [...inserts('orders', 90), ...inserts('stock', 6), ...passing]
-  const wishes = spareLines({ shapes: ['orders', 'stock', 'queue'].map(shapeOf), changes })
-  expect(wishes).toEqual([3, 1, 0])
-  expect(sharedLines(wishes, 0)).toEqual([1, 1, 1])
-  expect(sharedLines(wishes, 3)).toEqual([3, 2, 1])
-  expect(sharedLines(wishes, 9)).toEqual([4, 2, 1])
+  const changes = [...inserts('orders', 90), ...inserts('stock', 6), ...transientChanges]
+  const wantedLines = spareLines({ shapes: ['orders', 'stock', 'queue'].map(createShape), changes })
+  expect(wantedLines).toEqual([3, 1, 0])
+  expect(sharedLines(wantedLines, 0)).toEqual([1, 1, 1])
+  expect(sharedLines(wantedLines, 3)).toEqual([3, 2, 1])
+  expect(sharedLines(wantedLines, 9)).toEqual([4, 2, 1])
 })
 
-/** Of 30 rows in the end, on three lines of 150 px. */
-function trayAtTheEnd(prefix: string, sought: Look['sought'] = []) {
-  const tables = new TableHistory([shapeOf('orders')], inserts('orders', 30, prefix))
+/** Returns the tokens of a 30-row table at the end of a run, on three lines of 150 px. */
+function getFinalTokens(prefix: string, sought: Look['sought'] = []) {
+  const tables = new TableHistory([createShape('orders')], inserts('orders', 30, prefix))
   tables.extend(100)
-  const look = { row: 99, follows: () => false, isEnd: true, sought }
-  return trayOf(tables.seek(99)[0]!, shapeOf('orders'), { widthPx: 150, lines: 3 }, look).tokens
+  const context = { row: 99, follows: () => false, isEnd: true, sought }
+  return trayOf(tables.seek(99)[0]!, createShape('orders'), { widthPx: 150, lines: 3 }, context)
+    .tokens
 }
 
-test('trays: lines are filled with the last rows (four a line)', () => {
-  const keys = trayAtTheEnd('o-').map(({ key }) => key)
-  expect(keys).toEqual(Array.from({ length: 12 }, (_, at) => `o-${at + 28}`))
+test('fills the lines with the last rows, four per line', () => {
+  const keys = getFinalTokens('o-').map(({ key }) => key)
+  expect(keys).toEqual(Array.from({ length: 12 }, (_, index) => `o-${index + 28}`))
 })
 
-test('trays: the row that another table lacks is shown and marked, if it has a name', () => {
-  const tokens = trayAtTheEnd('o-', ['o-12'])
+test('shows and highlights a row that another table is missing, unless its key is numeric', () => {
+  const tokens = getFinalTokens('o-', ['o-12'])
   expect(tokens).toHaveLength(12)
   expect(tokens.filter(({ isFollowed }) => isFollowed).map(({ key }) => key)).toEqual(['o-12'])
-  expect(trayAtTheEnd('', ['12']).some(({ isFollowed }) => isFollowed)).toBe(false)
+  expect(getFinalTokens('', ['12']).some(({ isFollowed }) => isFollowed)).toBe(false)
 })

@@ -1,4 +1,3 @@
-/** The map of the run that is looked at. */
 import { useEffect, useMemo, useState } from 'react'
 import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 import type { RunState } from '../../current-run/run-state.ts'
@@ -8,62 +7,66 @@ import type { System } from './layout/system.ts'
 import { knownLayout, layOut, roundedStage } from './layout-cache.ts'
 import { lanesOf, systemOf } from './nodes.ts'
 
-/** Grows with each link, binding and partition. */
-const linksIn = ({ traffic, bindings, partitions }: IndexedTrace): number =>
+/** Returns a count that increases with each link, binding, and partition. */
+const countLinks = ({ traffic, bindings, partitions }: IndexedTrace): number =>
   traffic.count + bindings.all.length + partitions.count
 
-/** By lab and variant: the system as its last finished run showed it. */
+/** The topology of the last finished run of each lab and variant. */
 const systems = new Map<string, System>()
 
-const keyOf = ({ ran }: RunState): string => (ran === null ? '' : `${ran.lab} ${ran.variant}`)
+const getTopologyKey = ({ ran }: RunState): string =>
+  ran === null ? '' : `${ran.lab} ${ran.variant}`
 
 /**
- * Its system. While a run goes on it is that of the run before, if all who appear are in it: cards
- * keep their places, and nobody has to wait for the end.
+ * Returns the run's topology. While a run is in progress, the previous run's topology is reused if
+ * it contains every node seen so far, so cards stay in place and the map appears immediately.
  */
-function useSystem(): System | null {
-  // Of a run of which only the beginning is shown too: the map must not grow with the answer.
+function useTopology(): System | null {
+  // A covered run also uses its full trace, so that the map does not grow when the answer is
+  // revealed.
   const readings = useRun(({ cover, readings }) => cover?.run.readings ?? readings)
-  const key = useRun(keyOf)
+  const key = useRun(getTopologyKey)
   const isEmpty = useRun((run) => run.rows === 0)
-  const traffic = useRun((run) => (run.rows === 0 ? 0 : linksIn((run.cover?.run ?? run).readings)))
+  const traffic = useRun((run) =>
+    run.rows === 0 ? 0 : countLinks((run.cover?.run ?? run).readings),
+  )
   const lanes = useRun((run) =>
     run.rows === 0 ? 0 : (run.cover?.run ?? run).readings.lanes.shown.length,
   )
   const shapes = useRun((run) => run.shapes)
   const changes = useRun((run) => run.changes)
   const isDone = useRun(({ phase }) => phase === 'done' || phase === 'failed')
-  // The readings grow; how many lanes and links there are says when they differ.
+  // The indexed trace is mutated in place, so the lane and link counts signal when to recompute.
   return useMemo(() => {
-    const known = systems.get(key) ?? null
-    if (isEmpty || lanes + traffic === 0) return known
-    const there = new Set(known?.parties.map(({ id }) => id))
-    if (!isDone && [...lanesOf(readings).keys()].every((id) => there.has(id))) return known
+    const cached = systems.get(key) ?? null
+    if (isEmpty || lanes + traffic === 0) return cached
+    const cachedIds = new Set(cached?.parties.map(({ id }) => id))
+    if (!isDone && [...lanesOf(readings).keys()].every((id) => cachedIds.has(id))) return cached
     const system = systemOf(readings, { shapes, changes })
     if (isDone) systems.set(key, system)
     return system
   }, [readings, key, isEmpty, traffic, lanes, shapes, changes, isDone])
 }
 
-/** The map as large as its stage; null before there is one. */
+/** Returns the current run's layout for the given size, or null until one is available. */
 export function useMap(widthPx: number, heightPx: number): MapLayout | null {
-  const system = useSystem()
-  const key = useRun(keyOf)
+  const system = useTopology()
+  const key = useRun(getTopologyKey)
   const [last, setLast] = useState<{ key: string; map: MapLayout } | null>(null)
   const { width, height } = roundedStage({ width: widthPx, height: heightPx })
-  const isSeen = widthPx > 0 && heightPx > 0 && system !== null && system.parties.length > 0
-  const known = isSeen ? knownLayout(system, { width, height }) : undefined
+  const isVisible = widthPx > 0 && heightPx > 0 && system !== null && system.parties.length > 0
+  const cached = isVisible ? knownLayout(system, { width, height }) : undefined
   useEffect(() => {
-    if (!isSeen) return
-    let isWanted = true
-    const giveUp = layOut({ system, stage: { width, height } }, (map) => {
-      if (isWanted) setLast({ key, map })
+    if (!isVisible) return
+    let isCurrent = true
+    const cancel = layOut({ system, stage: { width, height } }, (map) => {
+      if (isCurrent) setLast({ key, map })
     })
     return () => {
-      isWanted = false
-      giveUp()
+      isCurrent = false
+      cancel()
     }
-  }, [isSeen, system, width, height, key])
-  if (!isSeen) return null
-  return known ?? (last?.key === key ? last.map : null)
+  }, [isVisible, system, width, height, key])
+  if (!isVisible) return null
+  return cached ?? (last?.key === key ? last.map : null)
 }

@@ -4,24 +4,24 @@ import { type Columns, fitted, lifelineAt, timePx, widthOf } from './columns.ts'
 import { labelClass } from './label-class.ts'
 import { arrowOf } from './marks.ts'
 
-/** Where on the drawing something stands, and how it is told apart. */
+/** The position and appearance of a mark in the sequence diagram. */
 export interface Placed {
   columns: Columns
-  /** Number of the lifeline, from the left. */
+  /** The index of the lifeline, from the left. */
   at: number
   colour: string
-  /** It is still to come. */
+  /** True if the step is after the cursor. */
   later: boolean
   now: boolean
 }
 
-const headPx = 7
-/** Between an arrow and words beside it. */
-const besidePx = 9
+const arrowheadPx = 7
+/** The gap between an arrow and a label next to it. */
+const labelGapPx = 9
 
 /**
- * A message: a whole arrow where it arrives, a broken line where it has only left, a broken line
- * that ends in a cross where it is lost.
+ * Draws a message as a solid arrow if it has arrived, a dashed line if it is in flight, or a dashed
+ * line ending in a cross if it is lost.
  */
 export function Arrow(
   props: Placed & { trace: TraceReader; step: Step; shape: ShapeCode; to: number },
@@ -30,13 +30,13 @@ export function Arrow(
   const { label, failed } = arrowOf(trace, step)
   const stroke = failed ? 'var(--fail)' : colour
   const x1 = lifelineAt(columns, at)
-  if (to === at) return <Loop x={x1} colour={stroke} label={label} later={later} />
+  if (to === at) return <SelfMessage x={x1} colour={stroke} label={label} later={later} />
   const x2 = to < 0 ? x1 + columns.pitch * 0.8 : lifelineAt(columns, to)
   const dir = x2 > x1 ? 1 : -1
   const lost = shape === Shape.lost || to < 0
-  const broken = lost || shape === Shape.leaves
+  const isDashed = lost || shape === Shape.leaves
   const end = lost ? x1 + (x2 - x1) * 0.88 : x2 - dir * 2
-  const words = wordsOf(label, x1, end, columns)
+  const labelLayout = layOutLabel(label, x1, end, columns)
   return (
     <>
       <g opacity={later ? 0.45 : 1}>
@@ -47,31 +47,35 @@ export function Arrow(
           y2={0}
           stroke={stroke}
           strokeWidth={1.5}
-          strokeDasharray={broken ? '3 3' : undefined}
+          strokeDasharray={isDashed ? '3 3' : undefined}
         />
         {shape !== Shape.arrives && <circle cx={x1} cy={0} r={2.5} fill={stroke} />}
         {lost && <path d={`M${end - 4} -4l8 8m0-8l-8 8`} className="cross" />}
-        {!broken && (
-          <path d={`M${end - dir * headPx} -4L${end} 0l${-dir * headPx} 4z`} fill={stroke} />
+        {!isDashed && (
+          <path
+            d={`M${end - dir * arrowheadPx} -4L${end} 0l${-dir * arrowheadPx} 4z`}
+            fill={stroke}
+          />
         )}
       </g>
       <text
-        x={words.x}
+        x={labelLayout.x}
         y={3.5}
-        textAnchor={words.anchor}
-        className={labelClass({ side: words.anchor !== 'middle', later, now, failed })}
+        textAnchor={labelLayout.anchor}
+        className={labelClass({ side: labelLayout.anchor !== 'middle', later, now, failed })}
       >
-        {words.text}
+        {labelLayout.text}
       </text>
     </>
   )
 }
 
 /**
- * Where an arrow's words stand: on one hop if they fit there, else on the whole of the arrow, else
- * beside it, on the side with more room. A row has one arrow, so nothing else is there.
+ * Positions an arrow's label on the first hop if it fits, otherwise on the whole arrow, and
+ * otherwise next to the arrow on the side with more room. Each row has only one arrow, so nothing
+ * can collide.
  */
-function wordsOf(label: string, from: number, end: number, columns: Columns) {
+function layOutLabel(label: string, from: number, end: number, columns: Columns) {
   const length = Math.abs(end - from)
   const dir = end > from ? 1 : -1
   if (widthOf(label) < Math.min(length, columns.pitch) - 24) {
@@ -81,15 +85,15 @@ function wordsOf(label: string, from: number, end: number, columns: Columns) {
   if (widthOf(label) <= length - 26) {
     return { x: (from + end) / 2, anchor: 'middle', text: label } as const
   }
-  const [left, right] = [Math.min(from, end) - besidePx, Math.max(from, end) + besidePx]
-  const [roomLeft, roomRight] = [left - timePx, columns.words - right - besidePx]
+  const [left, right] = [Math.min(from, end) - labelGapPx, Math.max(from, end) + labelGapPx]
+  const [roomLeft, roomRight] = [left - timePx, columns.words - right - labelGapPx]
   return widthOf(label) <= roomRight || roomRight >= roomLeft
     ? ({ x: right, anchor: 'start', text: fitted(label, roomRight) } as const)
     : ({ x: left, anchor: 'end', text: fitted(label, roomLeft) } as const)
 }
 
-/** A message an instance sends to itself. */
-function Loop(props: { x: number; colour: string; label: string; later: boolean }) {
+/** A message that an instance sends to itself. */
+function SelfMessage(props: { x: number; colour: string; label: string; later: boolean }) {
   const { x, colour, label, later } = props
   return (
     <>

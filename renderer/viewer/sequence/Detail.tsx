@@ -18,17 +18,17 @@ import { requestOf } from './marks.ts'
 import { prettyPayload } from './payload-text.ts'
 import './detail.css'
 
-/** All about the event at the cursor: what it carries, and why it happened. */
+/** Shows the event at the cursor, including its payload and causes. */
 export function Detail() {
   const store = useRunStore()
   const trace = useRun((run) => run.reader)
   const row = useRun((run) => run.cursorRow)
-  const filtered = useRun((run) => run.filter.request)
+  const filteredRequest = useRun((run) => run.filter.request)
   if (row === 0) return <Empty>{t('sequence.noEventIsChosen')}</Empty>
   const request = requestOf(trace, row)
-  const place = placeOf(trace, row)
+  const location = formatSourceLocation(trace, row)
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be keyboard accessible
     <section className="scroll detail" tabIndex={0} aria-label={t('sequence.theEventAtThe')}>
       <h3>
         <b>{trace.kindName(row)}</b>
@@ -42,7 +42,7 @@ export function Detail() {
         <dt>{t('sequence.on')}</dt>
         <dd>
           {trace.lane(trace.instance(row)).name || t('sequence.nobody')}
-          {place !== '' && <span className="dim">, {place}</span>}
+          {location !== '' && <span className="dim">, {location}</span>}
         </dd>
         {request !== 0 && (
           <>
@@ -62,10 +62,12 @@ export function Detail() {
       {request !== 0 && (
         <Button
           icon="filter"
-          aria-pressed={filtered === request}
-          onClick={() => store.setFilter({ request: filtered === request ? 0 : request })}
+          aria-pressed={filteredRequest === request}
+          onClick={() => store.setFilter({ request: filteredRequest === request ? 0 : request })}
         >
-          {filtered === request ? t('sequence.showAllRequests') : t('sequence.onlyThisRequest')}
+          {filteredRequest === request
+            ? t('sequence.showAllRequests')
+            : t('sequence.onlyThisRequest')}
         </Button>
       )}
       {store === runStore && (
@@ -79,13 +81,13 @@ export function Detail() {
           {t('sequence.whatIf')}
         </Button>
       )}
-      <Why trace={trace} row={row} />
+      <CausalChain trace={trace} row={row} />
     </section>
   )
 }
 
-/** `order.ts:12`; '' where the row names no line. */
-function placeOf(trace: TraceReader, row: number): string {
+/** Returns the source location, such as `order.ts:12`, or '' if the row has none. */
+function formatSourceLocation(trace: TraceReader, row: number): string {
   const line = trace.line(row)
   return line === 0 ? '' : `${trace.lane(trace.instance(row)).service}.ts:${line}`
 }
@@ -97,16 +99,16 @@ function Payload({ trace, row }: { trace: TraceReader; row: number }) {
       ? describeEventDetail(trace, row, 4_000)
       : ''
   if (sql !== '') return <pre className="payload">{sql}</pre>
-  const holder = payloadRow(trace, row)
-  if (holder === 0) {
-    const words = describeEventDetail(trace, row, 4_000)
-    return words === '' ? null : <p>{words}</p>
+  const sourceRow = payloadRow(trace, row)
+  if (sourceRow === 0) {
+    const description = describeEventDetail(trace, row, 4_000)
+    return description === '' ? null : <p>{description}</p>
   }
-  return <pre className="payload">{prettyPayload(trace.payload(holder))}</pre>
+  return <pre className="payload">{prettyPayload(trace.payload(sourceRow))}</pre>
 }
 
-/** The chain of events that led here, the first at the top; each is a way to go there. */
-function Why({ trace, row }: { trace: TraceReader; row: number }) {
+/** Lists the causal chain of an event, oldest first. Clicking an entry moves the cursor to it. */
+function CausalChain({ trace, row }: { trace: TraceReader; row: number }) {
   const store = useRunStore()
   const colours = useLaneColours()
   const causes = causesOf(trace, row)

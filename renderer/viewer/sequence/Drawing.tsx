@@ -12,18 +12,21 @@ interface DrawingProps {
   readings: IndexedTrace
   lanes: readonly ShownLane[]
   columns: Columns
-  /** First step in sight, how many, and px of it above the pane. */
+  /**
+   * The first visible step. `count` steps are visible, and `offsetPx` of the first is above the
+   * pane.
+   */
   top: number
   count: number
   slots: number
   offsetPx: number
   heightPx: number
-  /** Step and row the cursor stands at. */
+  /** The step at the cursor. `cursorRow` is its trace row. */
   cursor: number
   cursorRow: number
 }
 
-/** Lifelines, what was down, and a mark or an arrow for each step in sight. */
+/** Draws the lifelines, outages, and a mark or arrow for each visible step. */
 export function Drawing(props: DrawingProps) {
   const { readings, lanes, columns, top, count, slots, offsetPx, heightPx, cursor, cursorRow } =
     props
@@ -33,11 +36,11 @@ export function Drawing(props: DrawingProps) {
       <defs>
         <Hatch />
       </defs>
-      {lanes.map(({ number, colour }, place) => (
+      {lanes.map(({ number, colour }, laneIndex) => (
         <line
           key={number}
-          x1={lifelineAt(columns, place)}
-          x2={lifelineAt(columns, place)}
+          x1={lifelineAt(columns, laneIndex)}
+          x2={lifelineAt(columns, laneIndex)}
           y1={0}
           y2={Math.min(heightPx, (steps.count - top) * stepPx)}
           stroke={colour}
@@ -55,7 +58,8 @@ export function Drawing(props: DrawingProps) {
                 step={step}
                 lanes={lanes}
                 columns={columns}
-                // A message in whose middle the cursor stands has left and not arrived.
+                // If the cursor is within a message's step, the message has been sent but has not
+                // arrived.
                 onItsWay={cursorRow >= step.first && cursorRow < step.row}
                 later={step.index > cursor}
                 now={step.index === cursor}
@@ -68,18 +72,21 @@ export function Drawing(props: DrawingProps) {
   )
 }
 
-/** Hatched stretches of lifelines where an instance was down; outlined where it was frozen. */
+/**
+ * Draws outages on the lifelines: hatched where an instance crashed, and outlined where it was
+ * otherwise unavailable.
+ */
 function Outages({ readings, lanes, columns, top, count }: DrawingProps) {
   const { steps, outages } = readings
   if (count === 0) return null
   const last = steps.at(top + count - 1).row
   const y = (row: number) => (steps.indexAt(row) - top) * stepPx + stepPx / 2
   return outages.within(steps.at(top).first, last).map(({ kind, lane, from, to }) => {
-    const place = lanes.findIndex(({ number }) => number === lane)
-    if (place < 0 || !['crash', 'pause', 'gone', 'starting'].includes(kind)) return null
+    const laneIndex = lanes.findIndex(({ number }) => number === lane)
+    if (laneIndex < 0 || !['crash', 'pause', 'gone', 'starting'].includes(kind)) return null
     const start = Math.max(-stepPx, y(from))
     const end = to > last ? (count + 1) * stepPx : y(to)
-    const x = lifelineAt(columns, place)
+    const x = lifelineAt(columns, laneIndex)
     return (
       <g key={`${kind} ${from}`}>
         <rect
@@ -119,12 +126,13 @@ const StepMark = memo(
     const to = lanes.findIndex(({ number }) => number === ends.to)
     if (from < 0 && to < 0) return null
     const at = from < 0 ? to : from
-    const place = { columns, at, colour: lanes[at]!.colour, later, now }
+    const markProps = { columns, at, colour: lanes[at]!.colour, later, now }
     if (step.shape === Shape.statement)
-      return <StatementDrawing trace={trace} step={step} {...place} />
-    if (step.shape === Shape.mark) return <MarkDrawing trace={trace} row={step.row} {...place} />
+      return <StatementDrawing trace={trace} step={step} {...markProps} />
+    if (step.shape === Shape.mark)
+      return <MarkDrawing trace={trace} row={step.row} {...markProps} />
     const shape = props.onItsWay ? Shape.leaves : step.shape
-    return <Arrow trace={trace} step={step} shape={shape} to={from < 0 ? -1 : to} {...place} />
+    return <Arrow trace={trace} step={step} shape={shape} to={from < 0 ? -1 : to} {...markProps} />
   },
   (a, b) =>
     a.step.index === b.step.index &&

@@ -5,7 +5,7 @@ import { fitted, lifelineAt } from './columns.ts'
 import { labelClass } from './label-class.ts'
 import { type Glyph, markOf, statementOf } from './marks.ts'
 
-/** A statement: a square, filled where it commits, crossed where it failed. */
+/** Draws a SQL statement as a square that is filled if it commits and crossed if it failed. */
 export function StatementDrawing(props: Placed & { trace: TraceReader; step: Step }) {
   const { trace, step, columns, at, colour, later, now } = props
   const { label, commits, failed } = statementOf(trace, step)
@@ -26,12 +26,12 @@ export function StatementDrawing(props: Placed & { trace: TraceReader; step: Ste
         />
         {failed && <path d={`M${x - 2.5} -2.5l5 5m0-5l-5 5`} className="cross" />}
       </g>
-      <Words x={x} columns={columns} label={label} failed={failed} later={later} now={now} />
+      <MarkLabel x={x} columns={columns} label={label} failed={failed} later={later} now={now} />
     </>
   )
 }
 
-/** Something on one lifeline. */
+/** Draws an event that involves only one lifeline. */
 export function MarkDrawing(props: Placed & { trace: TraceReader; row: number }) {
   const { trace, row, columns, at, colour, later, now } = props
   const { glyph, label, failed } = markOf(trace, row)
@@ -39,14 +39,14 @@ export function MarkDrawing(props: Placed & { trace: TraceReader; row: number })
   return (
     <>
       <g opacity={later && glyph !== 'ring' ? 0.45 : 1}>
-        <GlyphDrawing x={x} glyph={glyph} colour={failed ? 'var(--fail)' : colour} />
+        <GlyphShape x={x} glyph={glyph} colour={failed ? 'var(--fail)' : colour} />
       </g>
-      <Words x={x} columns={columns} label={label} failed={failed} later={later} now={now} />
+      <MarkLabel x={x} columns={columns} label={label} failed={failed} later={later} now={now} />
     </>
   )
 }
 
-function GlyphDrawing({ x, glyph, colour }: { x: number; glyph: Glyph; colour: string }) {
+function GlyphShape({ x, glyph, colour }: { x: number; glyph: Glyph; colour: string }) {
   const ring = { fill: 'var(--paper)', stroke: colour, strokeWidth: 1.5 }
   switch (glyph) {
     case 'dead':
@@ -88,7 +88,7 @@ function GlyphDrawing({ x, glyph, colour }: { x: number; glyph: Glyph; colour: s
   }
 }
 
-function Words(props: {
+function MarkLabel(props: {
   x: number
   columns: Placed['columns']
   label: string

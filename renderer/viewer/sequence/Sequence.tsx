@@ -21,13 +21,13 @@ import { Drawing } from './Drawing.tsx'
 import { StepLine } from './StepLine.tsx'
 import './sequence.css'
 
-/** What happened, step by step: time downwards, a lifeline for each instance, messages between. */
+/** A sequence diagram of the run. Time runs downward, and each instance has a lifeline. */
 export function Sequence() {
   const rows = useRun((run) => run.rows)
   const lanes = useLanes()
-  const isOn = useRun(({ phase }) => phase === 'starting' || phase === 'running')
-  // The list stays while the next run starts, so that whoever is in it does not lose the focus.
-  if (rows === 0 && !isOn) {
+  const isRunning = useRun(({ phase }) => phase === 'starting' || phase === 'running')
+  // The list stays mounted while the next run starts, so that it does not lose focus.
+  if (rows === 0 && !isRunning) {
     return (
       <Empty>
         <p>{t('sequence.eachMessageStatementAnd')}</p>
@@ -35,14 +35,14 @@ export function Sequence() {
       </Empty>
     )
   }
-  return <Steps lanes={lanes} />
+  return <StepList lanes={lanes} />
 }
 
-function Steps({ lanes }: { lanes: readonly ShownLane[] }) {
+function StepList({ lanes }: { lanes: readonly ShownLane[] }) {
   const store = useRunStore()
   const readings = useRun((run) => run.readings)
   const cursorRow = useRun((run) => run.cursorRow)
-  // Steps are found while rows come in and after a filter was chosen: both draw again.
+  // Steps change when rows arrive and when the filter changes, so both must trigger a render.
   const rows = useRun((run) => run.rows)
   useRun((run) => run.filter)
   const { steps, trace } = readings
@@ -53,10 +53,10 @@ function Steps({ lanes }: { lanes: readonly ShownLane[] }) {
     () => columnsFor(list.widthPx, lanes.length),
     [list.widthPx, lanes.length],
   )
-  const drawn = Array.from({ length: list.shown }, (_, i) => list.top + i)
+  const visibleIndexes = Array.from({ length: list.shown }, (_, i) => list.top + i)
   return (
     <div className="seq">
-      {rows > 0 && <Heads lanes={lanes} columns={columns} />}
+      {rows > 0 && <LaneHeaders lanes={lanes} columns={columns} />}
       <div
         ref={list.ref}
         onScroll={list.onScroll}
@@ -65,13 +65,13 @@ function Steps({ lanes }: { lanes: readonly ShownLane[] }) {
         role="listbox"
         aria-label={t('sequence.stepsOfTheRun')}
         aria-activedescendant={cursor >= 0 ? `${id}${cursor}` : undefined}
-        onKeyDown={(event) => walk(event, store, Math.max(1, list.shown - 2))}
+        onKeyDown={(event) => handleKeyDown(event, store, Math.max(1, list.shown - 2))}
         onContextMenu={whatIfMenu(store)}
       >
         {rows === 0 && <Empty>{t('sequence.itIsStartingThe')}</Empty>}
         <div role="presentation" style={{ height: list.spacerPx, width: columns.whole }}>
           <div className="seq-view" role="presentation" style={{ height: list.heightPx }}>
-            {drawn.map((index) => (
+            {visibleIndexes.map((index) => (
               <StepLine
                 // A line keeps its element while it scrolls through the pane.
                 key={index % list.slots}
@@ -109,17 +109,17 @@ function Steps({ lanes }: { lanes: readonly ShownLane[] }) {
   )
 }
 
-/** Lanes' names, each over its lifeline. */
-function Heads({ lanes, columns }: { lanes: readonly ShownLane[]; columns: Columns }) {
+/** Shows each lane's name above its lifeline. */
+function LaneHeaders({ lanes, columns }: { lanes: readonly ShownLane[]; columns: Columns }) {
   const names = lanes.map(({ lane }) => lane.name)
   return (
     <div className="seq-head" aria-hidden="true">
       <span className="seq-th">s</span>
-      {lanes.map(({ number, lane, colour }, place) => (
+      {lanes.map(({ number, lane, colour }, laneIndex) => (
         <span
           key={number}
           className="seq-lane"
-          style={{ left: lifelineAt(columns, place) - 4.5, maxWidth: columns.pitch - 6 }}
+          style={{ left: lifelineAt(columns, laneIndex) - 4.5, maxWidth: columns.pitch - 6 }}
           title={lane.name}
         >
           <i style={{ background: colour, borderRadius: lane.kind === 'service' ? 2 : 6 }} />
@@ -133,22 +133,25 @@ function Heads({ lanes, columns }: { lanes: readonly ShownLane[]; columns: Colum
   )
 }
 
-/** Up and down go by steps, left and right by events; Enter tells all of the one at the cursor. */
-function walk(event: KeyboardEvent, store: RunStore, page: number): void {
+/**
+ * Up and Down move by step, and Left and Right move by event. Enter toggles the details of the
+ * event at the cursor.
+ */
+function handleKeyDown(event: KeyboardEvent, store: RunStore, page: number): void {
   if (event.ctrlKey || event.metaKey || event.altKey) return
   const { readings, cursorRow } = store.state
-  const by = (steps: number) => {
-    const at = readings.steps.indexAt(cursorRow) + steps
+  const moveBySteps = (steps: number) => {
+    const target = readings.steps.indexAt(cursorRow) + steps
     const last = readings.steps.count - 1
-    if (last >= 0) store.seek(readings.steps.at(Math.max(0, Math.min(last, at))).row)
+    if (last >= 0) store.seek(readings.steps.at(Math.max(0, Math.min(last, target))).row)
   }
-  const change = event.shiftKey
+  const isShiftHeld = event.shiftKey
   if (event.key === 'ArrowDown') store.stepChange(1)
   else if (event.key === 'ArrowUp') store.stepChange(-1)
-  else if (event.key === 'ArrowRight') change ? store.stepChange(1) : store.step(1)
-  else if (event.key === 'ArrowLeft') change ? store.stepChange(-1) : store.step(-1)
-  else if (event.key === 'PageDown') by(page)
-  else if (event.key === 'PageUp') by(-page)
+  else if (event.key === 'ArrowRight') isShiftHeld ? store.stepChange(1) : store.step(1)
+  else if (event.key === 'ArrowLeft') isShiftHeld ? store.stepChange(-1) : store.step(-1)
+  else if (event.key === 'PageDown') moveBySteps(page)
+  else if (event.key === 'PageUp') moveBySteps(-page)
   else if (event.key === 'Home') store.first()
   else if (event.key === 'End') store.last()
   else if (event.key === 'Enter') panesStore.set(({ detail }) => ({ detail: !detail }))

@@ -10,7 +10,7 @@ import { t } from '../../i18n/translate.ts'
 import { panesStore } from '../../store/panes.ts'
 import { requestOf } from './marks.ts'
 
-const kinds = () =>
+const getFilterOptions = () =>
   [
     { show: StepFilterFlag.messages, label: t('sequence.messages') },
     { show: StepFilterFlag.statements, label: t('sequence.statements') },
@@ -20,26 +20,26 @@ const kinds = () =>
     { show: StepFilterFlag.faults, label: t('sequence.faults') },
   ] as const
 
-const ask = () => runCommand('what-if')
+const openWhatIfMenu = () => runCommand('what-if')
 
-/** Which steps the sequence shows, and whether the one at the cursor is told in full. */
+/** The sequence diagram's toolbar, which filters steps and toggles the event details. */
 export function StepTools() {
   const store = useRunStore()
   const filter = useRun((run) => run.filter)
-  const isThere = useRun(({ rows }) => rows > 0)
+  const hasRows = useRun(({ rows }) => rows > 0)
   const request = useRun((run) => requestOf(run.reader, Math.min(run.cursorRow, run.rows)))
   const detail = useStore(panesStore, (panes) => panes.detail)
   return (
     <>
       <RequestChip />
-      {store === runStore && isThere && (
+      {store === runStore && hasRows && (
         <Button
           weight="quiet"
           icon="branch"
           aria-label={t('sequence.whatIf')}
           keys={formatShortcut('what-if')}
           tip={t('sequence.runOnFromThe')}
-          onClick={ask}
+          onClick={openWhatIfMenu}
         >
           <span className="what-if">{t('sequence.whatIf')}</span>
         </Button>
@@ -49,7 +49,7 @@ export function StepTools() {
         side="top"
         trigger={<IconButton icon="filter" label={t('sequence.chooseWhatIsShown')} />}
       >
-        {kinds().map(({ show, label }) => (
+        {getFilterOptions().map(({ show, label }) => (
           <MenuSwitch
             key={show}
             checked={(filter.show & show) !== 0}

@@ -5,16 +5,19 @@ import { describeEventDetail, partnersOf } from '../../../app/trace/text/describ
 import { formatTime } from '../../../app/trace/text/format-value.ts'
 import { stepPx } from './columns.ts'
 
-/** Nothing for this share of a second is shown as a gap above a step. */
+/** An idle period longer than this is marked as a gap above the next step. */
 const gapUs = 2_500
 
-/** A step in words: its time at the left, what happened at the right; the drawing lies between. */
+/**
+ * The text of a step: its time on the left and its description on the right. The diagram is drawn
+ * between them.
+ */
 export const StepLine = memo(
   function StepLine(props: {
     id: string
     trace: TraceReader
     step: Step
-    /** Row of the step before it; 0 for none. */
+    /** The row of the previous step, or 0 if there is none. */
     before: number
     count: number
     top: number
@@ -26,7 +29,7 @@ export const StepLine = memo(
     const time = trace.time(step.row)
     const gap = before !== 0 && time - trace.time(before) > gapUs
     return (
-      // The list has the focus and the keys; a line is only pressed.
+      // The list handles focus and keys, so a line only handles clicks.
       <div
         id={props.id}
         role="option"
@@ -37,7 +40,7 @@ export const StepLine = memo(
         className={`step ${place}${gap ? ' gap' : ''}`}
         style={{ transform: `translateY(${props.top}px)`, height: stepPx }}
         onMouseDown={(event) => {
-          // The list keeps the focus, for its keys.
+          // Focus stays on the list so that it continues to receive key presses.
           event.preventDefault()
           if (event.button === 0 || event.button === 2) props.onSeek(step.row)
         }}

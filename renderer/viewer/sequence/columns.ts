@@ -1,76 +1,86 @@
-/** Where lifelines stand, from the pane's width and the number of lanes. */
+/** Positions the lifelines based on the pane's width and the number of lanes. */
 
-/** Height of a step, px. */
+/** The height of a step. */
 export const stepPx = 22
-/** Width of the time at the left, px. */
+/** The width of the time column. */
 export const timePx = 92
-/** Steps drawn at most: beyond that a frame takes longer than 16 ms. */
+/** The maximum number of steps to render. With more, a frame takes longer than 16 ms. */
 export const mostDrawn = 60
-const edgePx = 24
-const roomyPx = 104
-const widestPx = 150
-const closestPx = 52
+const marginPx = 24
+const comfortablePitchPx = 104
+const maxPitchPx = 150
+const minPitchPx = 52
 const afterLastPx = 72
-const wordsPx = 180
+const descriptionPx = 180
 
-/** Places across the pane, px. */
+/** The horizontal layout of the sequence diagram, in pixels. */
 export interface Columns {
-  /** Between two lifelines. */
+  /** The distance between adjacent lifelines. */
   readonly pitch: number
-  /** Of the drawing: time and lifelines. */
+  /** The width of the diagram, including the time column. */
   readonly width: number
-  /** Where "what happened" begins. */
+  /** The x coordinate at which the description column starts. */
   readonly words: number
-  /** Of the whole; more than the pane when even the closest lifelines do not fit. */
+  /**
+   * The total width, which exceeds the pane if the lifelines do not fit at their minimum spacing.
+   */
   readonly whole: number
 }
 
-/** Lays out `lanes` lifelines in a pane. Words keep a share of what is there. */
+/** Lays out the lifelines in a pane, reserving part of the width for descriptions. */
 export function columnsFor(panePx: number, lanes: number): Columns {
   const gaps = Math.max(0, lanes - 1)
-  const fixed = timePx + edgePx + afterLastPx
-  const least = Math.min(wordsPx, Math.max(90, panePx * 0.2))
-  // The words get what a comfortable pitch leaves; if that is too little, lanes move together.
-  const room = gaps === 0 ? roomyPx : (panePx - fixed - least) / gaps
-  const share = gaps === 0 ? roomyPx : ((panePx - fixed) * 0.62) / gaps
-  const wanted = Math.min(widestPx, Math.max(roomyPx, share))
-  const pitch = Math.max(closestPx, Math.min(wanted, room))
+  const fixed = timePx + marginPx + afterLastPx
+  const minDescriptionPx = Math.min(descriptionPx, Math.max(90, panePx * 0.2))
+  // Descriptions get the width left at a comfortable spacing. If that is too little, the lifelines
+  // move closer together.
+  const availablePitch =
+    gaps === 0 ? comfortablePitchPx : (panePx - fixed - minDescriptionPx) / gaps
+  const proportionalPitch = gaps === 0 ? comfortablePitchPx : ((panePx - fixed) * 0.62) / gaps
+  const preferredPitch = Math.min(maxPitchPx, Math.max(comfortablePitchPx, proportionalPitch))
+  const pitch = Math.max(minPitchPx, Math.min(preferredPitch, availablePitch))
   const width = Math.round(fixed + pitch * gaps)
-  return { pitch, width, words: width, whole: Math.max(panePx, width + least) }
+  return { pitch, width, words: width, whole: Math.max(panePx, width + minDescriptionPx) }
 }
 
-/** Middle of the n-th lifeline, px from the left. */
-export function lifelineAt(columns: Columns, place: number): number {
-  return Math.round(timePx + edgePx + place * columns.pitch) + 0.5
+/** Returns the x coordinate of a lifeline. */
+export function lifelineAt(columns: Columns, laneIndex: number): number {
+  return Math.round(timePx + marginPx + laneIndex * columns.pitch) + 0.5
 }
 
-/** Width of a letter in the heads, px, on the average. */
-const headLetterPx = 6.8
+/** The average character width in lane headers. */
+const headerCharPx = 6.8
 
-/** Where the words' own head begins: over them, or behind the last lane's name where it is long. */
+/**
+ * Returns the x coordinate of the description header, which moves right if the last lane's name is
+ * long.
+ */
 export function wordsHeadAt(columns: Columns, names: readonly string[]): number {
   const last = headOf(names.at(-1) ?? '', columns.pitch)
-  const end = lifelineAt(columns, names.length - 1) + 12 + last.length * headLetterPx
+  const end = lifelineAt(columns, names.length - 1) + 12 + last.length * headerCharPx
   return Math.max(columns.words, Math.round(end) + 4)
 }
 
-/** A lane's name over its lifeline; where replicas stand close, their numbers tell them apart. */
+/**
+ * Returns a lane's header text. If replicas are too close together, only the replica number is
+ * shown.
+ */
 export function headOf(name: string, pitchPx: number): string {
-  const number = name.indexOf('#')
-  const wide = name.length * headLetterPx > pitchPx - 20
-  return wide && number > 0 ? name.slice(number) : name
+  const hashIndex = name.indexOf('#')
+  const wide = name.length * headerCharPx > pitchPx - 20
+  return wide && hashIndex > 0 ? name.slice(hashIndex) : name
 }
 
-/** Width of a letter in the small type, px, on the average. */
-const letterPx = 5.9
+/** The average character width in labels. */
+const labelCharPx = 5.9
 
-/** About how wide a text is in the small type, px. */
+/** Estimates the width of a label in pixels. */
 export function widthOf(text: string): number {
-  return text.length * letterPx
+  return text.length * labelCharPx
 }
 
-/** Text cut to what fits into `px` in the small type. */
-export function fitted(text: string, px: number): string {
-  const characters = Math.max(1, Math.floor(px / letterPx))
+/** Truncates a label to fit in `maxPx`. */
+export function fitted(text: string, maxPx: number): string {
+  const characters = Math.max(1, Math.floor(maxPx / labelCharPx))
   return text.length <= characters ? text : `${text.slice(0, Math.max(1, characters - 1))}…`
 }

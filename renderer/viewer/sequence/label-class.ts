@@ -1,11 +1,11 @@
-/** Classes of the words beside a mark or on an arrow. */
-export function labelClass(is: {
-  /** Beside a mark, rather than on an arrow. */
+/** Returns the CSS classes for a label next to a mark or on an arrow. */
+export function labelClass(flags: {
+  /** True if the label is next to a mark instead of on an arrow. */
   side: boolean
   later: boolean
   now: boolean
   failed: boolean
 }): string {
-  const words = Object.entries(is).filter(([, holds]) => holds)
-  return ['lbl', 'halo', ...words.map(([word]) => word)].join(' ')
+  const activeFlags = Object.entries(flags).filter(([, isSet]) => isSet)
+  return ['lbl', 'halo', ...activeFlags.map(([name]) => name)].join(' ')
 }

@@ -1,4 +1,7 @@
-/** What stands on a lifeline for each kind of event: shape first, colour only for failure. */
+/**
+ * Defines how each kind of event appears on a lifeline. Shapes distinguish the kinds, and color is
+ * reserved for failures.
+ */
 
 import { EventKind } from '../../../app/trace/format.ts'
 import { Shape, type Step } from '../../../app/trace/indexes/sequence-steps.ts'
@@ -6,18 +9,20 @@ import { findRequestRow, rejectCode } from '../../../app/trace/message-endpoints
 import type { TraceReader } from '../../../app/trace/reader.ts'
 import { t, type Words } from '../../i18n/translate.ts'
 
-/** Shapes of marks. `dead` is a filled disc with a cross, `cross` an empty one. */
+/** `dead` is a filled circle with a cross, and `cross` is an outlined one. */
 export type Glyph = 'dead' | 'cross' | 'ring' | 'dot' | 'diamond' | 'triangle' | 'bars' | 'dash'
 
-/** A mark and its words. */
 export interface Mark {
   readonly glyph: Glyph
   readonly label: string
   readonly failed: boolean
 }
 
-/** Marks by kind, with the key of their words; what has none is named by its row. */
-const marks = new Map<number, Omit<Mark, 'label'> & { word: keyof Words['marks'] | '' }>([
+/**
+ * The mark for each event kind, with the translation key of its label. If the key is empty, the
+ * row's name is used.
+ */
+const marksByKind = new Map<number, Omit<Mark, 'label'> & { word: keyof Words['marks'] | '' }>([
   [EventKind.crash, { glyph: 'dead', word: 'crash', failed: true }],
   [EventKind.restart, { glyph: 'ring', word: 'restart', failed: false }],
   [EventKind.launch, { glyph: 'triangle', word: 'startsAnother', failed: false }],
@@ -57,18 +62,17 @@ const marks = new Map<number, Omit<Mark, 'label'> & { word: keyof Words['marks']
   [EventKind.limit, { glyph: 'cross', word: 'limit', failed: true }],
 ])
 
-/** The mark of a row. */
 export function markOf(trace: TraceReader, row: number): Mark {
   const kind = trace.kind(row)
   if (kind === EventKind.reject)
     return { glyph: 'cross', label: rejectCode(trace, row), failed: true }
-  const mark = marks.get(kind)
+  const mark = marksByKind.get(kind)
   if (mark === undefined) return { glyph: 'dot', label: trace.kindName(row), failed: false }
   const { glyph, word, failed } = mark
   return { glyph, label: word === '' ? trace.name(row) : t(`marks.${word}`), failed }
 }
 
-/** The words on a message's arrow, and whether it carries a failure. */
+/** Returns the label of a message's arrow and whether the message reports a failure. */
 export function arrowOf(trace: TraceReader, step: Step): { label: string; failed: boolean } {
   const row = step.departure === 0 ? step.row : step.departure
   switch (trace.kind(row)) {
@@ -84,19 +88,20 @@ export function arrowOf(trace: TraceReader, step: Step): { label: string; failed
 }
 
 /**
- * The word beside a statement's square: `insert`, `commit`; whether it writes for good, or failed.
+ * Returns a SQL statement's label, such as `insert` or `commit`, and whether it committed or
+ * failed.
  */
 export function statementOf(
   trace: TraceReader,
   step: Step,
 ): { label: string; commits: boolean; failed: boolean } {
   const row = step.departure === 0 ? step.row : step.departure
-  const word = /[a-z]+/i.exec(trace.name(row))?.[0]?.toLowerCase() ?? 'statement'
+  const keyword = /[a-z]+/i.exec(trace.name(row))?.[0]?.toLowerCase() ?? 'statement'
   const failed = trace.kind(step.row) === EventKind.refuse || trace.hasPayload(step.row)
-  return { label: word, commits: word === 'commit' && !failed, failed }
+  return { label: keyword, commits: keyword === 'commit' && !failed, failed }
 }
 
-/** Lanes a step is drawn between; `to` is 0 for what stays on one lane. */
+/** Returns the lanes that a step connects. `to` is 0 if the step involves only one lane. */
 export function lanesOf(trace: TraceReader, step: Step): { from: number; to: number } {
   if (step.shape === Shape.statement || step.shape === Shape.mark) {
     return { from: trace.instance(step.row), to: 0 }
@@ -116,7 +121,10 @@ export function lanesOf(trace: TraceReader, step: Step): { from: number; to: num
   }
 }
 
-/** The request a row is work for: its own if it begins one; 0 for none. */
+/**
+ * Returns the request that a row belongs to, which is the row itself if it starts one, or 0 if
+ * there is none.
+ */
 export function requestOf(trace: TraceReader, row: number): number {
   if (row === 0) return 0
   const request = trace.request(row)

@@ -1,22 +1,24 @@
-/** A payload in full, indented, for reading; long ones are cut with a word about it. */
 import { formatCount } from '../../../app/trace/text/format-value.ts'
 import { t } from '../../i18n/translate.ts'
 
-const mostCharacters = 20_000
+const maxCharacters = 20_000
 
-/** The value as indented text. */
+/**
+ * Formats a payload as indented text. Long output is truncated with a count of the omitted
+ * characters.
+ */
 export function prettyPayload(value: unknown): string {
-  if (typeof value === 'string') return cut(value)
+  if (typeof value === 'string') return truncate(value)
   const text = JSON.stringify(
     value,
     (_, inner: unknown) => (typeof inner === 'bigint' ? `${inner}n` : inner),
     2,
   )
-  return cut(text ?? 'undefined')
+  return truncate(text ?? 'undefined')
 }
 
-function cut(text: string): string {
-  if (text.length <= mostCharacters) return text
-  const left = formatCount(text.length - mostCharacters)
-  return `${text.slice(0, mostCharacters)}\n${t('sequence.moreCharacters', { left })}`
+function truncate(text: string): string {
+  if (text.length <= maxCharacters) return text
+  const omitted = formatCount(text.length - maxCharacters)
+  return `${text.slice(0, maxCharacters)}\n${t('sequence.moreCharacters', { left: omitted })}`
 }

@@ -1,9 +1,9 @@
 import { t } from '../../i18n/translate.ts'
 import type { Plan, PlanNode } from './plan.ts'
 
-/** A plan as a tree: what works for whom, with how much effort, for how many rows. */
+/** Shows a query plan as a tree, with each node's cost and row counts. */
 export function PlanTree({ plan }: { plan: Plan }) {
-  const most = Math.max(...plan.nodes.map(({ ownCost }) => ownCost), 0.01)
+  const maxCost = Math.max(...plan.nodes.map(({ ownCost }) => ownCost), 0.01)
   return (
     <>
       <ul className="plan" aria-label={t('tables.plan')}>
@@ -11,7 +11,7 @@ export function PlanTree({ plan }: { plan: Plan }) {
           <li key={i} style={{ marginLeft: node.depth * 18 }}>
             <p>
               <b>{node.title}</b>
-              <span className="num">{rowsText(node)}</span>
+              <span className="num">{formatRowCounts(node)}</span>
               <span
                 className="plan-cost num"
                 title={t('tables.ofWithWhatWorks', {
@@ -19,12 +19,12 @@ export function PlanTree({ plan }: { plan: Plan }) {
                   own: node.ownCost.toFixed(2),
                 })}
               >
-                <i style={{ width: `${(node.ownCost / most) * 48}px` }} />
+                <i style={{ width: `${(node.ownCost / maxCost) * 48}px` }} />
                 {t('tables.cost', { cost: Math.round(node.ownCost) })}
               </span>
             </p>
-            {node.details.map((detail, at) => (
-              <small key={at}>{detail}</small>
+            {node.details.map((detail, index) => (
+              <small key={index}>{detail}</small>
             ))}
           </li>
         ))}
@@ -34,10 +34,15 @@ export function PlanTree({ plan }: { plan: Plan }) {
   )
 }
 
-/** `12 rows, 2,500 expected`, `50 rows expected`, `never ran`. */
-function rowsText({ rows, loops, expected }: PlanNode): string {
+/**
+ * Formats a node's row counts, such as `12 rows, 2,500 expected`, `50 rows expected`, or `never
+ * ran`.
+ */
+function formatRowCounts({ rows, loops, expected }: PlanNode): string {
   if (loops === 0) return t('tables.neverRan')
   if (rows === null) return t('tables.rowsExpected', { rows: expected })
-  const many = t('tables.rowsTimes', { rows: Math.round(rows), times: loops ?? 1 })
-  return Math.round(rows) === expected ? many : t('tables.expected', { many, expected })
+  const actualText = t('tables.rowsTimes', { rows: Math.round(rows), times: loops ?? 1 })
+  return Math.round(rows) === expected
+    ? actualText
+    : t('tables.expected', { many: actualText, expected })
 }

@@ -8,37 +8,47 @@ import { PlanTree } from './PlanTree.tsx'
 import { planOf } from './plan.ts'
 import { sqlQueryStore, theRun } from './query-store.ts'
 
-const numeric = /^(smallint|integer|bigint|numeric|double precision|real)/
+const numericTypes = /^(smallint|integer|bigint|numeric|double precision|real)/
 
-/** Postgres' codes for a table, a schema and a column that it does not know. */
-const unknownName = /^(42P01|3F000|42703)$/
+/** The Postgres error codes for an unknown table, schema, and column. */
+const unknownNameCodes = /^(42P01|3F000|42703)$/
 
-/** What Postgres said: rows, or why there are none. */
+/** Shows the result of the query, or explains why there is none. */
 export function Answer() {
-  const { answer, failure, waiting, asked, whole, whose } = useStore(
-    sqlQueryStore,
-    (state) => state,
-  )
+  const {
+    answer: result,
+    failure,
+    waiting,
+    asked: lastQuery,
+    whole: isWholeRun,
+    whose: scope,
+  } = useStore(sqlQueryStore, (state) => state)
   const phase = useRun((run) => run.phase)
   if (failure !== '') return <p className="sql-problem">{failure}</p>
-  if (answer === null) {
+  if (result === null) {
     if (waiting) return <p className="sql-hint">{t('tables.bringingACopyOf')}</p>
     if (phase !== 'done' && phase !== 'failed') {
       return <p className="sql-hint">{t('tables.tablesCanBeAsked')}</p>
     }
-    return asked === null ? <p className="sql-hint">{t('tables.theAnswerIsOf')}</p> : null
+    return lastQuery === null ? <p className="sql-hint">{t('tables.theAnswerIsOf')}</p> : null
   }
-  return <Told answer={answer} isWhole={whole && whose === theRun} />
+  return <ResultTable answer={result} isWhole={isWholeRun && scope === theRun} />
 }
 
-/** What `explain` answered, as a tree; null for other answers. */
-const planIn = ({ columns, rows }: SqlAnswer) =>
+/** Parses the result of `explain`. Returns null for any other result. */
+const extractPlan = ({ columns, rows }: SqlAnswer) =>
   columns.length === 1 && columns[0]!.name === 'QUERY PLAN'
     ? planOf(rows.flatMap(([line]) => (line ?? '').split('\n')))
     : null
 
-const Told = memo(function Told({ answer, isWhole }: { answer: SqlAnswer; isWhole: boolean }) {
-  const { columns, rows, notes, problem, tag, at } = answer
+const ResultTable = memo(function ResultTable({
+  answer: result,
+  isWhole,
+}: {
+  answer: SqlAnswer
+  isWhole: boolean
+}) {
+  const { columns, rows, notes, problem, tag, at } = result
   if (problem !== null) {
     const { message, line, column, code } = problem
     const place =
@@ -46,13 +56,15 @@ const Told = memo(function Told({ answer, isWhole }: { answer: SqlAnswer; isWhol
     return (
       <p className="sql-problem" role="alert">
         {place} {message}
-        {code !== undefined && unknownName.test(code) && ` ${t('tables.tablesAndColumnsBeside')}`}
+        {code !== undefined &&
+          unknownNameCodes.test(code) &&
+          ` ${t('tables.tablesAndColumnsBeside')}`}
       </p>
     )
   }
-  const plan = planIn(answer)
+  const plan = extractPlan(result)
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be keyboard accessible
     <section className="scroll sql-answer" tabIndex={0} aria-label={t('tables.answer')}>
       {notes.map((note) => (
         <p key={note} className="sql-note">
@@ -70,7 +82,7 @@ const Told = memo(function Told({ answer, isWhole }: { answer: SqlAnswer; isWhol
               {columns.map(({ name, type }, i) => (
                 <th
                   key={`${i} ${name}`}
-                  className={numeric.test(type) ? 'number' : ''}
+                  className={numericTypes.test(type) ? 'number' : ''}
                   title={type}
                 >
                   {name} <small>{type}</small>
@@ -84,7 +96,7 @@ const Told = memo(function Told({ answer, isWhole }: { answer: SqlAnswer; isWhol
                 {row.map((cell, place) => (
                   <td
                     key={`${place} ${columns[place]!.name}`}
-                    className={numeric.test(columns[place]!.type) ? 'number' : ''}
+                    className={numericTypes.test(columns[place]!.type) ? 'number' : ''}
                     title={cell ?? 'null'}
                   >
                     {cell ?? <i className="null">null</i>}

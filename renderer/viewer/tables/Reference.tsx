@@ -2,43 +2,47 @@ import { runTables, sqlName } from '../../../app/trace/sql-schema.ts'
 import { t } from '../../i18n/translate.ts'
 import { theRun } from './query-store.ts'
 
-/** A service's tables, as the run began. */
+/** A service's tables at the start of the run. */
 export interface ServiceTables {
   readonly service: string
   readonly tables: readonly { readonly name: string; readonly columns: readonly string[] }[]
 }
 
-/** What can be asked: the tables with their columns. */
+/** Lists the tables and columns that can be queried. */
 export function Reference(props: { whose: string; services: readonly ServiceTables[] }) {
-  const own = props.services.find(({ service }) => service === props.whose)
+  const selected = props.services.find(({ service }) => service === props.whose)
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be keyboard accessible
     <section className="sql-reference scroll" aria-label={t('tables.columns')} tabIndex={0}>
       {props.whose === theRun ? (
         <>
-          {runTables.map(({ name, says, columns }) => (
-            <Table key={name} name={name} says={says}>
+          {runTables.map(({ name, says: description, columns }) => (
+            <TableEntry key={name} name={name} says={description}>
               {columns.map((column) => (
                 <li key={column.name}>
                   <b>{column.name}</b> <i>{column.type}</i> <span>{column.says}</span>
                 </li>
               ))}
-            </Table>
+            </TableEntry>
           ))}
-          {props.services.map((one) => (
-            <Tables key={one.service} {...one} prefix={`${sqlName(one.service)}.`} />
+          {props.services.map((entry) => (
+            <ServiceTableList
+              key={entry.service}
+              {...entry}
+              prefix={`${sqlName(entry.service)}.`}
+            />
           ))}
         </>
       ) : (
-        own && <Tables {...own} prefix="" />
+        selected && <ServiceTableList {...selected} prefix="" />
       )}
     </section>
   )
 }
 
-function Tables({ service, tables, prefix }: ServiceTables & { prefix: string }) {
+function ServiceTableList({ service, tables, prefix }: ServiceTables & { prefix: string }) {
   return tables.map(({ name, columns }) => (
-    <Table
+    <TableEntry
       key={name}
       name={`${prefix}${sqlName(name)}`}
       says={prefix === '' ? '' : t('tables.aTableOfAs', { service })}
@@ -48,11 +52,11 @@ function Tables({ service, tables, prefix }: ServiceTables & { prefix: string })
           <b>{sqlName(column)}</b>
         </li>
       ))}
-    </Table>
+    </TableEntry>
   ))
 }
 
-function Table(props: { name: string; says: string; children: React.ReactNode }) {
+function TableEntry(props: { name: string; says: string; children: React.ReactNode }) {
   return (
     <>
       <h4>{props.name}</h4>

@@ -21,18 +21,18 @@ import {
 import { Reference, type ServiceTables } from './Reference.tsx'
 import './sql.css'
 
-/** The clock has stopped when it has not moved for so long, ms. */
-const restMs = 120
+/** How long the cursor must stay still before the query runs again. */
+const debounceMs = 120
 
-/** A query over each service's tables, or the run's own, as they were at the shown event. */
+/** A SQL console that queries a service's tables, or the run's trace tables, as of the cursor. */
 export function SqlBox() {
-  const { whole, texts, waiting } = useStore(sqlQueryStore, (state) => state)
+  const { whole: isWholeRun, texts, waiting } = useStore(sqlQueryStore, (state) => state)
   const lab = useStore(labStore, ({ id }) => id) ?? ''
   const run = useRun((state) => state.run)
   const cursorRow = useRun((state) => state.cursorRow)
   const services = useServiceTables()
-  const chosen = useChosen(services)
-  const [reference, setReference] = useState(false)
+  const chosen = useSelectedScope(services)
+  const [showReference, setShowReference] = useState(false)
   const tables = services.find(({ service }) => service === chosen)?.tables ?? []
   const key = `${lab} ${chosen}`
   const text =
@@ -41,13 +41,13 @@ export function SqlBox() {
       chosen,
       tables.map(({ name }) => name),
     )
-  const at = chosen === theRun && whole ? null : cursorRow
-  const put = (sql: string) => {
+  const at = chosen === theRun && isWholeRun ? null : cursorRow
+  const submit = (sql: string) => {
     if (run === null) return
     remember(sql)
     void ask({ lab, run, whose: chosen, at, sql })
   }
-  useAskedAgain(lab, chosen, at)
+  useQueryRefresh(lab, chosen, at)
   return (
     <div className="sql">
       <textarea
@@ -56,72 +56,79 @@ export function SqlBox() {
         spellCheck={false}
         autoCapitalize="off"
         autoComplete="off"
-        // The window's own meaning of this chord, to run the lab, must not be meant here.
+        // This chord runs the query here, so its global meaning of running the lab is suppressed.
         data-chords="Mod+Enter"
         value={text}
         onChange={(event) => write(key, event.target.value)}
         onKeyDown={(event) => {
           if (event.key !== 'Enter' || !(onMac ? event.metaKey : event.ctrlKey)) return
           event.preventDefault()
-          put(text)
+          submit(text)
         }}
       />
       <div className="sql-bar">
         <Button
-          onClick={() => put(text)}
+          onClick={() => submit(text)}
           keys={printChord('Mod+Enter', onMac)}
           tip={t('tables.ask')}
         >
           {t('tables.ask')}
         </Button>
-        <Whose chosen={chosen} whole={whole} services={services} />
-        <History onChoose={(sql) => write(key, sql)} />
+        <ScopeSelect chosen={chosen} whole={isWholeRun} services={services} />
+        <QueryHistoryMenu onChoose={(sql) => write(key, sql)} />
         <IconButton
           icon="database"
           label={t('tables.tablesAndColumns')}
-          aria-pressed={reference}
-          onClick={() => setReference(!reference)}
+          aria-pressed={showReference}
+          onClick={() => setShowReference(!showReference)}
         />
         <span className="grow" />
-        <Standing waiting={waiting} whole={at === null} />
+        <QueryStatus waiting={waiting} whole={at === null} />
       </div>
-      {reference && <Reference whose={chosen} services={services} />}
+      {showReference && <Reference whose={chosen} services={services} />}
       <Answer />
     </div>
   )
 }
 
-/** No service's name: it has blanks. */
+/** This value contains spaces, so it cannot collide with a service name. */
 const wholeRun = 'the whole run'
 
-/** Whose tables are asked, and of the run's how much. */
-function Whose(props: { chosen: string; whole: boolean; services: readonly ServiceTables[] }) {
-  const { chosen, whole, services } = props
+/** Selects the tables to query: a service's, the run's up to the cursor, or the whole run's. */
+function ScopeSelect(props: {
+  chosen: string
+  whole: boolean
+  services: readonly ServiceTables[]
+}) {
+  const { chosen, whole: isWholeRun, services } = props
   return (
     <Select
       label={t('tables.whoseTables')}
       quiet
-      value={chosen === theRun && whole ? wholeRun : chosen}
+      value={chosen === theRun && isWholeRun ? wholeRun : chosen}
       options={[
         { value: theRun, label: t('tables.theRunSoFar') },
         { value: wholeRun, label: t('tables.theWholeRun') },
         ...services.map(({ service }) => ({ value: service, label: service })),
       ]}
       onChange={(value) => {
-        const whose = value === wholeRun ? theRun : value
-        sqlQueryStore.set({ whose, whole: value === wholeRun, answer: null, asked: null })
+        const scope = value === wholeRun ? theRun : value
+        sqlQueryStore.set({ whose: scope, whole: value === wholeRun, answer: null, asked: null })
       }}
     />
   )
 }
 
-/** What was chosen in another lab may not be there in this one. */
-function useChosen(services: readonly ServiceTables[]): string {
-  const whose = useStore(sqlQueryStore, (state) => state.whose)
-  return services.some(({ service }) => service === whose) ? whose : theRun
+/**
+ * Returns the selected scope, falling back to the run's tables if the service does not exist in
+ * this lab.
+ */
+function useSelectedScope(services: readonly ServiceTables[]): string {
+  const scope = useStore(sqlQueryStore, (state) => state.whose)
+  return services.some(({ service }) => service === scope) ? scope : theRun
 }
 
-function History({ onChoose }: { onChoose: (sql: string) => void }) {
+function QueryHistoryMenu({ onChoose }: { onChoose: (sql: string) => void }) {
   const history = useStore(sqlQueryStore, (state) => state.history)
   if (history.length === 0) return null
   return (
@@ -135,44 +142,47 @@ function History({ onChoose }: { onChoose: (sql: string) => void }) {
   )
 }
 
-/** Which event the answer is true of, and whether another is on its way. */
-function Standing({ waiting, whole }: { waiting: boolean; whole: boolean }) {
-  const answer = useStore(sqlQueryStore, (state) => state.answer)
-  const { at = 0, rows = [], tag = '', problem = null } = answer ?? {}
-  const many = answer?.columns.length === 0 ? tag : t('tables.rows', { rows: rows.length, more: 0 })
-  const when = whole ? t('tables.wholeRun') : t('tables.event', { event: at })
+/**
+ * Shows the row count, the event that the result applies to, and whether a query is in progress.
+ */
+function QueryStatus({ waiting, whole: isWholeRun }: { waiting: boolean; whole: boolean }) {
+  const result = useStore(sqlQueryStore, (state) => state.answer)
+  const { at = 0, rows = [], tag = '', problem = null } = result ?? {}
+  const summary =
+    result?.columns.length === 0 ? tag : t('tables.rows', { rows: rows.length, more: 0 })
+  const when = isWholeRun ? t('tables.wholeRun') : t('tables.event', { event: at })
   return (
     <span
       className="num sql-standing"
       role="status"
-      title={answer === null ? '' : t('tables.ofThe', { when })}
+      title={result === null ? '' : t('tables.ofThe', { when })}
     >
-      {answer === null || problem !== null ? '' : many}
+      {result === null || problem !== null ? '' : summary}
       {waiting ? ' …' : ''}
     </span>
   )
 }
 
-/** Asks again what was asked last, when the clock has come to rest elsewhere, or in another run. */
-function useAskedAgain(lab: string, whose: string, at: number | null): void {
+/** Repeats the last query when the cursor stops at another event or the run changes. */
+function useQueryRefresh(lab: string, scope: string, at: number | null): void {
   const run = useRun((state) => state.run)
   const playing = useRun((state) => state.playing)
   const ended = useRun(({ phase }) => phase === 'done' || phase === 'failed')
-  const asked = useStore(sqlQueryStore, (state) => state.asked)
+  const lastQuery = useStore(sqlQueryStore, (state) => state.asked)
   useEffect(() => {
-    if (asked !== null && asked.lab !== lab) {
+    if (lastQuery !== null && lastQuery.lab !== lab) {
       sqlQueryStore.set({ asked: null, answer: null, failure: '' })
       return undefined
     }
-    if (asked === null || run === null || playing || !ended) return undefined
-    const question = askedAgain(asked, { lab, run, whose, at })
-    if (question === null) return undefined
-    const timer = setTimeout(() => void ask(question), restMs)
+    if (lastQuery === null || run === null || playing || !ended) return undefined
+    const query = askedAgain(lastQuery, { lab, run, whose: scope, at })
+    if (query === null) return undefined
+    const timer = setTimeout(() => void ask(query), debounceMs)
     return () => clearTimeout(timer)
   }, [lab, at, run, playing, ended])
 }
 
-/** Each service's tables with their columns, as far as the run's start knows them. */
+/** Returns each service's tables and columns as they were at the start of the run. */
 function useServiceTables(): readonly ServiceTables[] {
   const shapes = useRun((state) => state.shapes)
   const services = new Map<string, { name: string; columns: readonly string[] }[]>()

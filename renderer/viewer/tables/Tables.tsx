@@ -10,10 +10,10 @@ import { colourOf } from '../../theme/colours.ts'
 import { numericColumns, type ShownRow, shownCell, windowOf } from './visible-rows.ts'
 import './tables.css'
 
-const fewRows = 5
-const manyRows = 500
+const collapsedRows = 5
+const expandedRows = 500
 
-/** Each service's tables as they are when the event at the cursor has happened. */
+/** Shows each service's tables as they are after the event at the cursor. */
 export function Tables(props: { service?: string; table?: string }) {
   const tables = useRun((run) => run.tables)
   const cursorRow = useRun((run) => run.cursorRow)
@@ -38,7 +38,7 @@ export function Tables(props: { service?: string; table?: string }) {
   }
   const nowUs = cursorRow === 0 ? 0 : reader.time(cursorRow)
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be keyboard accessible
     <section className="scroll tables" tabIndex={0} aria-label={t('tables.tables')}>
       {shown.map((table) => (
         <TableView
@@ -66,14 +66,14 @@ function NoTables({ phase }: { phase: string }) {
   )
 }
 
-/** One table; `fresh` marks its last change as made at this very instant. */
+/** Shows one table. `fresh` means that its last change happened at the cursor's time. */
 const TableView = memo(
   function TableView(props: { table: TableAt; at: number; colour: string; fresh: boolean }) {
     const { table, colour, fresh } = props
-    const [all, setAll] = useState(false)
-    const { rows, above, below } = windowOf(table, all ? manyRows : fewRows)
+    const [isExpanded, setExpanded] = useState(false)
+    const { rows, above, below } = windowOf(table, isExpanded ? expandedRows : collapsedRows)
     const numeric = numericColumns(rows, table.columns.length)
-    const more = above + below
+    const hiddenRows = above + below
     return (
       <section className="table-at" style={{ '--c': colour } as CSSProperties}>
         <h3>
@@ -110,14 +110,16 @@ const TableView = memo(
             )}
           </tbody>
         </table>
-        {(more > 0 || all) && (
+        {(hiddenRows > 0 || isExpanded) && (
           <button
             type="button"
             className="more-rows"
             data-picture="none"
-            onClick={() => setAll(!all)}
+            onClick={() => setExpanded(!isExpanded)}
           >
-            {all ? t('tables.showFewer', { more, drawn: manyRows }) : t('tables.showAll', { more })}
+            {isExpanded
+              ? t('tables.showFewer', { more: hiddenRows, drawn: expandedRows })
+              : t('tables.showAll', { more: hiddenRows })}
           </button>
         )}
       </section>
@@ -126,25 +128,25 @@ const TableView = memo(
   (a, b) => a.at === b.at && a.colour === b.colour && a.table.slots === b.table.slots,
 )
 
-const signs = { none: '', added: '+', removed: '−', changed: '±' } as const
-const spoken = { none: '', added: 'added', removed: 'removed', changed: 'changed' } as const
+const changeSymbols = { none: '', added: '+', removed: '−', changed: '±' } as const
+const changeLabels = { none: '', added: 'added', removed: 'removed', changed: 'changed' } as const
 
 function Row({ row, numeric, fresh }: { row: ShownRow; numeric: boolean[]; fresh: boolean }) {
   const { cells, change, before } = row
   return (
     <tr className={`${change}${fresh ? ' fresh' : ''}`}>
       <td className="change">
-        <span aria-hidden="true">{signs[change]}</span>
-        <span className="hidden-text">{spoken[change]}</span>
+        <span aria-hidden="true">{changeSymbols[change]}</span>
+        <span className="hidden-text">{changeLabels[change]}</span>
       </td>
       {cells.map((cell, column) => {
-        const was = before.get(column)
-        const names = [numeric[column] && 'number', was !== undefined && 'changed-cell']
+        const previous = before.get(column)
+        const classNames = [numeric[column] && 'number', previous !== undefined && 'changed-cell']
         return (
-          <td key={column} className={names.filter(Boolean).join(' ')} title={cell ?? 'null'}>
-            {was !== undefined && (
+          <td key={column} className={classNames.filter(Boolean).join(' ')} title={cell ?? 'null'}>
+            {previous !== undefined && (
               <>
-                <s>{was === null ? 'null' : shownCell(was)}</s>{' '}
+                <s>{previous === null ? 'null' : shownCell(previous)}</s>{' '}
               </>
             )}
             {cell === null ? <i className="null">null</i> : shownCell(cell)}

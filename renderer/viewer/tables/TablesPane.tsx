@@ -11,13 +11,13 @@ import { sqlQueryStore, takeKept } from './query-store.ts'
 import { SqlBox } from './SqlBox.tsx'
 import { Tables } from './Tables.tsx'
 
-/** The tables at the shown event: their rows, or a query over them. */
+/** Shows either the table rows at the cursor or the SQL console. */
 export function TablesPane() {
   const open = useStore(sqlQueryStore, (state) => state.open)
-  const isThere = useRun(({ rows }) => rows > 0)
+  const hasRows = useRun(({ rows }) => rows > 0)
   const isMeasured = useRun(({ spec }) => spec?.host === 'threads')
-  useKept()
-  if (!isThere || !open) return <Tables />
+  useSavedQueries()
+  if (!hasRows || !open) return <Tables />
   if (!isMeasured) return <SqlBox />
   return (
     <Empty>
@@ -26,53 +26,53 @@ export function TablesPane() {
   )
 }
 
-/** In the pane's head: the rows, or a query over them. */
+/** The button in the pane's header that toggles the SQL console. */
 export function SqlSwitch() {
   const open = useStore(sqlQueryStore, (state) => state.open)
-  const isThere = useRun(({ rows }) => rows > 0)
-  if (!isThere) return null
+  const hasRows = useRun(({ rows }) => rows > 0)
+  if (!hasRows) return null
   return (
     <Button
       weight="quiet"
       tip={t('tables.askEachServicesTables')}
       keys={formatShortcut('sql')}
       aria-pressed={open}
-      onClick={() => (open ? sqlQueryStore.set({ open: false }) : openBox())}
+      onClick={() => (open ? sqlQueryStore.set({ open: false }) : openConsole())}
     >
       {t('tables.sql')}
     </Button>
   )
 }
 
-/** The focus goes to the query once it is drawn. */
-function openBox(): void {
+/** Opens the SQL console and focuses the query field once it has rendered. */
+function openConsole(): void {
   sqlQueryStore.set({ open: true })
   requestAnimationFrame(() => document.querySelector<HTMLElement>('.sql textarea')?.focus())
 }
 
-let isKept = false
-/** Reads the reader's queries once. */
-function useKept(): void {
+let hasLoadedQueries = false
+/** Loads the user's saved queries once. */
+function useSavedQueries(): void {
   useEffect(() => {
-    if (isKept) return
-    isKept = true
+    if (hasLoadedQueries) return
+    hasLoadedQueries = true
     client()
       .readPreferences()
       .then(
         ({ queries }) => takeKept(queries),
         () => {
-          isKept = false
+          hasLoadedQueries = false
         },
       )
   }, [])
 }
 
-/** Opens the box from anywhere. */
+/** Registers the command that opens the SQL console. */
 export function useSqlAction(show: () => void): void {
   useActions({
     sql: () => {
       show()
-      openBox()
+      openConsole()
     },
   })
 }

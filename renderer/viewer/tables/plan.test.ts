@@ -3,7 +3,7 @@ import { planOf } from './plan.ts'
 
 const lines = (text: string) => text.split('\n').slice(1, -1)
 
-test('plan: a tree of nodes, each with its own effort, its rows and its details', () => {
+test('parses a plan into nodes with their own costs, row counts, and details', () => {
   const plan = planOf(
     lines(`
 Limit  (cost=672.58..672.58 rows=3 width=22) (actual time=24.1..24.2 rows=3.00 loops=1)
@@ -34,7 +34,7 @@ Execution Time: 24.311 ms
   expect(plan?.summary).toEqual(['Planning Time: 0.000 ms', 'Execution Time: 24.311 ms'])
 })
 
-test('plan: what is none is left as it is', () => {
+test('returns null for output that is not a text plan with costs', () => {
   expect(planOf(['[{"Plan": {}}]'])).toBeNull()
   expect(planOf(['Seq Scan on courses'])).toBeNull()
 })

@@ -1,67 +1,70 @@
 /**
- * What `explain` answers, as the tree it is: Postgres writes it as lines, each node further in than
- * the one it works for.
+ * Parses the text output of `explain` into a tree. Postgres indents each node further than its
+ * parent:
  *
  *   Limit  (cost=0.14..0.22 rows=1 width=4)
  *     ->  Seq Scan on courses  (cost=0.00..4.50 rows=50 width=14) (actual rows=12.00 loops=1)
  *           Filter: (topic = 'art'::text)
  */
 
-/** A node of a plan. */
 export interface PlanNode {
-  /** `Seq Scan on courses` */
+  /** The operation, such as `Seq Scan on courses`. */
   readonly title: string
-  /** In how many others it stands. */
+  /** The number of ancestors. */
   readonly depth: number
-  /** Postgres' measure of effort up to its last row, and the part of it that is this node's own. */
+  /** The estimated total cost. `ownCost` excludes the cost of the children. */
   readonly cost: number
   ownCost: number
-  /** Rows it was expected to give, each time it runs. */
+  /** The estimated number of rows per loop. */
   readonly expected: number
-  /** Rows it gave; null where the query was only planned, or it never ran. */
+  /** The actual number of rows, or null if the query was only planned or the node never ran. */
   readonly rows: number | null
-  /** How often it ran; 0 for never, null where the query was only planned. */
+  /** The number of times that the node ran, or null if the query was only planned. */
   readonly loops: number | null
-  /** Its filter, its keys, the pages it read. */
+  /** Additional lines, such as filters, keys, and buffer counts. */
   readonly details: string[]
 }
 
-/** A whole plan: its nodes as they are listed, and what was said of all of it. */
+/** The nodes in output order, and the summary lines that follow them. */
 export interface Plan {
   readonly nodes: readonly PlanNode[]
   readonly summary: readonly string[]
 }
 
-const estimate = /^(\s*)(->\s+)?(.+?)\s+\(cost=[\d.]+\.\.([\d.]+) rows=(\d+) width=\d+\)(.*)$/
-const measure = /\(actual (?:time=\S+ )?rows=([\d.]+) loops=(\d+)\)/
+const estimatePattern =
+  /^(\s*)(->\s+)?(.+?)\s+\(cost=[\d.]+\.\.([\d.]+) rows=(\d+) width=\d+\)(.*)$/
+const actualPattern = /\(actual (?:time=\S+ )?rows=([\d.]+) loops=(\d+)\)/
 
-/** Reads a plan; null for what is none, as with `costs off` or another format. */
+/**
+ * Parses a plan. Returns null for unsupported output, such as with `costs off` or a non-text
+ * format.
+ */
 export function planOf(lines: readonly string[]): Plan | null {
   const nodes: PlanNode[] = []
   const summary: string[] = []
-  /** The nodes that the next may stand in, with how far in each is written. */
-  const above: { indent: number; node: PlanNode }[] = []
+  /** The possible ancestors of the next node, with their indentation. */
+  const ancestors: { indent: number; node: PlanNode }[] = []
   for (const line of lines) {
-    const found = estimate.exec(line)
-    if (found === null) {
-      const isOfNode = nodes.length > 0 && /^\s/.test(line) && summary.length === 0
-      ;(isOfNode ? nodes.at(-1)!.details : summary).push(line.trim())
+    const match = estimatePattern.exec(line)
+    if (match === null) {
+      const isNodeDetail = nodes.length > 0 && /^\s/.test(line) && summary.length === 0
+      ;(isNodeDetail ? nodes.at(-1)!.details : summary).push(line.trim())
       continue
     }
-    const [, space = '', , title = '', cost, expected, rest = ''] = found
-    while (above.length > 0 && above.at(-1)!.indent >= space.length) above.pop()
-    const node = { title, depth: above.length, cost: Number(cost), expected: Number(expected) }
-    const made = { ...node, ownCost: node.cost, ...measured(rest), details: [] }
-    const parent = above.at(-1)?.node
-    if (parent !== undefined) parent.ownCost = Math.max(0, parent.ownCost - made.cost)
-    above.push({ indent: space.length, node: made })
-    nodes.push(made)
+    const [, space = '', , title = '', cost, expected, rest = ''] = match
+    while (ancestors.length > 0 && ancestors.at(-1)!.indent >= space.length) ancestors.pop()
+    const base = { title, depth: ancestors.length, cost: Number(cost), expected: Number(expected) }
+    const planNode = { ...base, ownCost: base.cost, ...parseActuals(rest), details: [] }
+    const parent = ancestors.at(-1)?.node
+    if (parent !== undefined) parent.ownCost = Math.max(0, parent.ownCost - planNode.cost)
+    ancestors.push({ indent: space.length, node: planNode })
+    nodes.push(planNode)
   }
   return nodes.length === 0 ? null : { nodes, summary }
 }
 
-function measured(text: string): Pick<PlanNode, 'rows' | 'loops'> {
+function parseActuals(text: string): Pick<PlanNode, 'rows' | 'loops'> {
   if (text.includes('never executed')) return { rows: null, loops: 0 }
-  const [, rows, loops] = measure.exec(text) ?? []
+  const [, rows, loops] = actualPattern.exec(text) ?? []
   return { rows: rows === undefined ? null : Number(rows), loops: loops ? Number(loops) : null }
 }

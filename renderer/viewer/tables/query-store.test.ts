@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { askedAgain } from './query-store.ts'
 
-test('sql: a question is put again at another event and of another run, but not twice', () => {
-  const shown = { lab: 'a', run: 1, whose: '', at: 5 }
-  const asked = { ...shown, sql: 'select 1' }
-  expect(askedAgain(asked, shown)).toBeNull()
-  expect(askedAgain(asked, { ...shown, at: 6 })).toEqual({ ...asked, at: 6 })
-  expect(askedAgain(asked, { ...shown, run: 2 })).toEqual({ ...asked, run: 2 })
+test('repeats a query only when the event or the run changes', () => {
+  const current = { lab: 'a', run: 1, whose: '', at: 5 }
+  const lastQuery = { ...current, sql: 'select 1' }
+  expect(askedAgain(lastQuery, current)).toBeNull()
+  expect(askedAgain(lastQuery, { ...current, at: 6 })).toEqual({ ...lastQuery, at: 6 })
+  expect(askedAgain(lastQuery, { ...current, run: 2 })).toEqual({ ...lastQuery, run: 2 })
 })

@@ -1,35 +1,32 @@
-/** The query box: what is asked of whose tables, the answer, and of which event that is true. */
+/** The state of the SQL console: the query, the tables that it targets, and its result. */
 import type { SqlAnswer } from '../../../app/protocol/sql-query.ts'
 import { createStore } from '../../create-store.ts'
 import { client } from '../../store/client.ts'
 
-/** The run's own tables, where a service's name may stand too. */
+/** The scope that selects the run's trace tables instead of a service's tables. */
 export const theRun = ''
-/** Queries remembered. */
-const mostRemembered = 30
+const maxHistory = 30
 const saveAfterMs = 500
 
-/** State of the box. */
 export interface Asking {
-  /** The box is shown in place of the rows. */
+  /** True if the console is shown instead of the table rows. */
   open: boolean
-  /** A service, or {@link theRun}. */
+  /** The query scope: a service name, or `runTablesScope`. */
   whose: string
-  /** Of the run's own tables: all of them, also what comes after the shown event. */
+  /** True if the run's trace tables include events after the cursor. */
   whole: boolean
-  /** `<lab> <whose>` → query as written. */
+  /** The query text, keyed by `<lab> <scope>`. */
   texts: Readonly<Record<string, string>>
-  /** Newest first. */
+  /** Previous queries, newest first. */
   history: readonly string[]
-  /** What was asked last, to be asked again when the clock stands elsewhere. */
-  asked: Question | null
+  /** The last query, which is repeated when the cursor moves. */
+  asked: QueryRequest | null
   waiting: boolean
   answer: SqlAnswer | null
-  /** Why main could not be asked. */
+  /** The error message if the request to the main process failed. */
   failure: string
 }
 
-/** The box. */
 export const sqlQueryStore = createStore<Asking>({
   open: false,
   whose: theRun,
@@ -42,86 +39,95 @@ export const sqlQueryStore = createStore<Asking>({
   failure: '',
 })
 
-interface Question {
+interface QueryRequest {
   readonly lab: string
   readonly run: number
   readonly whose: string
-  /** Null: the whole run. */
+  /** The event to query at, or null for the whole run. */
   readonly at: number | null
   readonly sql: string
 }
 
-/** What was asked, of what is shown now; null where the answer is of that already. */
-export function askedAgain(asked: Question, shown: Omit<Question, 'sql'>): Question | null {
-  const isAnswered = asked.run === shown.run && asked.at === shown.at
-  return isAnswered ? null : { ...shown, sql: asked.sql }
+/**
+ * Retargets the last query at the current run and cursor. Returns null if its result is already
+ * current.
+ */
+export function askedAgain(
+  lastQuery: QueryRequest,
+  current: Omit<QueryRequest, 'sql'>,
+): QueryRequest | null {
+  const isCurrent = lastQuery.run === current.run && lastQuery.at === current.at
+  return isCurrent ? null : { ...current, sql: lastQuery.sql }
 }
 
-let next: Question | null = null
+let pendingQuery: QueryRequest | null = null
 
-/** Asks; of several asked meanwhile only the last is put. Resolves when nothing is left to ask. */
-export async function ask(question: Question): Promise<void> {
-  sqlQueryStore.set({ asked: question })
-  next = question
+/**
+ * Runs a query. Of the queries submitted while one is in progress, only the latest runs. The call
+ * that started the first query resolves when none remain.
+ */
+export async function ask(query: QueryRequest): Promise<void> {
+  sqlQueryStore.set({ asked: query })
+  pendingQuery = query
   if (sqlQueryStore.get().waiting) return
   sqlQueryStore.set({ waiting: true })
-  while (next !== null) {
-    const { run, whose, at, sql } = next
-    next = null
-    const service = whose === theRun ? null : whose
+  while (pendingQuery !== null) {
+    const { run, whose: scope, at, sql } = pendingQuery
+    pendingQuery = null
+    const service = scope === theRun ? null : scope
     try {
       const answer = await client().queryTables({ run, service, at, sql })
-      if (next === null) sqlQueryStore.set({ answer, failure: '' })
+      if (pendingQuery === null) sqlQueryStore.set({ answer, failure: '' })
     } catch (error) {
       const failure = error instanceof Error ? error.message : String(error)
-      if (next === null) sqlQueryStore.set({ answer: null, failure })
+      if (pendingQuery === null) sqlQueryStore.set({ answer: null, failure })
     }
   }
   sqlQueryStore.set({ waiting: false })
 }
 
-/** A query typed by the reader goes to the front of what is remembered. */
+/** Moves a query to the front of the history. */
 export function remember(sql: string): void {
   const text = sql.trim()
   if (text === '') return
   sqlQueryStore.set(({ history }) => ({
-    history: [text, ...history.filter((one) => one !== text)].slice(0, mostRemembered),
+    history: [text, ...history.filter((entry) => entry !== text)].slice(0, maxHistory),
   }))
-  saveLater()
+  scheduleSave()
 }
 
-/** Keeps what is written, a moment later, among the preferences. */
+/** Updates the query text and saves it to the preferences after a short delay. */
 export function write(key: string, text: string): void {
   sqlQueryStore.set(({ texts }) => ({ texts: { ...texts, [key]: text } }))
-  saveLater()
+  scheduleSave()
 }
 
 let timer: ReturnType<typeof setTimeout> | undefined
-function saveLater(): void {
+function scheduleSave(): void {
   clearTimeout(timer)
   timer = setTimeout(() => {
     const { texts, history } = sqlQueryStore.get()
     const queries = { texts: { ...texts }, history: [...history] }
-    // The window says by itself when main is lost; the next change tries again.
+    // A lost connection is reported elsewhere, and the next change retries the save.
     client()
       .savePreferences({ queries })
       .catch(() => {})
   }, saveAfterMs)
 }
 
-/** Reads what was kept; a stranger's JSON leaves the box as it is. */
-export function takeKept(kept: unknown): void {
-  const { texts, history } = (kept ?? {}) as { texts?: unknown; history?: unknown }
-  const isText = (one: unknown): one is string => typeof one === 'string'
+/** Restores saved queries, ignoring any values that have an unexpected type. */
+export function takeKept(saved: unknown): void {
+  const { texts, history } = (saved ?? {}) as { texts?: unknown; history?: unknown }
+  const isText = (entry: unknown): entry is string => typeof entry === 'string'
   const entries = Object.entries(typeof texts === 'object' && texts !== null ? texts : {})
   sqlQueryStore.set({
     texts: Object.fromEntries(entries.filter(([, text]) => isText(text))),
-    history: Array.isArray(history) ? history.filter(isText).slice(0, mostRemembered) : [],
+    history: Array.isArray(history) ? history.filter(isText).slice(0, maxHistory) : [],
   })
 }
 
-/** What the box says before anything was written in it. */
-export function firstQuery(whose: string, tables: readonly string[]): string {
-  if (whose === theRun) return 'select service, count(*)\nfrom messages\ngroup by service'
+/** Returns the default query for a scope. */
+export function firstQuery(scope: string, tables: readonly string[]): string {
+  if (scope === theRun) return 'select service, count(*)\nfrom messages\ngroup by service'
   return `select *\nfrom ${tables[0] ?? 'information_schema.tables'}`
 }

@@ -17,10 +17,10 @@ import { settingsStore } from '../../store/settings.ts'
 import { edges, xOf } from './dimensions.ts'
 import { isTimed, movedBy, placeOf, stepped } from './fault-places.ts'
 
-/** Marks beyond this many are only in the list. */
-const most = 40
-/** Arrow keys move a time by this share of the run, with Shift by ten times as much. */
-const keyShare = 0.002
+/** Faults beyond this number appear only in the fault list. */
+const maxMarkers = 40
+/** The fraction of the run by which an arrow key moves a fault. Shift multiplies it by ten. */
+const keyStepFraction = 0.002
 
 interface Drag {
   readonly x: number
@@ -29,31 +29,45 @@ interface Drag {
   readonly end: boolean
 }
 
-/** The faults of the next run on the time bar: told, dragged, moved by keys, taken away. */
+/**
+ * Shows the next run's faults on the timeline, where they can be dragged, moved by keyboard, or
+ * deleted.
+ */
 export function FaultMarks(props: { map: TimeMap; widthPx: number; heightPx: number }) {
   const { map, widthPx, heightPx } = props
-  // The plan is made of these.
+  // The planned faults are derived from these two stores.
   useStore(settingsStore, (state) => state)
   useStore(faultHistory, (state) => state)
   const trace = useRun((run) => run.reader)
   const messages = useRun((run) => run.messages)
   const readings = useRun((run) => run.readings)
-  const shown = useRun((run) => run.result !== null)
-  if (!shown || widthPx === 0) return null
+  const hasResult = useRun((run) => run.result !== null)
+  if (!hasResult || widthPx === 0) return null
   const run = { trace, messages, outages: readings.outages }
   return (
     <div className="fault-marks" style={{ height: heightPx }}>
       {plannedFaults()
-        .slice(0, most)
-        .map((planned, at) => {
-          const place = placeOf(planned.fault, run)
-          if (place === null) return null
-          // A mark never leaves its instant: outside of what is shown there is none.
+        .slice(0, maxMarkers)
+        .map((planned, index) => {
+          const range = placeOf(planned.fault, run)
+          if (range === null) return null
+          // A marker is never moved from its time, so it is hidden if that time is outside the
+          // visible range.
           const [first, last] = [map.segments[0], map.segments.at(-1)]
-          if (!first || place.toUs < first.fromUs || place.fromUs > last!.toUs) return null
-          const x = xOf(map, place.fromUs, widthPx)
-          const to = xOf(map, place.toUs, widthPx)
-          return <Mark key={at} at={at} planned={planned} map={map} x={x} to={to} width={widthPx} />
+          if (!first || range.toUs < first.fromUs || range.fromUs > last!.toUs) return null
+          const x = xOf(map, range.fromUs, widthPx)
+          const to = xOf(map, range.toUs, widthPx)
+          return (
+            <FaultMarker
+              key={index}
+              at={index}
+              planned={planned}
+              map={map}
+              x={x}
+              to={to}
+              width={widthPx}
+            />
+          )
         })}
     </div>
   )
@@ -68,12 +82,12 @@ interface MarkProps {
   readonly width: number
 }
 
-function Mark({ at, planned, map, x, to, width }: MarkProps) {
+function FaultMarker({ at: index, planned, map, x, to, width }: MarkProps) {
   const { fault, isScenarios } = planned
   const drag = useRef<Drag | null>(null)
   const isWindow = 'fromMs' in fault
   const msAt = (px: number) => map.timeOf((px - edges.left) / width) / 1_000
-  const begin = (event: PointerEvent<HTMLElement>, end: boolean) => {
+  const startDrag = (event: PointerEvent<HTMLElement>, end: boolean) => {
     if (event.button !== 0 || !isTimed(fault)) return
     event.currentTarget.setPointerCapture(event.pointerId)
     drag.current = { x: event.clientX, fault, gesture: `drag ${event.timeStamp}`, end }
@@ -83,46 +97,46 @@ function Mark({ at, planned, map, x, to, width }: MarkProps) {
     if (from === null) return
     const startPx = from.end ? to : x
     const ms = msAt(startPx + event.movementX) - msAt(startPx)
-    if (ms !== 0) replaceFault(at, movedBy(fault, ms, from.end), from.gesture)
+    if (ms !== 0) replaceFault(index, movedBy(fault, ms, from.end), from.gesture)
   }
-  const finish = () => {
+  const endDrag = () => {
     drag.current = null
   }
-  const keys = (event: KeyboardEvent, end: boolean) => {
-    if (!moveByKey(event, at, planned, map, end)) return
+  const handleKeyDown = (event: KeyboardEvent, end: boolean) => {
+    if (!moveByKey(event, index, planned, map, end)) return
     event.preventDefault()
     event.stopPropagation()
   }
   const text = faultText(fault)
-  const how = isTimed(fault) ? t('time.dragItOrPress') : t('time.pressForAnother')
+  const hint = isTimed(fault) ? t('time.dragItOrPress') : t('time.pressForAnother')
   const label = isScenarios ? t('time.scenariosFault', { text }) : t('time.yourFault', { text })
   return (
     <>
       {isWindow && <i className="fault-window" style={{ left: x, width: Math.max(2, to - x) }} />}
-      <Tip label={t('time.deleteTakesItAway', { text, how })}>
+      <Tip label={t('time.deleteTakesItAway', { text, how: hint })}>
         <button
           type="button"
           className={isScenarios ? 'fault-mark' : 'fault-mark own'}
           style={{ left: x }}
           aria-label={label}
-          onPointerDown={(event) => begin(event, false)}
+          onPointerDown={(event) => startDrag(event, false)}
           onPointerMove={move}
-          onPointerUp={finish}
-          onKeyDown={(event) => keys(event, false)}
+          onPointerUp={endDrag}
+          onKeyDown={(event) => handleKeyDown(event, false)}
           onDoubleClick={() => runCommand('faults')}
         />
       </Tip>
       {isWindow && (
-        <Tip label={t('time.endOf', { text, how })}>
+        <Tip label={t('time.endOf', { text, how: hint })}>
           <button
             type="button"
             className="fault-mark end"
             style={{ left: to }}
             aria-label={t('time.endOfFault', { text })}
-            onPointerDown={(event) => begin(event, true)}
+            onPointerDown={(event) => startDrag(event, true)}
             onPointerMove={move}
-            onPointerUp={finish}
-            onKeyDown={(event) => keys(event, true)}
+            onPointerUp={endDrag}
+            onKeyDown={(event) => handleKeyDown(event, true)}
           />
         </Tip>
       )}
@@ -130,21 +144,26 @@ function Mark({ at, planned, map, x, to, width }: MarkProps) {
   )
 }
 
-/** Arrows move, Delete removes, Enter opens the list; answers whether the key was one of these. */
+/**
+ * The arrow keys move the fault, Delete removes it, and Enter opens the list. Returns whether the
+ * key was handled.
+ */
 function moveByKey(
   event: KeyboardEvent,
-  at: number,
+  index: number,
   { fault }: PlannedFault,
   map: TimeMap,
   end: boolean,
 ): boolean {
   const sign = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0
   if (sign !== 0) {
-    const by = sign * (event.shiftKey ? 10 : 1)
+    const steps = sign * (event.shiftKey ? 10 : 1)
     const endMs = (map.segments.at(-1)?.toUs ?? 0) / 1_000
-    const next = isTimed(fault) ? movedBy(fault, by * keyShare * endMs, end) : stepped(fault, by)
-    replaceFault(at, next, `keys ${at}`)
-  } else if (event.key === 'Delete' || event.key === 'Backspace') removeFault(at)
+    const next = isTimed(fault)
+      ? movedBy(fault, steps * keyStepFraction * endMs, end)
+      : stepped(fault, steps)
+    replaceFault(index, next, `keys ${index}`)
+  } else if (event.key === 'Delete' || event.key === 'Backspace') removeFault(index)
   else if (event.key === 'Enter') runCommand('faults')
   else return false
   return true

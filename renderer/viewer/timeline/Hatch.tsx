@@ -1,4 +1,4 @@
-/** The pattern of what is down. */
+/** The SVG hatch pattern that marks downtime. */
 export function Hatch() {
   return (
     <pattern

@@ -18,11 +18,14 @@ interface Props {
 }
 
 const columnPx = 4
-const mostOutages = 300
-/** Room that a letter of an outage's length needs. */
-const letterPx = 6.7
+const maxOutages = 300
+/** The width of one character in an outage's duration label. */
+const charWidthPx = 6.7
 
-/** Who did what in the part that is shown: bars are work, lines messages, hatching is downtime. */
+/**
+ * Draws the activity in the visible range. Bars are work, lines are messages, and hatching is
+ * downtime.
+ */
 export const Lanes = memo(function Lanes(props: Props) {
   const { tracks } = props
   const { pitch, top } = lanesLayout(tracks.length)
@@ -30,60 +33,63 @@ export const Lanes = memo(function Lanes(props: Props) {
   return (
     <>
       <Ticks {...props} />
-      {tracks.map(({ name, colour }, at) => (
+      {tracks.map(({ name, colour }, index) => (
         <g key={name}>
           <line
             className="lane"
             x1={edges.left}
             x2={edges.left + props.widthPx}
-            y1={middle(at)}
-            y2={middle(at)}
+            y1={middle(index)}
+            y2={middle(index)}
           />
-          <rect x={16} y={middle(at) - 4} width={8} height={8} rx={2} fill={colour} />
-          <text className="lane-name" x={29} y={middle(at) + 4}>
+          <rect x={16} y={middle(index) - 4} width={8} height={8} rx={2} fill={colour} />
+          <text className="lane-name" x={29} y={middle(index) + 4}>
             {name.length > 10 ? `${name.slice(0, 9)}…` : name}
           </text>
         </g>
       ))}
-      <Doings {...props} />
+      <Activity {...props} />
       <Outages {...props} />
     </>
   )
 })
 
-/** Work and messages one by one, or how dense they are where there are too many. */
-function Doings({ map, widthPx, rows, tracks, trackOf }: Props) {
+/** Draws individual work and messages, or their density if there are too many. */
+function Activity({ map, widthPx, rows, tracks, trackOf }: Props) {
   const readings = useRun((run) => run.readings)
   const { pitch, top } = lanesLayout(tracks.length)
   const [fromUs, toUs] = [map.segments[0]?.fromUs ?? 0, map.segments.at(-1)?.toUs ?? 0]
-  // The readings grow with the rows.
-  const drawn = useMemo(() => {
+  // The indexed trace is mutated in place, so the row count signals when to recompute.
+  const paths = useMemo(() => {
     const x = (us: number) => Math.round(xOf(map, us, widthPx) * 10) / 10
     const y = (track: number) => top + (track + 0.5) * pitch
-    const told = tracksIn(readings, { fromUs, toUs }, rows, trackOf)
-    if (told) return pathsOf(told, tracks.length, x, y, pitch)
-    const bars = tracks.map(({ lanes }, at) => {
+    const activity = tracksIn(readings, { fromUs, toUs }, rows, trackOf)
+    if (activity) return buildPaths(activity, tracks.length, x, y, pitch)
+    const bars = tracks.map(({ lanes }, index) => {
       const strips = readings.density.strips(lanes, map, Math.max(1, widthPx / columnPx))
       const sum = strips[0]!.counts.map((_, i) =>
         strips.reduce((total, { counts }) => total + counts[i]!, 0),
       )
-      return stripPath(smoothed(sum), edges.left, widthPx, y(at) + pitch * 0.36, pitch * 0.72)
+      return stripPath(smoothed(sum), edges.left, widthPx, y(index) + pitch * 0.36, pitch * 0.72)
     })
     return { bars, hops: '', refusals: '' }
   }, [readings, rows, map, widthPx, tracks, trackOf, fromUs, toUs, pitch, top])
   return (
     <>
-      <path className="hop" d={drawn.hops} />
-      {drawn.bars.map((path, at) => (
-        <path key={tracks[at]!.name} d={path} fill={tracks[at]!.colour} />
+      <path className="hop" d={paths.hops} />
+      {paths.bars.map((path, index) => (
+        <path key={tracks[index]!.name} d={path} fill={tracks[index]!.colour} />
       ))}
-      <path className="refused" d={drawn.refusals} />
+      <path className="refused" d={paths.refusals} />
     </>
   )
 }
 
-/** One path a track, one for all messages: a thousand elements would cost a frame. */
-function pathsOf(
+/**
+ * Builds one path per track and one for all messages, because a thousand elements would take a
+ * whole frame.
+ */
+function buildPaths(
   { bars, hops, refusals }: Tracks,
   count: number,
   x: (us: number) => number,
@@ -106,29 +112,29 @@ function pathsOf(
   return { bars: paths, hops: lines.join(''), refusals: crosses.join('') }
 }
 
-/** Who was down, frozen or slow, and for how long. */
+/** Draws the periods in which instances were down, paused, or slow. */
 function Outages({ map, widthPx, rows, tracks, trackOf }: Props) {
   const { outages, trace } = useRun((run) => run.readings)
   const { pitch, top } = lanesLayout(tracks.length)
   const [fromUs, toUs] = [map.segments[0]?.fromUs ?? 0, map.segments.at(-1)?.toUs ?? 0]
-  const timeOf = (row: number) => (row > rows ? toUs : trace.time(Math.max(1, row)))
-  const seen = outages.all
-    .filter(({ from, to }) => timeOf(from) <= toUs && timeOf(to) >= fromUs)
-    .slice(0, mostOutages)
-  return seen.map(({ kind, lane, from, to }) => {
+  const getTimeUs = (row: number) => (row > rows ? toUs : trace.time(Math.max(1, row)))
+  const visible = outages.all
+    .filter(({ from, to }) => getTimeUs(from) <= toUs && getTimeUs(to) >= fromUs)
+    .slice(0, maxOutages)
+  return visible.map(({ kind, lane, from, to }) => {
     const track = trackOf(lane)
     if (track < 0 || kind === 'partition') return null
-    const x = xOf(map, timeOf(from), widthPx)
-    const width = Math.max(3, xOf(map, timeOf(to), widthPx) - x)
+    const x = xOf(map, getTimeUs(from), widthPx)
+    const width = Math.max(3, xOf(map, getTimeUs(to), widthPx) - x)
     const y = top + (track + 0.5) * pitch
-    // Of replicas one is down, not all.
+    // The band is thinner on a track with replicas, because only one of them is affected.
     const half = Math.min(8, pitch * 0.4) / (tracks[track]!.lanes.length > 1 ? 3 : 1)
     const isDown = kind === 'crash'
     const isAway = kind === 'gone' || kind === 'starting'
-    // Of a hundred short ones none has room for it.
-    const isTold = isDown && tracks[track]!.lanes.length === 1 && pitch > 14 && width > 60
-    const lasting = formatDuration(timeOf(to) - timeOf(from))
-    const words = isTold ? t('time.down', { lasting }) : ''
+    // Short outages have no room for a label.
+    const hasLabel = isDown && tracks[track]!.lanes.length === 1 && pitch > 14 && width > 60
+    const duration = formatDuration(getTimeUs(to) - getTimeUs(from))
+    const label = hasLabel ? t('time.down', { lasting: duration }) : ''
     return (
       <g key={`${kind} ${lane} ${from}`}>
         <rect
@@ -138,12 +144,12 @@ function Outages({ map, widthPx, rows, tracks, trackOf }: Props) {
           width={width}
           height={2 * half}
         />
-        {isTold && width > words.length * letterPx && (
+        {hasLabel && width > label.length * charWidthPx && (
           <text className="down-text" x={x + width / 2} y={y + 4}>
-            {words}
+            {label}
           </text>
         )}
-        {isDown && timeOf(from) >= fromUs && (
+        {isDown && getTimeUs(from) >= fromUs && (
           <path className="dead" d={`M${x - 3} ${y - 3}l6 6m0-6l-6 6`} />
         )}
       </g>

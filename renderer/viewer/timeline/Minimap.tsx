@@ -9,9 +9,9 @@ import type { TimeWindow } from './use-time-window.ts'
 
 const columnPx = 4
 const basePx = wholePx - 3
-const mostMarks = 200
+const maxMarkers = 200
 
-/** The run from end to end: how much happened when, what went wrong, and the part that is shown. */
+/** An overview of the whole run that shows event density, failures, and the visible range. */
 export function WholeRun(props: { time: TimeWindow; widthPx: number; rows: number }) {
   const { time, widthPx, rows } = props
   const { endUs, span, isWhole } = time
@@ -22,7 +22,7 @@ export function WholeRun(props: { time: TimeWindow; widthPx: number; rows: numbe
         {t('time.wholeRun')}
       </text>
       <Density endUs={endUs} widthPx={widthPx} rows={rows} />
-      <Wrong endUs={endUs} widthPx={widthPx} rows={rows} />
+      <FailureMarkers endUs={endUs} widthPx={widthPx} rows={rows} />
       {!isWhole && (
         <rect
           className="brush"
@@ -45,37 +45,37 @@ interface Props {
 
 const Density = memo(function Density({ endUs, widthPx, rows }: Props) {
   const readings = useRun((run) => run.readings)
-  // The density grows with the rows.
+  // The density index is mutated in place, so the row count signals when to recompute.
   const path = useMemo(() => {
-    const even = new TimeMap([{ fromUs: 0, toUs: endUs, from: 0, to: 1, folded: false }])
-    const [all] = readings.density.strips([0], even, Math.max(1, widthPx / columnPx))
+    const linearMap = new TimeMap([{ fromUs: 0, toUs: endUs, from: 0, to: 1, folded: false }])
+    const [all] = readings.density.strips([0], linearMap, Math.max(1, widthPx / columnPx))
     return stripPath(smoothed(all!.counts), edges.left, widthPx, basePx, 11)
   }, [readings, endUs, widthPx, rows])
   return <path className="density" d={path} />
 })
 
-/** Crashes and cut links, and where checks failed. */
-const Wrong = memo(function Wrong({ endUs, widthPx, rows }: Props) {
+/** Marks crashes, network partitions, and failed checks. */
+const FailureMarkers = memo(function FailureMarkers({ endUs, widthPx, rows }: Props) {
   const readings = useRun((run) => run.readings)
   const result = useRun((run) => run.result)
   const { outages, trace } = readings
   const px = (row: number) =>
     edges.left + (trace.time(Math.max(1, Math.min(row, rows))) / endUs) * widthPx
-  const broken = outages.all
+  const faultXs = outages.all
     .filter(({ kind }) => kind === 'crash' || kind === 'partition')
-    .slice(0, mostMarks)
+    .slice(0, maxMarkers)
     .map(({ from }) => px(from))
   const failures = result === null ? [] : failuresOf(result.checks, rows)
-  const crosses = apart(
+  const failureXs = apart(
     failures.map(({ row }) => px(row)),
-    broken,
+    faultXs,
   )
   return (
     <>
-      {broken.map((x, i) => (
+      {faultXs.map((x, i) => (
         <path key={i} d={`M${x - 3.5} 5h7l-3.5 5.5z`} fill="var(--fail)" />
       ))}
-      {crosses.map((x, i) => (
+      {failureXs.map((x, i) => (
         <path key={failures[i]!.check.name} d={`M${x - 3} 6l6 6m0-6l-6 6`} className="failed-cross">
           <title>{failures[i]!.check.name}</title>
         </path>

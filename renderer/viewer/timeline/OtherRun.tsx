@@ -13,38 +13,38 @@ import { useTracks } from './use-tracks.ts'
 interface Props {
   readonly time: TimeWindow
   readonly nowUs: number
-  /** Of the lanes, and of all. */
+  /** The width of the lanes. `widthPx` is the total width. */
   readonly lanesPx: number
   readonly widthPx: number
 }
 
-/** The run with which the shown one is compared, in the same time and under the same playhead. */
-export function OtherRun({ found, ...props }: Props & { found: RunDiff }) {
+/** Shows the compared run on the same time axis and playhead as the current run. */
+export function OtherRun({ found: diff, ...props }: Props & { found: RunDiff }) {
   const [store] = useState(() => new RunStore({ client, frames: windowFrames }))
   useEffect(() => {
-    store.show(found.b, found.b.readings.trace.count)
+    store.show(diff.b, diff.b.readings.trace.count)
     return () => store.clear()
-  }, [store, found])
+  }, [store, diff])
   return (
     <>
-      <RunHead found={found} of="b" />
+      <RunHead found={diff} of="b" />
       <RunContext.Provider value={store}>
-        <OtherLanes {...props} />
+        <ComparedLanes {...props} />
       </RunContext.Provider>
     </>
   )
 }
 
-function OtherLanes({ time, nowUs, lanesPx, widthPx }: Props) {
+function ComparedLanes({ time, nowUs, lanesPx, widthPx }: Props) {
   const rows = useRun((run) => run.rows)
   const { tracks, trackOf } = useTracks()
   const { top, height } = lanesLayout(tracks.length)
   const { fromUs, toUs } = time.span
   const x = xOf(time.map, nowUs, lanesPx)
-  // Its times are those above.
-  const seen = `0 ${top} ${widthPx} ${height - top}`
+  // The time axis is cropped because the current run's axis above also applies.
+  const viewBox = `0 ${top} ${widthPx} ${height - top}`
   return (
-    <svg width={widthPx} height={height - top} viewBox={seen} aria-hidden="true">
+    <svg width={widthPx} height={height - top} viewBox={viewBox} aria-hidden="true">
       {rows > 0 && (
         <Lanes map={time.map} widthPx={lanesPx} rows={rows} tracks={tracks} trackOf={trackOf} />
       )}

@@ -10,8 +10,8 @@ import { useRun, useRunStore } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import { Measured } from '../../run-settings/Host.tsx'
 
-/** The buttons that wind, from left to right, with the actions whose keys do the same. */
-const winders = () =>
+/** The navigation buttons from left to right. Each ID is the command with the same effect. */
+const getNavigationButtons = () =>
   [
     { id: 'first', icon: 'first', label: t('time.toTheStart') },
     { id: 'back', icon: 'back', label: t('time.oneEventBackWith') },
@@ -24,12 +24,12 @@ const winders = () =>
     { id: 'last', icon: 'last', label: t('time.toTheEnd') },
   ] as const
 
-/** What winds the run, where it is, and the way to what failed. */
+/** The playback buttons, the cursor position, and a link to failed checks. */
 export function Transport() {
   const store = useRunStore()
   const playing = useRun((run) => run.playing)
   const empty = useRun((run) => run.rows === 0)
-  const doers = {
+  const handlers = {
     play: () => store.togglePlay(),
     forward: () => store.step(1),
     back: () => store.step(-1),
@@ -41,14 +41,17 @@ export function Transport() {
     faster: () => store.setSpeed(nextSpeed(store.state.speed, -1)),
     slower: () => store.setSpeed(nextSpeed(store.state.speed, 1)),
   }
-  useActions(doers)
-  const press = (id: ReturnType<typeof winders>[number]['id'], isFar: boolean) => {
-    if (isFar && (id === 'forward' || id === 'back')) doers[`${id}-change`]()
-    else doers[id]()
+  useActions(handlers)
+  const press = (
+    id: ReturnType<typeof getNavigationButtons>[number]['id'],
+    isShiftHeld: boolean,
+  ) => {
+    if (isShiftHeld && (id === 'forward' || id === 'back')) handlers[`${id}-change`]()
+    else handlers[id]()
   }
   return (
     <Bar label={t('time.time')} className="transport">
-      {winders().map(({ id, icon, label }) => (
+      {getNavigationButtons().map(({ id, icon, label }) => (
         <IconButton
           key={id}
           inBar
@@ -59,7 +62,7 @@ export function Transport() {
           onClick={({ shiftKey }) => press(id, shiftKey)}
         />
       ))}
-      <Speed />
+      <SpeedMenu />
       <Readout />
       <span className="grow" />
       <FailedButton />
@@ -67,7 +70,7 @@ export function Transport() {
   )
 }
 
-function Speed() {
+function SpeedMenu() {
   const store = useRunStore()
   const speed = useRun((run) => run.speed)
   return (
@@ -83,13 +86,13 @@ function Speed() {
       <MenuChoice
         value={String(speed)}
         onChange={(value) => store.setSpeed(Number(value))}
-        options={speeds.map((one) => ({ value: String(one), label: speedText(one) }))}
+        options={speeds.map((option) => ({ value: String(option), label: speedText(option) }))}
       />
     </Menu>
   )
 }
 
-/** How many checks failed; a click jumps from one to the next. */
+/** Shows the number of failed checks. Clicking it moves to the next one. */
 function FailedButton() {
   const store = useRunStore()
   const result = useRun((run) => run.result)
@@ -110,8 +113,10 @@ function FailedButton() {
   if (result === null) return null
   const failed = result.checks.filter(isViolated).length
   if (failed === 0) {
-    const held = result.checks.filter((check) => check.held).length
-    return held === 0 ? null : <span className="dim readout num">{t('time.held', { held })}</span>
+    const passed = result.checks.filter((check) => check.held).length
+    return passed === 0 ? null : (
+      <span className="dim readout num">{t('time.held', { held: passed })}</span>
+    )
   }
   return (
     <Button
@@ -128,7 +133,7 @@ function FailedButton() {
   )
 }
 
-/** The instant; and for who can't see the panes, what becomes of the run. */
+/** Shows the cursor's time and event, and announces the run's status to screen readers. */
 function Readout() {
   const nowUs = useRun((run) => run.nowUs)
   const row = useRun((run) => run.cursorRow)
@@ -137,7 +142,7 @@ function Readout() {
   const isCovered = useRun(({ cover }) => cover !== null)
   return (
     <span className="readout">
-      <RunState />
+      <RunStatus />
       {rows > 0 && (
         <>
           <span>
@@ -159,14 +164,14 @@ function Readout() {
   )
 }
 
-/** Whether it starts, runs, has ended or failed. */
-function RunState() {
+/** Reports whether the run is starting, running, finished, or failed. */
+function RunStatus() {
   const phase = useRun((run) => run.phase)
   const stage = useRun((run) => run.progress?.phase)
   const problem = useRun(({ phase, problem, refused }) =>
     phase === 'failed' ? problem : (refused?.problem ?? null),
   )
-  const standing = useRun((run) => run.standing)
+  const stall = useRun((run) => run.standing)
   const rows = useRun((run) => run.rows)
   if (problem !== null) {
     return (
@@ -176,13 +181,13 @@ function RunState() {
     )
   }
   const isBusy = phase === 'starting' || phase === 'running'
-  const isStuck = phase === 'running' && standing !== ''
-  const going = isStuck
-    ? t('time.stopItIfIt', { standing })
+  const isStuck = phase === 'running' && stall !== ''
+  const progressText = isStuck
+    ? t('time.stopItIfIt', { standing: stall })
     : t('time.phase', { phase: stage ?? 'starting' })
   return (
     <span role="status" className={isStuck || (isBusy && rows === 0) ? 'cut' : 'hidden-text'}>
-      {isBusy ? going : phase === 'done' ? t('time.theRunHasEnded') : ''}
+      {isBusy ? progressText : phase === 'done' ? t('time.theRunHasEnded') : ''}
     </span>
   )
 }

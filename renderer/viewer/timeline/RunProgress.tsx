@@ -5,32 +5,32 @@ import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import { besideRuns } from '../../run-history/background-runs.ts'
 
-/** What is over sooner needs no progress line. */
-const patienceMs = 300
+/** A run that finishes sooner than this does not show a progress bar. */
+const showDelayMs = 300
 
 const isBusy = ({ phase }: RunState) => phase === 'starting' || phase === 'running'
 
 /**
- * How far the run is, as a line along the head of the stage, once it takes longer than a moment;
- * also one that is made out of sight.
+ * A progress bar along the top of the simulation view. It appears after a short delay and also
+ * covers background runs.
  */
 export function RunProgress() {
-  const isShown = useRun(isBusy)
-  const isBeside = useStore(besideRuns.store, isBusy)
-  const busy = isShown || isBeside
-  const own = useRun((run) => run.progress)
-  const others = useStore(besideRuns.store, (run) => run.progress)
-  const progress = isShown ? own : others
+  const isForegroundBusy = useRun(isBusy)
+  const isBackgroundBusy = useStore(besideRuns.store, isBusy)
+  const busy = isForegroundBusy || isBackgroundBusy
+  const foregroundProgress = useRun((run) => run.progress)
+  const backgroundProgress = useStore(besideRuns.store, (run) => run.progress)
+  const progress = isForegroundBusy ? foregroundProgress : backgroundProgress
   const [shown, setShown] = useState(false)
   useEffect(() => {
     setShown(false)
     if (!busy) return
-    const timer = setTimeout(() => setShown(true), patienceMs)
+    const timer = setTimeout(() => setShown(true), showDelayMs)
     return () => clearTimeout(timer)
   }, [busy])
   if (!busy || !shown) return null
-  const share = progress && progress.endMs > 0 ? progress.virtualMs / progress.endMs : 0
-  const percent = Math.round(100 * Math.min(1, share))
+  const fraction = progress && progress.endMs > 0 ? progress.virtualMs / progress.endMs : 0
+  const percent = Math.round(100 * Math.min(1, fraction))
   return (
     <div
       className="run-progress"

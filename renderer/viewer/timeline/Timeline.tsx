@@ -17,16 +17,16 @@ import { type TimeWindow, useTimeWindow } from './use-time-window.ts'
 import { useTracks } from './use-tracks.ts'
 import './time.css'
 
-/** What a pointer has taken hold of. */
-type Hold = 'time' | 'window' | 'from' | 'to'
+/** The part of the timeline that the pointer is dragging. */
+type DragTarget = 'time' | 'window' | 'from' | 'to'
 
-/** Px beside an edge of the shown part at which it is taken hold of. */
+/** The distance from an edge of the visible range within which that edge can be grabbed. */
 const gripPx = 6
 const wheelZoom = 1.0016
 
 /**
- * The run in time: above it as a whole with the part that is shown, below who did what in that
- * part, and now.
+ * The run's timeline: an overview with the visible range at the top, and the activity in that range
+ * with the playhead below.
  */
 export function Timeline() {
   const { ref, widthPx } = useSize<HTMLDivElement>()
@@ -35,17 +35,18 @@ export function Timeline() {
   const cursorRow = useRun((run) => run.cursorRow)
   const nowUs = useRun((run) => run.nowUs)
   const lanesPx = Math.max(1, widthPx - edges.left - edges.right)
-  const other = useCompared()
-  // Two runs share their time: what is silent in one of them may not be in the other.
-  const time = useTimeWindow(lanesPx, other === null)
+  const diff = useCompared()
+  // Idle time is not collapsed during a comparison, because one run may be active while the other
+  // is idle.
+  const time = useTimeWindow(lanesPx, diff === null)
   const { tracks, trackOf } = useTracks()
   const { height } = lanesLayout(tracks.length)
   const bar = useRef<HTMLDivElement>(null)
   useWheel(bar, time, lanesPx)
-  const hold = useHold(store, time, lanesPx)
+  const dragHandlers = useDrag(store, time, lanesPx)
   return (
     <>
-      {other && <RunHead found={other} of="a" />}
+      {diff && <RunHead found={diff} of="a" />}
       <div className="time-frame" ref={ref}>
         <div
           ref={bar}
@@ -56,11 +57,11 @@ export function Timeline() {
           aria-valuemin={0}
           aria-valuemax={Math.round(time.endUs)}
           aria-valuenow={Math.round(nowUs)}
-          aria-valuetext={spokenTime(nowUs, cursorRow, rows)}
+          aria-valuetext={formatAccessibleTime(nowUs, cursorRow, rows)}
           aria-disabled={rows === 0}
           data-whole={time.isWhole}
-          onKeyDown={(event) => steer(event, store, time)}
-          {...hold}
+          onKeyDown={(event) => handleKeyDown(event, store, time)}
+          {...dragHandlers}
         >
           <svg width={widthPx} height={height} aria-hidden="true">
             {rows > 0 && widthPx > 0 && (
@@ -81,22 +82,28 @@ export function Timeline() {
               </>
             )}
           </svg>
-          {other && <OtherRun found={other} {...{ time, nowUs, lanesPx, widthPx }} />}
+          {diff && <OtherRun found={diff} {...{ time, nowUs, lanesPx, widthPx }} />}
         </div>
-        {/* Beside the slider: nothing that can be pressed may be inside of one. */}
+        {/*
+         * The markers are siblings of the slider, because a slider must not contain interactive
+         * elements.
+         */}
         {store === runStore && <FaultMarks map={time.map} widthPx={lanesPx} heightPx={height} />}
       </div>
     </>
   )
 }
 
-function spokenTime(nowUs: number, row: number, rows: number): string {
+function formatAccessibleTime(nowUs: number, row: number, rows: number): string {
   if (rows === 0) return t('time.noRunYet')
   return t('time.spoken', { seconds: formatTime(nowUs), event: row, rows })
 }
 
-/** Arrows step events, with Shift visible changes; Page keys a twentieth of what is shown. */
-function steer(
+/**
+ * The arrow keys step by event, or by visible change with Shift. The Page keys move by 5% of the
+ * visible range.
+ */
+function handleKeyDown(
   event: KeyboardEvent,
   store: RunStore,
   { map, show, span, endUs }: TimeWindow,
@@ -126,62 +133,64 @@ function steer(
   event.preventDefault()
 }
 
-/** Dragging: the time on the lanes, the shown part and its edges on the strip above them. */
-function useHold(store: RunStore, time: TimeWindow, widthPx: number) {
-  const held = useRef<{ hold: Hold; x: number; span: Span } | null>(null)
-  const place = (event: PointerEvent<HTMLDivElement>) => {
+/**
+ * Handles dragging: the cursor in the lanes, and the visible range or its edges in the overview.
+ */
+function useDrag(store: RunStore, time: TimeWindow, widthPx: number) {
+  const drag = useRef<{ hold: DragTarget; x: number; span: Span } | null>(null)
+  const getPointerPosition = (event: PointerEvent<HTMLDivElement>) => {
     const { left, top } = event.currentTarget.getBoundingClientRect()
     return { x: event.clientX - left - edges.left, y: event.clientY - top }
   }
   const seek = (x: number) => store.seekTime(time.map.timeOf(Math.max(0, Math.min(1, x / widthPx))))
   const usPerPx = time.endUs / widthPx
   const move = (event: PointerEvent<HTMLDivElement>) => {
-    if (held.current === null || !event.currentTarget.hasPointerCapture(event.pointerId)) return
-    const { x } = place(event)
-    const { hold, span } = held.current
-    const byUs = (x - held.current.x) * usPerPx
-    if (hold === 'time') seek(x)
-    else if (hold === 'window') time.show(panned(span, byUs, time.endUs))
-    else if (hold === 'from') time.show(ordered(span.fromUs + byUs, span.toUs, time.endUs))
-    else time.show(ordered(span.fromUs, span.toUs + byUs, time.endUs))
+    if (drag.current === null || !event.currentTarget.hasPointerCapture(event.pointerId)) return
+    const { x } = getPointerPosition(event)
+    const { hold: target, span } = drag.current
+    const byUs = (x - drag.current.x) * usPerPx
+    if (target === 'time') seek(x)
+    else if (target === 'window') time.show(panned(span, byUs, time.endUs))
+    else if (target === 'from') time.show(createSpan(span.fromUs + byUs, span.toUs, time.endUs))
+    else time.show(createSpan(span.fromUs, span.toUs + byUs, time.endUs))
   }
   return {
     onPointerDown: (event: PointerEvent<HTMLDivElement>) => {
       if (event.button !== 0 || store.state.rows === 0) return
       event.currentTarget.setPointerCapture(event.pointerId)
-      const { x, y } = place(event)
+      const { x, y } = getPointerPosition(event)
       const { span, endUs } = time
       if (y > wholePx) {
         store.pause()
-        held.current = { hold: 'time', x, span }
+        drag.current = { hold: 'time', x, span }
         seek(x)
         return
       }
       const [from, to] = [span.fromUs / usPerPx, span.toUs / usPerPx]
       const isOn = (edge: number) => Math.abs(x - edge) <= gripPx
-      const hold = isOn(from) ? 'from' : isOn(to) ? 'to' : 'window'
-      // Pressed beside the shown part, that part comes here.
-      const away = hold === 'window' && (x < from || x > to) && !time.isWhole
+      const target = isOn(from) ? 'from' : isOn(to) ? 'to' : 'window'
+      // A press outside the visible range centers the range on the pointer.
+      const isOutside = target === 'window' && (x < from || x > to) && !time.isWhole
       const half = (span.toUs - span.fromUs) / 2
-      const next = away ? panned(span, x * usPerPx - span.fromUs - half, endUs) : span
-      held.current = { hold, x, span: next }
-      if (away) time.show(next)
+      const next = isOutside ? panned(span, x * usPerPx - span.fromUs - half, endUs) : span
+      drag.current = { hold: target, x, span: next }
+      if (isOutside) time.show(next)
     },
     onPointerMove: move,
     onPointerUp: () => {
-      held.current = null
+      drag.current = null
     },
   }
 }
 
-/** A span from its edges, whichever of them was dragged over the other. */
-function ordered(a: number, b: number, endUs: number): Span {
+/** Builds a range from two edges, even if one was dragged past the other. */
+function createSpan(a: number, b: number, endUs: number): Span {
   const clamped = (us: number) => Math.max(0, Math.min(endUs, us))
   const [fromUs, toUs] = [Math.min(a, b), Math.max(a, b)]
   return { fromUs: clamped(fromUs), toUs: Math.max(clamped(fromUs) + 400, clamped(toUs)) }
 }
 
-/** The wheel moves what is shown, with Ctrl it zooms where the pointer is. */
+/** The wheel pans the visible range, or zooms around the pointer with Ctrl. */
 function useWheel(
   bar: React.RefObject<HTMLDivElement | null>,
   time: TimeWindow,
@@ -192,29 +201,30 @@ function useWheel(
   useEffect(() => {
     const element = bar.current
     if (element === null) return
-    // Not by React: its own listeners may not keep the page from zooming.
-    const turn = (event: WheelEvent) => {
+    // React's wheel listeners are passive and cannot prevent page zoom, so this uses a native
+    // listener.
+    const handleWheel = (event: WheelEvent) => {
       const { time, widthPx } = latest.current
       const { span, endUs, map } = time
       event.preventDefault()
-      const share = (event.offsetX - edges.left) / widthPx
+      const fraction = (event.offsetX - edges.left) / widthPx
       if (event.ctrlKey || event.metaKey) {
-        const aroundUs = map.timeOf(Math.max(0, Math.min(1, share)))
+        const aroundUs = map.timeOf(Math.max(0, Math.min(1, fraction)))
         time.show(zoomed(span, aroundUs, wheelZoom ** event.deltaY, endUs))
       } else if (!time.isWhole) {
         const by = ((event.deltaX || event.deltaY) / widthPx) * (span.toUs - span.fromUs)
         time.show(panned(span, by, endUs))
       }
     }
-    element.addEventListener('wheel', turn, { passive: false })
-    return () => element.removeEventListener('wheel', turn)
+    element.addEventListener('wheel', handleWheel, { passive: false })
+    return () => element.removeEventListener('wheel', handleWheel)
   }, [bar])
 }
 
-/** Room that the question needs. */
-const nextPx = 130
+/** The width that the prompt needs. */
+const minPromptPx = 130
 
-/** What is still to come, while a question asks about it. */
+/** Covers the rest of the run while a prediction question is open. */
 function CoveredTime(props: { time: TimeWindow; widthPx: number; height: number }) {
   const { time, widthPx, height } = props
   const fromUs = useRun(({ cover, reader }) =>
@@ -226,7 +236,7 @@ function CoveredTime(props: { time: TimeWindow; widthPx: number; height: number 
   return (
     <>
       <rect className="fold" x={x} y={wholePx + 15} width={width} height={height - wholePx - 15} />
-      {width > nextPx && (
+      {width > minPromptPx && (
         <text className="next-text" x={x + 14} y={(height + wholePx + 15) / 2 + 4}>
           {t('time.whatHappensNext')}
         </text>

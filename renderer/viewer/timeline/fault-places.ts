@@ -1,61 +1,64 @@
-/** Where the faults of the next run lie in the shown one, and how they are moved. */
+/** Locates the next run's faults in the displayed run, and moves them. */
 import type { Fault } from '../../../app/sdk/orrery.d.ts'
 import type { Messages } from '../../../app/trace/indexes/link-messages.ts'
 import type { Outages } from '../../../app/trace/indexes/outages.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
 import { becauseOf } from '../../run-history/what-if.ts'
 
-/** The shown run, as far as places are found in it. */
+/** The parts of the displayed run that are needed to locate a fault. */
 export interface ShownRun {
   readonly trace: TraceReader
   readonly messages: Messages
   readonly outages: Outages
 }
 
-/** An instant, or a stretch of time, virtual µs. */
+/** A point or range in virtual time. */
 export interface FaultPlace {
   readonly fromUs: number
   readonly toUs: number
 }
 
-/** Where a fault lies; null where the shown run has no such message or call. */
+/** Locates a fault in time. Returns null if the displayed run has no matching message or call. */
 export function placeOf(fault: Fault, run: ShownRun): FaultPlace | null {
   if ('fromMs' in fault) return { fromUs: fault.fromMs * 1_000, toUs: fault.untilMs * 1_000 }
-  const atMs = timeOf(fault)
+  const atMs = getFaultTimeMs(fault)
   if (atMs !== null) return { fromUs: atMs * 1_000, toUs: atMs * 1_000 }
-  const row = rowOf(fault, run)
+  const row = findFaultRow(fault, run)
   if (row === 0) return null
   const us = run.trace.time(row)
   return { fromUs: us, toUs: us }
 }
 
-function timeOf(fault: Fault): number | null {
+function getFaultTimeMs(fault: Fault): number | null {
   if ('atMs' in fault) return fault.atMs
   return fault.kind === 'crash' && 'atMs' in fault.when ? fault.when.atMs : null
 }
 
-function rowOf(fault: Fault, { trace, messages, outages }: ShownRun): number {
+function findFaultRow(fault: Fault, { trace, messages, outages }: ShownRun): number {
   if (fault.kind === 'crash') {
     if ('event' in fault.when) return Math.min(fault.when.event, trace.count)
-    const because = becauseOf(fault)
-    const found = outages.all.find(({ kind, lane, from }) => {
+    const reason = becauseOf(fault)
+    const outage = outages.all.find(({ kind, lane, from }) => {
       const { name, service } = trace.lane(lane)
-      const isMeant = fault.target === name || fault.target === service
-      return kind === 'crash' && isMeant && trace.payload(from) === because
+      const isTarget = fault.target === name || fault.target === service
+      return kind === 'crash' && isTarget && trace.payload(from) === reason
     })
-    return found?.from ?? 0
+    return outage?.from ?? 0
   }
   if (!('from' in fault)) return 0
   return messages.onLink(fault.from, fault.to).find(({ nth }) => nth === fault.nth)?.row ?? 0
 }
 
-/** True for faults that are bound to a time, and so can be dragged along the bar. */
-export const isTimed = (fault: Fault): boolean => 'fromMs' in fault || timeOf(fault) !== null
+/**
+ * Returns whether a fault is triggered by time, in which case it can be dragged along the timeline.
+ */
+export const isTimed = (fault: Fault): boolean =>
+  'fromMs' in fault || getFaultTimeMs(fault) !== null
 
-/** Whole tenths of a millisecond: finer than a pointer is, and short to read. */
+/** Rounds to 0.1 ms, which is finer than the pointer's precision and still short to read. */
 const round = (ms: number) => Math.max(0, Math.round(ms * 10) / 10)
 
-/** A timed fault moved by so many ms; of a window only its end, if `end`. */
+/** Shifts a timed fault by `ms`. If `end` is set, only the end of a fault window moves. */
 export function movedBy(fault: Fault, ms: number, end = false): Fault {
   if ('fromMs' in fault) {
     const fromMs = end ? fault.fromMs : round(fault.fromMs + ms)
@@ -68,13 +71,13 @@ export function movedBy(fault: Fault, ms: number, end = false): Fault {
   return { ...fault, when: { atMs: round(fault.when.atMs + ms) } }
 }
 
-/** A fault bound to the n-th message or call, bound to the one so many later. */
-export function stepped(fault: Fault, by: number): Fault {
-  if ('nth' in fault) return { ...fault, nth: Math.max(1, fault.nth + by) }
+/** Shifts a fault that targets the nth message, call, or event by a number of occurrences. */
+export function stepped(fault: Fault, delta: number): Fault {
+  if ('nth' in fault) return { ...fault, nth: Math.max(1, fault.nth + delta) }
   if (fault.kind !== 'crash') return fault
   const { when } = fault
-  if ('nth' in when) return { ...fault, when: { ...when, nth: Math.max(1, when.nth + by) } }
-  if ('call' in when) return { ...fault, when: { ...when, call: Math.max(1, when.call + by) } }
-  if ('event' in when) return { ...fault, when: { event: Math.max(1, when.event + by) } }
+  if ('nth' in when) return { ...fault, when: { ...when, nth: Math.max(1, when.nth + delta) } }
+  if ('call' in when) return { ...fault, when: { ...when, call: Math.max(1, when.call + delta) } }
+  if ('event' in when) return { ...fault, when: { event: Math.max(1, when.event + delta) } }
   return fault
 }

@@ -1,10 +1,14 @@
-/** How a lane's density is drawn: one path a lane, since a thousand rectangles cost a frame. */
+/**
+ * Draws a lane's event density as a single path, because a thousand rectangles would take a whole
+ * frame.
+ */
 
-/** A strip that is evenly busy is not a solid bar. */
+/** Headroom keeps a uniformly busy strip from looking like a solid bar. */
 const headroom = 1.25
 
 /**
- * Outline of a strip: from `base` upwards, at most `heightPx`; quiet columns still show a little.
+ * Returns the outline of a strip that rises at most `heightPx` from `base`. Any nonzero column is
+ * at least 1 px high.
  */
 export function stripPath(
   counts: Float64Array,
@@ -13,14 +17,14 @@ export function stripPath(
   base: number,
   heightPx: number,
 ): string {
-  const most = crowd(counts)
+  const fullScale = computeFullScale(counts)
   const column = widthPx / counts.length
   let path = `M${leftPx} ${base}`
   let last = base
   for (let i = 0; i < counts.length; i++) {
     const count = counts[i]!
-    const share = most === 0 ? 0 : Math.min(1, count / most)
-    const y = count === 0 ? base : base - Math.max(1, share * heightPx)
+    const fraction = fullScale === 0 ? 0 : Math.min(1, count / fullScale)
+    const y = count === 0 ? base : base - Math.max(1, fraction * heightPx)
     if (y === last) continue
     path += `H${(leftPx + i * column).toFixed(1)}V${y.toFixed(1)}`
     last = y
@@ -28,9 +32,7 @@ export function stripPath(
   return `${path}H${(leftPx + widthPx).toFixed(1)}V${base}Z`
 }
 
-/**
- * Columns that lie beside each other melt a little: an even load must not beat against the grid.
- */
+/** Blends adjacent columns, so that a steady load does not alias against the column grid. */
 export function smoothed(counts: Float64Array): Float64Array {
   return counts.map((count, i) => {
     const left = counts[i - 1] ?? count
@@ -40,9 +42,10 @@ export function smoothed(counts: Float64Array): Float64Array {
 }
 
 /**
- * What counts as full: more than nearly the largest, so that one burst does not flatten all else.
+ * Returns the count that fills the strip. It is based on the 98th percentile, so that one burst
+ * does not flatten everything else.
  */
-function crowd(counts: Float64Array): number {
-  const busy = counts.filter((count) => count > 0).sort()
-  return busy.length === 0 ? 0 : busy[Math.ceil((busy.length - 1) * 0.98)]! * headroom
+function computeFullScale(counts: Float64Array): number {
+  const nonzero = counts.filter((count) => count > 0).sort()
+  return nonzero.length === 0 ? 0 : nonzero[Math.ceil((nonzero.length - 1) * 0.98)]! * headroom
 }

@@ -3,7 +3,7 @@ import { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 import { drawnBy } from '../../../tests/fixtures/trace.ts'
 import { storyOf } from './time-window.ts'
 
-test('time window: holds its instant, also where only timers fire', () => {
+test("includes the cursor's time even where only timers fire", () => {
   const calls = Array.from(
     { length: 200 },
     (_, i) => `${500_000 + 1_000 * i} shop arrive →order place`,

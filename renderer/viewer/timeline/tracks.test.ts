@@ -4,15 +4,15 @@ import { drawnBy } from '../../../tests/fixtures/trace.ts'
 import { panned, storyOf, zoomed } from './time-window.ts'
 import { tracksIn, tracksOf } from './tracks.ts'
 
-function readingsOf(text: string): IndexedTrace {
+function indexTrace(text: string): IndexedTrace {
   const readings = new IndexedTrace()
   for (const part of drawnBy(text).parts()) readings.trace.append(part)
   readings.fold(() => false)
   return readings
 }
 
-test('tracks: work ends with the one who does it, and nobody takes a call who is down', () => {
-  const readings = readingsOf(`
+test('ends work when its instance crashes, and marks calls to a crashed instance as refused', () => {
+  const readings = indexTrace(`
     load shop · service order · service stock
     100  shop   arrive  →order place
     110  order  send    →stock take <1 #1
@@ -30,8 +30,8 @@ test('tracks: work ends with the one who does it, and nobody takes a call who is
   expect(refusals).toEqual([{ atUs: 300, from: 0, to: 1 }])
 })
 
-test('tracks: who died before the shown part does not work in it (told of at the restart)', () => {
-  const readings = readingsOf(`
+test('shows no work for a handler that crashed before the range, even if it logs after the restart', () => {
+  const readings = indexTrace(`
     load shop · service order
     100  shop   arrive   →order place
     170  order  crash    <1 #1 'at 170'
@@ -41,8 +41,8 @@ test('tracks: who died before the shown part does not work in it (told of at the
   expect(tracksOf(readings, 3, 4, (lane) => lane - 1).bars).toEqual([])
 })
 
-test('tracks: work that begins before a part and ends after it is seen there', () => {
-  const readings = readingsOf(`
+test('includes work that starts before the range and ends after it', () => {
+  const readings = indexTrace(`
     load shop · service order · service stock
     100  shop   arrive  →order place
     110  order  work    <1 #1 4000
@@ -56,24 +56,24 @@ test('tracks: work that begins before a part and ends after it is seen there', (
   expect(hops).toEqual([])
 })
 
-test('time window: a story has its outage in it; a short run is seen as a whole', () => {
-  const calls = (from: number, count: number) =>
+test('includes the current outage in the range, and shows a short run in full', () => {
+  const createLogRows = (from: number, count: number) =>
     Array.from({ length: count }, (_, i) => `${from + i * 1_000}  order  log  'x'`).join('\n')
-  const long = readingsOf(`
+  const long = indexTrace(`
     service order
-    ${calls(0, 100)}
+    ${createLogRows(0, 100)}
     100000  order  crash
     180000  order  restart
-    ${calls(181_000, 200)}
+    ${createLogRows(181_000, 200)}
   `)
-  const story = storyOf(long, 101, 400_000)!
-  expect(story.fromUs).toBeLessThan(100_000)
-  expect(story.toUs).toBeGreaterThan(180_000)
-  expect(story.toUs).toBeLessThan(300_000)
-  expect(storyOf(readingsOf(`service order\n${calls(0, 20)}`), 5, 20_000)).toBeNull()
+  const range = storyOf(long, 101, 400_000)!
+  expect(range.fromUs).toBeLessThan(100_000)
+  expect(range.toUs).toBeGreaterThan(180_000)
+  expect(range.toUs).toBeLessThan(300_000)
+  expect(storyOf(indexTrace(`service order\n${createLogRows(0, 20)}`), 5, 20_000)).toBeNull()
 })
 
-test('time window: zoom keeps what is under the pointer, and ends with the whole run', () => {
+test('keeps the time under the pointer fixed when zooming, up to the whole run', () => {
   const span = { fromUs: 40_000, toUs: 60_000 }
   expect(zoomed(span, 45_000, 0.5, 100_000)).toEqual({ fromUs: 42_500, toUs: 52_500 })
   expect(zoomed(span, 50_000, 10, 100_000)).toBeNull()

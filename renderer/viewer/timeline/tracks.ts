@@ -1,4 +1,4 @@
-/** What each party did in a part of the run: work, messages, refused calls. */
+/** Extracts each track's activity in a range of the run: work, messages, and refused calls. */
 
 import { EventKind, endsLife } from '../../../app/trace/format.ts'
 import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
@@ -10,98 +10,104 @@ import {
 } from '../../../app/trace/message-endpoints.ts'
 import type { Span } from './time-window.ts'
 
-/** A handler at work, on the track of its party. */
+/** A period in which a handler was running. */
 export interface Bar extends Span {
   readonly track: number
 }
-/** A message from one track to another; both times are the same where its way takes none. */
+/** A message between two tracks. Both times are equal if it had no transit time. */
 export interface Hop extends Span {
   readonly from: number
   readonly to: number
 }
-/** A call that nobody took. */
+/** A call that was refused because no instance was available. */
 export interface Refusal {
   readonly atUs: number
   readonly from: number
   readonly to: number
 }
-/** All of them, in a part of the run. */
+/** The activity in a range of the run. */
 export interface Tracks {
   readonly bars: readonly Bar[]
   readonly hops: readonly Hop[]
   readonly refusals: readonly Refusal[]
 }
 
-/** More rows than this are seen as density: bars would lie on one another. */
-const mostRows = 6_000
+/** With more rows than this, the bars would overlap, so density is shown instead. */
+const maxRows = 6_000
 
 /**
- * What is seen of a span, with work that began before it or goes on after it; null where there is
- * too much to be told apart. A long piece of work may have no row in the span at all.
+ * Returns the activity in a range, or null if there is too much to distinguish. Surrounding rows
+ * are also scanned, because long-running work may have no row inside the range.
  */
 export function tracksIn(
   readings: IndexedTrace,
   { fromUs, toUs }: Span,
   rows: number,
-  trackOf: (lane: number) => number,
+  getTrack: (lane: number) => number,
 ): Tracks | null {
   const [first, last] = [readings.trace.rowAt(fromUs), Math.min(rows, readings.trace.rowAt(toUs))]
-  const spare = Math.floor((mostRows - (last - first)) / 2)
-  if (spare < 0) return null
-  const around = tracksOf(readings, first - spare, Math.min(rows, last + spare), trackOf)
-  const isSeen = (one: Span) => one.fromUs <= toUs && one.toUs >= fromUs
+  const marginRows = Math.floor((maxRows - (last - first)) / 2)
+  if (marginRows < 0) return null
+  const activity = tracksOf(
+    readings,
+    first - marginRows,
+    Math.min(rows, last + marginRows),
+    getTrack,
+  )
+  const isVisible = (span: Span) => span.fromUs <= toUs && span.toUs >= fromUs
   return {
-    bars: around.bars.filter(isSeen),
-    hops: around.hops.filter(isSeen),
-    refusals: around.refusals.filter(({ atUs }) => atUs >= fromUs && atUs <= toUs),
+    bars: activity.bars.filter(isVisible),
+    hops: activity.hops.filter(isVisible),
+    refusals: activity.refusals.filter(({ atUs }) => atUs >= fromUs && atUs <= toUs),
   }
 }
 
-/** Reads the rows `from` to `to`; `trackOf` says on which track a lane is drawn, -1 for none. */
+/** Scans the rows `from` to `to`. `getTrack` returns a lane's track, or -1 if it has none. */
 export function tracksOf(
   { trace, handlers, outages }: IndexedTrace,
   from: number,
   to: number,
-  trackOf: (lane: number) => number,
+  getTrack: (lane: number) => number,
 ): Tracks {
   const bars = new Map<number, { track: number; fromUs: number; toUs: number }>()
-  const dead = new Set<number>()
-  /** Before the first of these rows. */
-  const diedEarlier = (handler: number) =>
-    outages.all.some(({ kind, lane, from: death }) => {
-      const isIts = death > handler && death < from && lane === handlers.laneOf(handler)
-      return isIts && (kind === 'crash' || kind === 'gone')
+  const terminated = new Set<number>()
+  /** Returns whether the handler's instance went down before the scanned rows. */
+  const endedBeforeRange = (handler: number) =>
+    outages.all.some(({ kind, lane, from: outageRow }) => {
+      const affectsHandler =
+        outageRow > handler && outageRow < from && lane === handlers.laneOf(handler)
+      return affectsHandler && (kind === 'crash' || kind === 'gone')
     })
   const hops: Hop[] = []
   const refusals: Refusal[] = []
-  const hop = (first: number, row: number, ends = endsOf(trace, first)) => {
-    const [a, b] = [trackOf(ends.from), trackOf(ends.to)]
+  const addMessage = (first: number, row: number, ends = endsOf(trace, first)) => {
+    const [a, b] = [getTrack(ends.from), getTrack(ends.to)]
     if (a < 0 || b < 0 || a === b) return
     hops.push({ from: a, to: b, fromUs: trace.time(first), toUs: trace.time(row) })
   }
   for (let row = Math.max(1, from); row <= to; row++) {
     const kind = trace.kind(row)
     const handler = handlers.of(row)
-    // What is told of a handler after its death is not its work.
-    if (handler !== 0 && !dead.has(handler)) {
+    // Events attributed to a handler after its instance went down do not count as its work.
+    if (handler !== 0 && !terminated.has(handler)) {
       const bar = bars.get(handler)
-      const track = trackOf(handlers.laneOf(handler))
+      const track = getTrack(handlers.laneOf(handler))
       if (bar !== undefined) bar.toUs = trace.time(row)
-      else if (diedEarlier(handler)) dead.add(handler)
+      else if (endedBeforeRange(handler)) terminated.add(handler)
       else bars.set(handler, { track, fromUs: trace.time(handler), toUs: trace.time(row) })
     }
     if (endsLife(kind)) {
-      for (const one of bars.keys()) {
-        if (handlers.laneOf(one) === trace.instance(row)) dead.add(one)
+      for (const handlerRow of bars.keys()) {
+        if (handlers.laneOf(handlerRow) === trace.instance(row)) terminated.add(handlerRow)
       }
     }
-    if (kind === EventKind.arrive || kind === EventKind.deliver) hop(row, row)
+    if (kind === EventKind.arrive || kind === EventKind.deliver) addMessage(row, row)
     else if (kind === EventKind.receive || kind === EventKind.accept) {
       const departure = departureOf(trace, row)
-      if (departure !== 0) hop(departure, row)
+      if (departure !== 0) addMessage(departure, row)
     } else if (kind === EventKind.reject && rejectCode(trace, row) === 'refused') {
       const ends = endsOf(trace, findRequestRow(trace, row) || row)
-      const [a, b] = [trackOf(ends.from), trackOf(ends.to)]
+      const [a, b] = [getTrack(ends.from), getTrack(ends.to)]
       if (a >= 0 && b >= 0) refusals.push({ atUs: trace.time(row), from: a, to: b })
     }
   }

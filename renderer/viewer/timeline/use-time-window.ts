@@ -6,25 +6,34 @@ import type { RunState } from '../../current-run/run-state.ts'
 import { useRun, useRunStore } from '../../current-run/use-run.ts'
 import { panned, type Span, storyOf, timeWindowStore } from './time-window.ts'
 
-/** Virtual end of the run, µs: of the result, else of the scenario, else of the last event. */
-export function endUsOf({ cover, result: shown, progress, reader, rows }: RunState): number {
-  const result = cover?.run.result ?? shown
+/**
+ * Returns the run's virtual end time: from the result, else from the scenario, but never before the
+ * last event.
+ */
+export function endUsOf({
+  cover,
+  result: visibleResult,
+  progress,
+  reader,
+  rows,
+}: RunState): number {
+  const result = cover?.run.result ?? visibleResult
   const last = rows === 0 ? 0 : reader.time(rows)
-  const said = result?.virtualMs ?? progress?.endMs ?? 0
-  return Math.max(1, last, said * 1_000)
+  const reportedMs = result?.virtualMs ?? progress?.endMs ?? 0
+  return Math.max(1, last, reportedMs * 1_000)
 }
 
-/** Those of the whole run, of which only the beginning may be shown. */
-const wholeReadings = ({ cover, readings }: RunState) => cover?.run.readings ?? readings
+/** Returns the full indexed trace, even if only its beginning is shown. */
+const getFullTrace = ({ cover, readings }: RunState) => cover?.run.readings ?? readings
 
-/** Silence longer than a sixth of the window is folded to so many px, if the window is long. */
+/** In a long range, idle time longer than a sixth of the range is collapsed to this width. */
 const foldPx = 54
 const foldedShare = 1 / 6
 const longUs = 1_000_000
-/** A shorter one is part of the story: folded, it would hide most of an outage. */
-const leastFoldUs = 500_000
+/** Shorter idle periods are never collapsed, because that would hide most of an outage. */
+const minFoldUs = 500_000
 
-/** What the timeline shows: the whole run laid out, and the part of it that is looked at. */
+/** The run's duration, the visible range, and the mapping from time to position. */
 export interface TimeWindow {
   readonly endUs: number
   readonly span: Span
@@ -34,49 +43,49 @@ export interface TimeWindow {
 }
 
 /**
- * Follows the cursor: the part that is shown is the one that tells its story. Long silence is
- * folded, if it `folds`.
+ * Returns the visible range, which follows the cursor. Long idle periods are collapsed if
+ * `collapseIdle` is set.
  */
-export function useTimeWindow(widthPx: number, folds: boolean): TimeWindow {
+export function useTimeWindow(widthPx: number, collapseIdle: boolean): TimeWindow {
   const store = useRunStore()
   const shownReadings = useRun((run) => run.readings)
-  const readings = useRun(wholeReadings)
+  const readings = useRun(getFullTrace)
   const rows = useRun((run) => run.rows)
   const endUs = useRun(endUsOf)
   const { span, run } = useStore(timeWindowStore, (state) => state)
-  const own = run === readings ? span : null
+  const selectedSpan = run === readings ? span : null
   useFollowedCursor(endUs)
   useActions({
     'whole-time': () => {
       const { cursorRow } = store.state
-      const story = own === null ? storyOf(readings, cursorRow, endUs) : null
-      timeWindowStore.set({ span: story, run: readings })
+      const contextSpan = selectedSpan === null ? storyOf(readings, cursorRow, endUs) : null
+      timeWindowStore.set({ span: contextSpan, run: readings })
     },
   })
-  const shown = own ?? { fromUs: 0, toUs: endUs }
-  const { fromUs, toUs } = shown
-  // The density grows with the rows.
+  const visibleSpan = selectedSpan ?? { fromUs: 0, toUs: endUs }
+  const { fromUs, toUs } = visibleSpan
+  // The density index is mutated in place, so the row count signals when to recompute.
   const map = useMemo(() => {
-    // What is covered looks like silence.
-    const isLong = toUs - fromUs > longUs && shownReadings === readings && folds
-    const least = isLong ? Math.max(foldedShare, leastFoldUs / (toUs - fromUs)) : 2
-    const folding = { least, width: foldPx / Math.max(200, widthPx) }
+    // The covered part of a run would look idle, so a covered run is not collapsed.
+    const isLong = toUs - fromUs > longUs && shownReadings === readings && collapseIdle
+    const minFraction = isLong ? Math.max(foldedShare, minFoldUs / (toUs - fromUs)) : 2
+    const folding = { least: minFraction, width: foldPx / Math.max(200, widthPx) }
     return shownReadings.density.windowMap(fromUs, toUs, folding)
-  }, [shownReadings, readings, rows, fromUs, toUs, widthPx, folds])
+  }, [shownReadings, readings, rows, fromUs, toUs, widthPx, collapseIdle])
   return {
     endUs,
-    span: shown,
-    isWhole: own === null,
+    span: visibleSpan,
+    isWhole: selectedSpan === null,
     map,
     show: (next) => timeWindowStore.set({ span: next, run: readings }),
   }
 }
 
-/** Share of the window at its edges that the playhead does not go into while it plays. */
-const rim = 0.04
+/** During playback, the range pans when the playhead is within this fraction of its right edge. */
+const edgeFraction = 0.04
 
 function useFollowedCursor(endUs: number): void {
-  const readings = useRun(wholeReadings)
+  const readings = useRun(getFullTrace)
   const isDone = useRun(({ phase }) => phase === 'done' || phase === 'failed')
   const cursorRow = useRun((run) => run.cursorRow)
   const nowUs = useRun((run) => run.nowUs)
@@ -89,7 +98,7 @@ function useFollowedCursor(endUs: number): void {
       return
     }
     if (span === null) return
-    const edge = playing ? (span.toUs - span.fromUs) * rim : 0
+    const edge = playing ? (span.toUs - span.fromUs) * edgeFraction : 0
     if (nowUs >= span.fromUs && nowUs <= span.toUs - edge) return
     const next = playing
       ? panned(span, nowUs - span.fromUs - (span.toUs - span.fromUs) / 6, endUs)

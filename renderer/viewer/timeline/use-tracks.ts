@@ -1,25 +1,27 @@
 import { useMemo } from 'react'
 import { type ShownLane, useLanes } from '../use-lanes.ts'
 
-/** A lane of the timeline: a party, its replicas together. */
+/** A row of the timeline, which combines all replicas of a service or load. */
 export interface Track {
   readonly name: string
   readonly colour: string
-  /** Lane numbers in the trace. */
+  /** The lane numbers in the trace. */
   readonly lanes: readonly number[]
 }
 
-/** The run's tracks, and on which of them a lane of the trace is drawn. */
+/** Returns the run's tracks, and a function that maps a lane to its track index. */
 export function useTracks(): { tracks: readonly Track[]; trackOf: (lane: number) => number } {
   const lanes = useLanes()
   return useMemo(() => {
-    const tracks = tracksFrom(lanes)
-    const places = new Map(tracks.flatMap((track, at) => track.lanes.map((lane) => [lane, at])))
-    return { tracks, trackOf: (lane) => places.get(lane) ?? -1 }
+    const tracks = groupIntoTracks(lanes)
+    const trackByLane = new Map(
+      tracks.flatMap((track, index) => track.lanes.map((lane) => [lane, index])),
+    )
+    return { tracks, trackOf: (lane) => trackByLane.get(lane) ?? -1 }
   }, [lanes])
 }
 
-function tracksFrom(lanes: readonly ShownLane[]): Track[] {
+function groupIntoTracks(lanes: readonly ShownLane[]): Track[] {
   const tracks = new Map<string, { name: string; colour: string; lanes: number[] }>()
   for (const { number, lane, colour } of lanes) {
     const key = `${lane.kind} ${lane.service}`

@@ -16,15 +16,15 @@ import './waterfall.css'
 
 const rowPx = 22
 
-/** The request that the event at the cursor is work for, as a waterfall. */
+/** Shows the request that the event at the cursor belongs to as a waterfall of spans. */
 export function Waterfall() {
   const store = useRunStore()
   const readings = useRun((run) => run.readings)
   const rows = useRun((run) => run.rows)
   const cursorRow = useRun((run) => run.cursorRow)
-  const filtered = useRun((run) => run.filter.request)
-  const request = filtered || requestOf(readings.trace, cursorRow)
-  const { spans, cut } = useMemo(
+  const filteredRequest = useRun((run) => run.filter.request)
+  const request = filteredRequest || requestOf(readings.trace, cursorRow)
+  const { spans, cut: isTruncated } = useMemo(
     () =>
       request === 0 || rows === 0
         ? { spans: [], cut: false }
@@ -45,9 +45,9 @@ export function Waterfall() {
       <div className="log-bar">
         <b className="num">{t('waterfall.request', { request })}</b>
         <span className="dim num">
-          {formatDuration(extentOf(spans).toUs - extentOf(spans).fromUs)},{' '}
+          {formatDuration(getTimeExtent(spans).toUs - getTimeExtent(spans).fromUs)},{' '}
           {t('waterfall.countSpans', { count: spans.length })}
-          {cut && ` ${t('waterfall.cutAt', { spans: mostSpans })}`}
+          {isTruncated && ` ${t('waterfall.cutAt', { spans: mostSpans })}`}
         </span>
         <span className="dim critical-key">
           <i className="span-critical" /> {t('waterfall.criticalPathWhatThe')}
@@ -57,15 +57,15 @@ export function Waterfall() {
           weight="quiet"
           icon="filter"
           data-picture="none"
-          aria-pressed={filtered !== 0}
-          onClick={() => store.setFilter({ request: filtered === 0 ? request : 0 })}
+          aria-pressed={filteredRequest !== 0}
+          onClick={() => store.setFilter({ request: filteredRequest === 0 ? request : 0 })}
         >
-          {filtered === 0
+          {filteredRequest === 0
             ? t('waterfall.onlyThisRequestEverywhere')
             : t('waterfall.showAllRequests')}
         </Button>
       </div>
-      <Spans spans={spans} />
+      <SpanList spans={spans} />
     </div>
   )
 }
@@ -73,8 +73,8 @@ export function Waterfall() {
 function NoRequest() {
   const store = useRunStore()
   const { reader, cursorRow, rows } = store.state
-  const next = requestFrom(reader, cursorRow, rows, 1)
-  const row = next || requestFrom(reader, cursorRow, rows, -1)
+  const next = findNearestRequestRow(reader, cursorRow, rows, 1)
+  const row = next || findNearestRequestRow(reader, cursorRow, rows, -1)
   return (
     <Empty>
       <p>{t('waterfall.theEventAtThe')}</p>
@@ -89,14 +89,19 @@ function NoRequest() {
   )
 }
 
-/** The nearest row in a direction that is work for a request; 0 for none. */
-function requestFrom(trace: TraceReader, from: number, rows: number, direction: 1 | -1): number {
+/** Finds the nearest row in a direction that belongs to a request, or returns 0. */
+function findNearestRequestRow(
+  trace: TraceReader,
+  from: number,
+  rows: number,
+  direction: 1 | -1,
+): number {
   for (let row = from + direction; row > 0 && row <= rows; row += direction)
     if (trace.request(row) !== 0) return row
   return 0
 }
 
-function extentOf(spans: readonly Span[]): { fromUs: number; toUs: number } {
+function getTimeExtent(spans: readonly Span[]): { fromUs: number; toUs: number } {
   let fromUs = Number.POSITIVE_INFINITY
   let toUs = 0
   for (const span of spans) {
@@ -106,23 +111,23 @@ function extentOf(spans: readonly Span[]): { fromUs: number; toUs: number } {
   return { fromUs, toUs: Math.max(toUs, fromUs + 1) }
 }
 
-function Spans({ spans }: { spans: readonly Span[] }) {
+function SpanList({ spans }: { spans: readonly Span[] }) {
   const store = useRunStore()
   const reader = useRun((run) => run.reader)
   const nowUs = useRun((run) => run.nowUs)
   const cursorRow = useRun((run) => run.cursorRow)
   const colours = useLaneColours()
-  const cursor = spanAt(spans, cursorRow)
+  const cursor = findOpenSpan(spans, cursorRow)
   const id = useId()
   const list = useWindow(spans.length, rowPx, cursor)
   const path = useMemo(() => criticalPath(reader, spans), [reader, spans])
-  const { fromUs, toUs } = extentOf(spans)
-  const share = (timeUs: number) =>
+  const { fromUs, toUs } = getTimeExtent(spans)
+  const toPercent = (timeUs: number) =>
     `${(Math.max(0, Math.min(1, (timeUs - fromUs) / (toUs - fromUs))) * 100).toFixed(3)}%`
-  const go = (event: KeyboardEvent) => {
-    const by = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0
-    const next = spans[cursor + by]
-    if (by === 0 || next === undefined) return
+  const handleKeyDown = (event: KeyboardEvent) => {
+    const delta = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0
+    const next = spans[cursor + delta]
+    if (delta === 0 || next === undefined) return
     event.preventDefault()
     store.pause()
     store.seek(next.row)
@@ -136,7 +141,7 @@ function Spans({ spans }: { spans: readonly Span[] }) {
       role="listbox"
       aria-label={t('waterfall.spansOfTheRequest')}
       aria-activedescendant={cursor >= 0 ? `${id}${cursor}` : undefined}
-      onKeyDown={go}
+      onKeyDown={handleKeyDown}
       onContextMenu={whatIfMenu(store)}
     >
       <div role="presentation" style={{ height: list.spacerPx }}>
@@ -154,10 +159,10 @@ function Spans({ spans }: { spans: readonly Span[] }) {
                 top={(index - list.top) * rowPx - list.offsetPx}
                 lane={reader.lane(span.lane).name}
                 colour={colours(span.lane)}
-                left={share(span.fromUs)}
-                right={share(span.toUs ?? toUs)}
+                left={toPercent(span.fromUs)}
+                right={toPercent(span.toUs ?? toUs)}
                 waits={path.get(span)}
-                share={share}
+                share={toPercent}
                 onSeek={() => {
                   list.hold()
                   store.pause()
@@ -167,7 +172,7 @@ function Spans({ spans }: { spans: readonly Span[] }) {
             )
           })}
           <div className="span-now" aria-hidden="true">
-            {nowUs >= fromUs && nowUs <= toUs && <i style={{ left: share(nowUs) }} />}
+            {nowUs >= fromUs && nowUs <= toUs && <i style={{ left: toPercent(nowUs) }} />}
           </div>
         </div>
       </div>
@@ -175,12 +180,12 @@ function Spans({ spans }: { spans: readonly Span[] }) {
   )
 }
 
-/** The innermost span that has begun and not ended at a row: the last listed of those. */
-function spanAt(spans: readonly Span[], row: number): number {
+/** Finds the innermost span that is open at a row, which is the last such span in the list. */
+function findOpenSpan(spans: readonly Span[], row: number): number {
   return spans.findLastIndex((span) => span.row <= row && (span.endRow === 0 || span.endRow >= row))
 }
 
-const nouns = (): Partial<Record<Span['kind'], string>> => ({
+const getKindLabels = (): Partial<Record<Span['kind'], string>> => ({
   queued: t('waterfall.waitsItsTurn'),
   sleep: t('waterfall.sleep'),
   stored: t('waterfall.storedUntilItIs'),
@@ -198,17 +203,17 @@ function SpanLine(props: {
   colour: string
   left: string
   right: string
-  /** Its part of the critical path. */
+  /** The parts of the critical path that this span accounts for. */
   waits: readonly Wait[] | undefined
   share: (timeUs: number) => string
   onSeek: () => void
 }) {
-  const { span, lane, left, right, colour, waits = [], share } = props
-  const name = nouns()[span.kind] ?? statement(span.name, undefined, 80)
-  const took =
+  const { span, lane, left, right, colour, waits = [], share: toPercent } = props
+  const name = getKindLabels()[span.kind] ?? statement(span.name, undefined, 80)
+  const durationText =
     span.toUs === null ? t('waterfall.neverEnded') : formatDuration(span.toUs - span.fromUs)
   const isIdle = span.kind === 'queued' || span.kind === 'stored' || span.kind === 'sleep'
-  const waited = waits.reduce((sum, { fromUs, toUs }) => sum + toUs - fromUs, 0)
+  const criticalUs = waits.reduce((sum, { fromUs, toUs }) => sum + toUs - fromUs, 0)
   return (
     <div
       id={props.id}
@@ -220,7 +225,7 @@ function SpanLine(props: {
       className={`step span-line ${props.current ? 'now' : 'past'}`}
       style={{ transform: `translateY(${props.top}px)`, height: rowPx }}
       onMouseDown={(event) => {
-        // The list keeps the focus, for its keys.
+        // Focus stays on the list so that it continues to receive key presses.
         event.preventDefault()
         if (event.button === 0 || event.button === 2) props.onSeek()
       }}
@@ -231,7 +236,7 @@ function SpanLine(props: {
         <span className="cut">{name}</span>
         <span className="hidden-text">
           {span.kind} {span.failed && t('waterfall.failed')}
-          {waited > 0 && t('waterfall.theEndWaitedFor', { waited: formatDuration(waited) })}
+          {criticalUs > 0 && t('waterfall.theEndWaitedFor', { waited: formatDuration(criticalUs) })}
         </span>
       </span>
       <span className="span-track">
@@ -243,12 +248,12 @@ function SpanLine(props: {
           <i
             key={fromUs}
             className="span-critical"
-            style={{ left: share(fromUs), right: `calc(100% - ${share(toUs)})` }}
+            style={{ left: toPercent(fromUs), right: `calc(100% - ${toPercent(toUs)})` }}
           />
         ))}
       </span>
       <span className={span.failed ? 'span-took failed num' : 'span-took num'}>
-        {span.failed ? `✕ ${took}` : took}
+        {span.failed ? `✕ ${durationText}` : durationText}
       </span>
     </div>
   )

@@ -1,43 +1,43 @@
-/** Where things of the map stand, and what disturbs there. */
+/** Intermediate geometry and penalty types for the map layout. */
 import type { layoutPenalties } from './constants.ts'
 import type { ColumnSlot } from './crossing-reduction.ts'
 
-/** Where an item stands. */
+/** The position and size of a column slot. */
 export interface Box {
-  /** Column's edges: a line leaves it before it bends. */
+  /** The edges of the column. A line leaves the column before it bends. */
   readonly left: number
   readonly right: number
   readonly x: number
   y: number
   readonly w: number
   readonly h: number
-  /** Room for who stands on it. */
+  /** The space reserved above the card for attached loads. */
   readonly lead: number
-  /** Height of each card of a stack. */
+  /** The height of each card in a stack. */
   readonly each: number
-  /** Lines and rows of the disk there is room for. */
+  /** The detail lines and database rows that fit. */
   readonly gain: Readonly<Gain>
-  /** 1 for what stands after the turn at the right edge. */
+  /** 1 if the box is in the second band, after the layout wraps at the right edge. */
   readonly band: 0 | 1
 }
 
-/** A column as it is drawn: the second band runs back under the first. */
+/** A layer in its drawn position. The second band runs from right to left below the first. */
 export interface Spot {
   readonly column: number
   readonly band: 0 | 1
   readonly items: readonly ColumnSlot[]
 }
 
-/** How often each thing that has a price occurs. */
+/** The number of occurrences of each penalized feature. */
 export type Why = Record<keyof typeof layoutPenalties, number>
 
-/** Heights of the two bands, and the room between them. */
+/** The heights of the two bands and the gap between them. */
 export interface Bands {
   readonly heights: readonly [number, number]
   readonly between: number
 }
 
-/** Room a card wins if it is wider or higher. */
+/** The detail lines and database rows that a card gets beyond its minimum size. */
 export interface Gain {
   lines: number
   disk: number

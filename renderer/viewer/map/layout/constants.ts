@@ -1,7 +1,10 @@
-/** Sizes and tastes of the map: everything that decides how it looks stands here. */
+/** The dimensions and penalties that determine how the map looks. */
 import type { Stage } from './system.ts'
 
-/** px at scale 1, where names are 13, lines 11.5 and nothing is below 11. */
+/**
+ * Dimensions in pixels at scale 1, where names use a 13 px font, detail lines use 11.5 px, and no
+ * text is below 11 px.
+ */
 export const px = {
   pad: 10,
   head: 30,
@@ -25,23 +28,26 @@ export const px = {
   rail: 14,
 } as const
 
-/** What disturbs in a map, and how much: layouts are tried, and the cheapest is taken. */
+/**
+ * The weight of each undesirable feature. The search selects the candidate layout with the lowest
+ * total cost.
+ */
 export const layoutPenalties = {
   /** Two lines cross. */
   crossing: 100,
-  /** What belongs together stands apart. */
+  /** Related cards are not adjacent. */
   apart: 40,
-  /** A line passes a column. */
+  /** A line passes through a column. */
   slot: 9,
   backwards: 30,
-  /** Caller and called stand in one column. */
+  /** A caller and its callee are in the same column. */
   beside: 18,
   upwards: 3,
-  /** The map turns at the right edge. */
+  /** The map wraps at the right edge. */
   turn: 22,
   /** Replicas share one card. */
   grouped: 14,
-  /** Replicas with callers of their own are drawn as one. */
+  /** Replicas with different callers are drawn as equivalent. */
   merged: 16,
   oneBroker: 60,
   lostLine: 2.5,
@@ -49,22 +55,25 @@ export const layoutPenalties = {
   loadsLeft: 9,
   narrow: 0.03,
   tight: 10,
-  /** The first column is not where loads call. */
+  /** The first column is not the entry point for loads. */
   entry: 16,
-  /** Who has nothing to do stands among those who have. */
+  /** An unconnected node is placed among connected ones. */
   idle: 8,
-  /** A load stands over a service that it does not call. */
+  /** A load is above a service that it does not call. */
   mixed: 12,
-  /** A card stands among those of another place. */
+  /** A card is among the cards of another region. */
   astray: 30,
-  /** Cards change places when the stage does. */
+  /** Cards are rearranged when the viewport is resized. */
   moved: 25,
   slope: 0.02,
   impossible: 10_000,
 } as const
 
-/** The stage for which places are decided, so that nothing moves when a window grows. */
+/**
+ * The reference viewport that determines the arrangement, so that cards are not rearranged when the
+ * window grows.
+ */
 export const usualStage: Stage = { width: 880, height: 305 }
 
-/** How many numbered chips stand beside each other in a card. */
+/** Returns how many replica chips fit in one row of a card. */
 export const chipsInRow = (width: number): number => Math.max(1, Math.floor((width - 14) / px.chip))

@@ -1,94 +1,105 @@
-/** What disturbs in a plan, once everything has its place. */
 import type { Box, Why } from './boxes.ts'
 import type { ColumnSlot, Layers } from './crossing-reduction.ts'
 import type { Graph, LayoutNode } from './graph.ts'
 import { portOf } from './heights.ts'
 
-/** Counts it. */
+/** Adds the penalties that depend on the final positions to `penalties`. */
 export function judge(
   graph: Graph,
   layers: Layers,
   boxes: ReadonlyMap<ColumnSlot, Box>,
-  why: Why,
+  penalties: Why,
 ): void {
-  const boxOf = (item: ColumnSlot) => boxes.get(item)!
+  const getBox = (item: ColumnSlot) => boxes.get(item)!
   const items = layers.flat()
   for (const item of items) {
-    if (item.stand === null) why.slot++
+    if (item.stand === null) penalties.slot++
     for (const { to } of item.next) {
-      why.slope += Math.abs(portOf(boxOf(item)) - portOf(boxOf(to)))
+      penalties.slope += Math.abs(portOf(getBox(item)) - portOf(getBox(to)))
     }
-    why.beside += item.beside.length
-    why.upwards += item.beside.filter(
-      ({ to, tie }) => !tie.back && boxOf(to).y < boxOf(item).y,
+    penalties.beside += item.beside.length
+    penalties.upwards += item.beside.filter(
+      ({ to, tie: edge }) => !edge.back && getBox(to).y < getBox(item).y,
     ).length
   }
   const ranks = ranksOf(layers)
-  const rankOf = (stand: LayoutNode) => ranks.get(stand)!
-  why.backwards += graph.ties.filter(({ a, b, back }) => rankOf(a) > rankOf(b) && !back).length
-  // The eye begins where loads call, and ends with who has nothing to do.
-  const isLoad = (stand: LayoutNode | null) => stand?.party.kind === 'load'
-  const entry = graph.stands.find((stand) => isLoad(stand) || stand.riders.length > 0)
-  if (entry !== undefined && rankOf(entry) !== 0) why.entry = 1
-  // A load that stands over a service seems to call it.
+  const getRank = (node: LayoutNode) => ranks.get(node)!
+  penalties.backwards += graph.ties.filter(
+    ({ a, b, back }) => getRank(a) > getRank(b) && !back,
+  ).length
+  // A map should start where the loads enter and end with the unconnected nodes.
+  const isLoad = (node: LayoutNode | null) => node?.party.kind === 'load'
+  const entry = graph.stands.find((node) => isLoad(node) || node.riders.length > 0)
+  if (entry !== undefined && getRank(entry) !== 0) penalties.entry = 1
+  // A load above a service appears to call it.
   for (const layer of layers) {
-    const cards = layer.filter(({ stand }) => stand !== null)
-    const loads = cards.filter(({ stand }) => isLoad(stand)).length
-    if (loads > 0) why.mixed += cards.length - loads
+    const cards = layer.filter(({ stand: node }) => node !== null)
+    const loads = cards.filter(({ stand: node }) => isLoad(node)).length
+    if (loads > 0) penalties.mixed += cards.length - loads
   }
-  const busy = new Set(graph.ties.flatMap(({ a, b }) => [a, b]))
-  const end = Math.max(0, ...[...busy].map(rankOf))
-  for (const stand of graph.stands) {
-    if (!busy.has(stand) && stand.riders.length === 0) why.idle += Math.abs(end - rankOf(stand))
+  const connected = new Set(graph.ties.flatMap(({ a, b }) => [a, b]))
+  const end = Math.max(0, ...[...connected].map(getRank))
+  for (const node of graph.stands) {
+    if (!connected.has(node) && node.riders.length === 0)
+      penalties.idle += Math.abs(end - getRank(node))
   }
-  why.astray += astrayIn(items, boxOf)
-  // Replicas that talk have a rail; lines of those in the middle would cross it.
+  penalties.astray += countMisplacedCards(items, getBox)
+  // Replicas that communicate are joined by a rail, which the lines of the inner replicas would
+  // cross.
   const meshes = graph.stands.filter(({ mesh, stacked }) => mesh && stacked === 1)
-  for (const party of new Set(meshes.map((stand) => stand.party.id))) {
-    const { left, right } = innerLines(graph, party, ranks)
-    why.crossing += Math.min(left, right)
+  for (const serviceId of new Set(meshes.map((node) => node.party.id))) {
+    const { left, right } = innerLines(graph, serviceId, ranks)
+    penalties.crossing += Math.min(left, right)
   }
 }
 
-/** Cards that stand within the frame around a place that is not theirs. */
-function astrayIn(items: readonly ColumnSlot[], boxOf: (item: ColumnSlot) => Box): number {
-  const placeOf = ({ stand }: ColumnSlot) => stand?.party.place
-  const cards = items.filter(({ stand }) => stand !== null)
-  let astray = 0
-  for (const place of new Set(cards.map(placeOf))) {
+/** Counts the cards that are inside the frame of another region. */
+function countMisplacedCards(
+  items: readonly ColumnSlot[],
+  getBox: (item: ColumnSlot) => Box,
+): number {
+  const getRegion = ({ stand: node }: ColumnSlot) => node?.party.place
+  const cards = items.filter(({ stand: node }) => node !== null)
+  let misplaced = 0
+  for (const place of new Set(cards.map(getRegion))) {
     if (place === undefined) continue
-    const own = cards.filter((item) => placeOf(item) === place).map(boxOf)
-    const left = Math.min(...own.map(({ x }) => x))
-    const top = Math.min(...own.map(({ y }) => y))
-    const right = Math.max(...own.map(({ x, w }) => x + w))
-    const bottom = Math.max(...own.map(({ y, h }) => y + h))
-    astray += cards.filter((item) => {
-      const { x, y, w, h } = boxOf(item)
-      return placeOf(item) !== place && x < right && left < x + w && y < bottom && top < y + h
+    const regionBoxes = cards.filter((item) => getRegion(item) === place).map(getBox)
+    const left = Math.min(...regionBoxes.map(({ x }) => x))
+    const top = Math.min(...regionBoxes.map(({ y }) => y))
+    const right = Math.max(...regionBoxes.map(({ x, w }) => x + w))
+    const bottom = Math.max(...regionBoxes.map(({ y, h }) => y + h))
+    misplaced += cards.filter((item) => {
+      const { x, y, w, h } = getBox(item)
+      return getRegion(item) !== place && x < right && left < x + w && y < bottom && top < y + h
     }).length
   }
-  return astray
+  return misplaced
 }
 
-/** Column of every card, counted along the flow. */
+/** Returns the layer index of every node. */
 export const ranksOf = (layers: Layers): ReadonlyMap<LayoutNode, number> =>
   new Map(
     layers.flatMap((layer, n) =>
-      layer.flatMap(({ stand }): [LayoutNode, number][] => (stand === null ? [] : [[stand, n]])),
+      layer.flatMap(({ stand: node }): [LayoutNode, number][] =>
+        node === null ? [] : [[node, n]],
+      ),
     ),
   )
 
-/** Lines on either side of those replicas that stand between others of their party. */
+/**
+ * Counts the lines on each side of a service's inner replicas, which are all but the first and
+ * last.
+ */
 export function innerLines(
-  { stands, ties }: Graph,
-  party: string,
+  { stands: nodes, ties: edges }: Graph,
+  serviceId: string,
   ranks: ReadonlyMap<LayoutNode, number>,
 ): { left: number; right: number } {
-  const inner = new Set(stands.filter((stand) => stand.party.id === party).slice(1, -1))
+  const inner = new Set(nodes.filter((node) => node.party.id === serviceId).slice(1, -1))
   const count = { right: 0, left: 0 }
-  for (const { a, b } of ties) {
-    const isOn = ranks.get(b)! > ranks.get(a)!
-    if (inner.has(a)) count[isOn ? 'right' : 'left']++
+  for (const { a, b } of edges) {
+    const isForward = ranks.get(b)! > ranks.get(a)!
+    if (inner.has(a)) count[isForward ? 'right' : 'left']++
     if (inner.has(b)) count[ranks.get(a)! > ranks.get(b)! ? 'right' : 'left']++
   }
   return count

@@ -1,171 +1,183 @@
 /**
- * Who stands above whom in a column, so that few lines cross: by the middle of one's neighbours,
- * then by trying swaps.
+ * Orders the nodes in each column to reduce edge crossings, first with the barycenter heuristic and
+ * then with pairwise swaps.
  */
 import type { Graph, LayoutEdge, LayoutNode } from './graph.ts'
 
-/** Something in a column: a card, or room for a line that passes. */
+/** An entry in a column: a node, or a placeholder for an edge that passes through. */
 export interface ColumnSlot {
   readonly stand: LayoutNode | null
-  /** Lines to the next column. */
+  /** Edges to the next column. */
   readonly next: Hop[]
-  /** Lines to others of its own column. */
+  /** Edges within the same column. */
   readonly beside: Hop[]
 }
-/** A line, or the part of it that lies between two columns. */
+/** An edge, or the segment of it between two adjacent columns. */
 export interface Hop {
   readonly to: ColumnSlot
   readonly tie: LayoutEdge
 }
 
-/** Columns from left to right, each from top to bottom. */
+/** Columns from left to right, each ordered from top to bottom. */
 export type Layers = readonly (readonly ColumnSlot[])[]
 
-/** Fills columns with cards and the lines between them. */
-export function layersOf({ stands, ties }: Graph, rankOf: (stand: LayoutNode) => number): Layers {
+/** Assigns nodes to columns, and inserts placeholders for edges that span several columns. */
+export function layersOf(
+  { stands: nodes, ties: edges }: Graph,
+  getRank: (node: LayoutNode) => number,
+): Layers {
   const layers: ColumnSlot[][] = []
-  const itemOf = new Map<LayoutNode, ColumnSlot>()
-  const put = (rank: number, stand: LayoutNode | null): ColumnSlot => {
-    const item: ColumnSlot = { stand, next: [], beside: [] }
+  const slotByNode = new Map<LayoutNode, ColumnSlot>()
+  const addSlot = (rank: number, node: LayoutNode | null): ColumnSlot => {
+    const item: ColumnSlot = { stand: node, next: [], beside: [] }
     while (layers.length <= rank) layers.push([])
     layers[rank]!.push(item)
     return item
   }
-  for (const stand of stands) itemOf.set(stand, put(rankOf(stand), stand))
-  for (const tie of ties) {
-    const [a, b] = rankOf(tie.a) > rankOf(tie.b) ? [tie.b, tie.a] : [tie.a, tie.b]
-    let left = itemOf.get(a)!
-    const right = itemOf.get(b)!
-    if (rankOf(a) === rankOf(b)) {
-      left.beside.push({ to: right, tie })
+  for (const node of nodes) slotByNode.set(node, addSlot(getRank(node), node))
+  for (const edge of edges) {
+    const [a, b] = getRank(edge.a) > getRank(edge.b) ? [edge.b, edge.a] : [edge.a, edge.b]
+    let left = slotByNode.get(a)!
+    const right = slotByNode.get(b)!
+    if (getRank(a) === getRank(b)) {
+      left.beside.push({ to: right, tie: edge })
       continue
     }
-    for (let rank = rankOf(a) + 1; rank < rankOf(b); rank++) {
-      const slot = put(rank, null)
-      left.next.push({ to: slot, tie })
+    for (let rank = getRank(a) + 1; rank < getRank(b); rank++) {
+      const slot = addSlot(rank, null)
+      left.next.push({ to: slot, tie: edge })
       left = slot
     }
-    left.next.push({ to: right, tie })
+    left.next.push({ to: right, tie: edge })
   }
   return layers
 }
 
-/** How tangled a layout is. */
+/** A measure of how poorly the columns are ordered. */
 export interface Tangle {
   readonly crossings: number
-  /** What stands apart though it belongs together. */
+  /** The penalty for related nodes that are not adjacent. */
   readonly apart: number
 }
 
-/** The tangle of all columns. */
+/** Sums the ordering score over all columns. */
 export function tangleOf(layers: Layers): Tangle {
   let [crossings, apart] = [0, 0]
   for (let n = 0; n < layers.length; n++) {
-    const own = tangleAt(layers, n)
-    crossings += own.crossings
-    apart += own.apart
+    const score = scoreLayer(layers, n)
+    crossings += score.crossings
+    apart += score.apart
   }
   return { crossings, apart }
 }
 
-/** What crosses between a column and the next, and what stands apart within it. */
-function tangleAt(layers: Layers, n: number): Tangle {
+/** Counts the crossings between a column and the next, and the separation within the column. */
+function scoreLayer(layers: Layers, n: number): Tangle {
   const layer = layers[n]
   if (layer === undefined) return { crossings: 0, apart: 0 }
-  const places = new Map<ColumnSlot, number>()
+  const positions = new Map<ColumnSlot, number>()
   layers[n + 1]?.forEach((item, i) => {
-    places.set(item, i)
+    positions.set(item, i)
   })
-  // Asked for thousands of orders: lines are compared as they are met.
+  // This runs for thousands of orderings, so edges are compared in the same pass that collects
+  // them.
   const [froms, tos]: [number[], number[]] = [[], []]
   let crossings = 0
   layer.forEach(({ next }, from) => {
     for (const hop of next) {
-      const to = places.get(hop.to)!
+      const to = positions.get(hop.to)!
       for (let i = 0; i < froms.length; i++)
         if ((from - froms[i]!) * (to - tos[i]!) < 0) crossings++
       froms.push(from)
       tos.push(to)
     }
   })
-  return { crossings, apart: apartIn(layer) }
+  return { crossings, apart: scoreSeparation(layer) }
 }
 
-function apartIn(layer: readonly ColumnSlot[]): number {
+function scoreSeparation(layer: readonly ColumnSlot[]): number {
   let apart = 0
   const seen = new Set<string>()
-  layer.forEach(({ stand, beside }, i) => {
+  layer.forEach(({ stand: node, beside }, i) => {
     for (const { to } of beside) {
       const other = layer.indexOf(to)
       const lower = layer[Math.max(i, other)]!.stand!
       const isFar = Math.abs(i - other) !== 1
-      if (isFar || lower.riders.length > 0 || stand!.stacked * to.stand!.stacked > 1) apart += 3
+      if (isFar || lower.riders.length > 0 || node!.stacked * to.stand!.stacked > 1) apart += 3
     }
-    if (stand === null) return
-    const group = stand.party
+    if (node === null) return
+    const group = node.party
     const before = layer[i - 1]?.stand
     if (before?.party !== group && seen.has(group.id)) apart++
-    // Replicas in the order of their numbers, if it costs nothing.
-    if (before?.party === group && stand.replica < before.replica) apart += 0.02
+    // A very small penalty keeps replicas in numerical order when that costs nothing else.
+    if (before?.party === group && node.replica < before.replica) apart += 0.02
     seen.add(group.id)
   })
   return apart
 }
 
-const sumOf = ({ crossings, apart }: Tangle): number => crossings + apart
-const copyOf = (layers: Layers): ColumnSlot[][] => layers.map((layer) => [...layer])
+const getTotalScore = ({ crossings, apart }: Tangle): number => crossings + apart
+const cloneLayers = (layers: Layers): ColumnSlot[][] => layers.map((layer) => [...layer])
 
-/** The same columns in a better order. */
+/** Returns the columns reordered to reduce crossings. */
 export function untangled(layers: Layers): Layers {
-  let best = copyOf(layers)
-  let least = sumOf(tangleOf(layers))
-  const current = copyOf(layers)
-  for (let sweep = 0; sweep < 6 && least > 0; sweep++) {
-    combed(current, sweep % 2 === 0)
-    const sum = sumOf(tangleOf(current))
-    if (sum < least) [best, least] = [copyOf(current), sum]
+  let best = cloneLayers(layers)
+  let bestScore = getTotalScore(tangleOf(layers))
+  const current = cloneLayers(layers)
+  for (let sweep = 0; sweep < 6 && bestScore > 0; sweep++) {
+    sortByBarycenter(current, sweep % 2 === 0)
+    const sum = getTotalScore(tangleOf(current))
+    if (sum < bestScore) [best, bestScore] = [cloneLayers(current), sum]
   }
-  if (least > 0) swapped(best)
+  if (bestScore > 0) improveBySwapping(best)
   return best
 }
 
-/** Puts every item at the middle of those it is joined to, from the left or from the right. */
-function combed(layers: ColumnSlot[][], isForwards: boolean): void {
+/**
+ * Sorts each column by the mean position of each item's neighbors, sweeping forward or backward.
+ */
+function sortByBarycenter(layers: ColumnSlot[][], isForwards: boolean): void {
   for (let step = 1; step < layers.length; step++) {
     const n = isForwards ? step : layers.length - 1 - step
     const fixed = layers[isForwards ? n - 1 : n + 1]!
-    const own = layers[n]!
+    const layer = layers[n]!
     const keys = new Map(
-      own.map((item, i) => {
-        const met = isForwards
+      layer.map((item, i) => {
+        const neighborPositions = isForwards
           ? fixed.flatMap((other, j) => (other.next.some(({ to }) => to === item) ? [j] : []))
           : item.next.map(({ to }) => fixed.indexOf(to))
-        return [item, met.length === 0 ? i : met.reduce((a, b) => a + b) / met.length]
+        return [
+          item,
+          neighborPositions.length === 0
+            ? i
+            : neighborPositions.reduce((a, b) => a + b) / neighborPositions.length,
+        ]
       }),
     )
-    layers[n] = [...own].sort((a, b) => keys.get(a)! - keys.get(b)!)
+    layers[n] = [...layer].sort((a, b) => keys.get(a)! - keys.get(b)!)
   }
 }
 
-/** Exchanges pairs as long as that helps. */
-function swapped(layers: ColumnSlot[][]): void {
-  const around = (n: number) => sumOf(tangleAt(layers, n - 1)) + sumOf(tangleAt(layers, n))
+/** Swaps pairs of items for as long as that improves the score. */
+function improveBySwapping(layers: ColumnSlot[][]): void {
+  const scoreAround = (n: number) =>
+    getTotalScore(scoreLayer(layers, n - 1)) + getTotalScore(scoreLayer(layers, n))
   for (let improved = true, rounds = 0; improved && rounds < 8; rounds++) {
     improved = false
     layers.forEach((layer, n) => {
-      let now = around(n)
-      for (let i = 0; i < layer.length && now > 0; i++) {
+      let currentScore = scoreAround(n)
+      for (let i = 0; i < layer.length && currentScore > 0; i++) {
         for (let j = i + 1; j < layer.length; j++) {
-          exchange(layer, i, j)
-          const next = around(n)
-          if (next < now - 1e-9) [now, improved] = [next, true]
-          else exchange(layer, i, j)
+          swap(layer, i, j)
+          const next = scoreAround(n)
+          if (next < currentScore - 1e-9) [currentScore, improved] = [next, true]
+          else swap(layer, i, j)
         }
       }
     })
   }
 }
 
-function exchange(layer: ColumnSlot[], i: number, j: number): void {
+function swap(layer: ColumnSlot[], i: number, j: number): void {
   ;[layer[i], layer[j]] = [layer[j]!, layer[i]!]
 }

@@ -1,4 +1,4 @@
-/** Draws the lines between cards that have their places. */
+/** Builds the SVG paths between positioned cards. */
 
 import { px } from './constants.ts'
 import type { Side, Way, Ways } from './edge-routes.ts'
@@ -10,133 +10,149 @@ import { type Rail, Rails } from './rails.ts'
 
 type Point = readonly [x: number, y: number]
 
-/** An end of a line. */
+/** An endpoint of a line. */
 interface Port {
   readonly at: Point
   readonly cards: readonly Card[]
   readonly rail?: Rail
 }
 
-/** All lines of a plan whose cards are drawn. */
+/** Builds all of the lines for a layout whose cards are positioned. */
 export function linesOf(
   plan: Plan,
   cards: ReadonlyMap<LayoutNode, readonly Card[]>,
-  ways: Ways,
+  routes: Ways,
 ): Line[] {
-  const rails = new Rails(cards, ways)
-  const between = new Between(plan, cards, ways, rails)
-  const lines = ways.all.flatMap((way) => between.lines(way))
-  const down = [...cards.keys()].flatMap((stand) => ridersLines(stand, cards, ways, rails))
-  return [...lines, ...down, ...rails.lines()]
+  const rails = new Rails(cards, routes)
+  const builder = new EdgePathBuilder(plan, cards, routes, rails)
+  const lines = routes.all.flatMap((route) => builder.lines(route))
+  const loadLines = [...cards.keys()].flatMap((node) => buildLoadLines(node, cards, routes, rails))
+  return [...lines, ...loadLines, ...rails.lines()]
 }
 
-/** Loads stand above who they call; above replicas the line goes down at the free side. */
-function ridersLines(
-  stand: LayoutNode,
+/**
+ * Connects each attached load to the card below it. Above a stack of replicas, the line runs down
+ * the less crowded side.
+ */
+function buildLoadLines(
+  node: LayoutNode,
   cards: ReadonlyMap<LayoutNode, readonly Card[]>,
-  ways: Ways,
+  routes: Ways,
   rails: Rails,
 ): Line[] {
-  const own = cards.get(stand)!
-  return stand.riders.map((rider): Line => {
-    const load = cards.get(rider)![0]!
-    const [x, foot] = [load.x + load.w / 2, load.y + load.h]
+  const nodeCards = cards.get(node)!
+  return node.riders.map((loadNode): Line => {
+    const load = cards.get(loadNode)![0]!
+    const [x, bottom] = [load.x + load.w / 2, load.y + load.h]
     const line = {
-      from: rider.party.id,
-      to: stand.party.id,
+      from: loadNode.party.id,
+      to: node.party.id,
       tail: false,
       kind: 'line',
       starts: [load],
-      stops: own,
+      stops: nodeCards,
     } as const
-    const start = `M${roundCoordinate(x)} ${roundCoordinate(foot)}`
-    if (stand.stacked === 1) {
+    const start = `M${roundCoordinate(x)} ${roundCoordinate(bottom)}`
+    if (node.stacked === 1) {
       return {
         ...line,
-        path: `${start}V${roundCoordinate(own[0]!.y)}`,
+        path: `${start}V${roundCoordinate(nodeCards[0]!.y)}`,
         tip: true,
         rails: [null, null],
       }
     }
-    const rail = rails.at(stand, ways.freeSide(stand))
-    const path = `${start}V${roundCoordinate(foot + px.drop / 2)}H${roundCoordinate(rail.x)}V${roundCoordinate(rail.top)}`
+    const rail = rails.at(node, routes.freeSide(node))
+    const path = `${start}V${roundCoordinate(bottom + px.drop / 2)}H${roundCoordinate(rail.x)}V${roundCoordinate(rail.top)}`
     return { ...line, path, tip: false, rails: [null, rail.x] }
   })
 }
 
-/** Lines from card to card. */
-class Between {
+/** Builds the lines between cards. */
+class EdgePathBuilder {
   readonly #plan: Plan
   readonly #cards: ReadonlyMap<LayoutNode, readonly Card[]>
-  readonly #ways: Ways
+  readonly #routes: Ways
   readonly #rails: Rails
 
   constructor(
     plan: Plan,
     cards: ReadonlyMap<LayoutNode, readonly Card[]>,
-    ways: Ways,
+    routes: Ways,
     rails: Rails,
   ) {
     this.#plan = plan
     this.#cards = cards
-    this.#ways = ways
+    this.#routes = routes
     this.#rails = rails
   }
 
-  lines(way: Way): Line[] {
-    const { items, tie } = way
+  lines(route: Way): Line[] {
+    const { items, tie: edge } = route
     const sides = [
-      this.#ways.side(items[0]!, items[1]!),
-      this.#ways.side(items.at(-1)!, items.at(-2)!),
+      this.#routes.side(items[0]!, items[1]!),
+      this.#routes.side(items.at(-1)!, items.at(-2)!),
     ] as const
     const { layers, columns } = this.#plan
     if (sides[0] === 'beside' || (sides[0] === 'turn' && turnsDown(layers, columns))) {
-      return [this.#upright(way)]
+      return [this.#buildVerticalLine(route)]
     }
-    const starts = this.#ports(tie.a, sides[0], way)
-    const stops = this.#ports(tie.b, sides[1], way)
-    const slant = this.#slant(way, sides, starts[0]!, stops[0]!)
+    const starts = this.#getPorts(edge.a, sides[0], route)
+    const stops = this.#getPorts(edge.b, sides[1], route)
+    const slant = this.#getStraighteningOffset(route, sides, starts[0]!, stops[0]!)
     return starts.flatMap((start) =>
-      stops.map((stop) => this.#across(way, moved(start, -slant / 2), moved(stop, slant / 2))),
+      stops.map((stop) =>
+        this.#buildHorizontalLine(route, shiftPort(start, -slant / 2), shiftPort(stop, slant / 2)),
+      ),
     )
   }
 
-  /** Lines that are nearly straight are made straight: a port may move along its card. */
-  #slant({ tie, items }: Way, sides: readonly [Side, Side], start: Port, stop: Port): number {
+  /**
+   * Returns the offset that straightens a nearly straight line by moving its ports along their
+   * cards.
+   */
+  #getStraighteningOffset(
+    { tie: edge, items }: Way,
+    sides: readonly [Side, Side],
+    start: Port,
+    stop: Port,
+  ): number {
     const slant = start.at[1] - stop.at[1]
-    const isAlone = (stand: LayoutNode, side: Side) =>
-      stand.stacked === 1 && this.#ways.count(stand, side) === 1
+    const isAlone = (node: LayoutNode, side: Side) =>
+      node.stacked === 1 && this.#routes.count(node, side) === 1
     const isFree =
       items.length === 2 &&
       sides[0] !== 'turn' &&
-      isAlone(tie.a, sides[0]) &&
-      isAlone(tie.b, sides[1])
+      isAlone(edge.a, sides[0]) &&
+      isAlone(edge.b, sides[1])
     return isFree && Math.abs(slant) < 14 ? slant : 0
   }
 
-  #ports(stand: LayoutNode, side: Side, { items, tie }: Way): Port[] {
-    const cards = this.#cards.get(stand)!
+  #getPorts(node: LayoutNode, side: Side, { items, tie: edge }: Way): Port[] {
+    const cards = this.#cards.get(node)!
     const at = side === 'turn' ? 'right' : side
-    const edgeOf = ({ x, w }: Card) => (at === 'left' ? x : x + w)
-    if (stand.stacked === 1) {
+    const getEdgeX = ({ x, w }: Card) => (at === 'left' ? x : x + w)
+    if (node.stacked === 1) {
       const card = cards[0]!
-      return [{ at: [edgeOf(card), middleOf(card) + this.#ways.aside(stand, at, tie)], cards }]
+      return [{ at: [getEdgeX(card), middleOf(card) + this.#routes.aside(node, at, edge)], cards }]
     }
-    // One caller alone fans out to the replicas; where more meet, a rail joins the cards.
-    const isFan = this.#ways.count(stand, at) === 1 && !this.#rails.has(stand, at)
-    const isStack = stand === tie.a && tie.b.stacked > 1
+    // A single caller fans out to the replicas. If several lines meet there, a rail joins the
+    // cards.
+    const isFan = this.#routes.count(node, at) === 1 && !this.#rails.has(node, at)
+    const isStack = node === edge.a && edge.b.stacked > 1
     if (isFan && items.length === 2 && !isStack) {
-      return cards.map((card) => ({ at: [edgeOf(card), middleOf(card)], cards: [card] }))
+      return cards.map((card) => ({ at: [getEdgeX(card), middleOf(card)], cards: [card] }))
     }
-    const rail = this.#rails.at(stand, at)
+    const rail = this.#rails.at(node, at)
     return [{ at: [rail.x, (rail.top + rail.bottom) / 2], cards, rail }]
   }
 
-  /** Up or down within a column, around whoever stands between. */
-  #upright({ tie, items }: Way): Line {
-    const [one, other] = [this.#cards.get(tie.a)!, this.#cards.get(tie.b)!]
-    const isDown = one[0]!.y < other[0]!.y
-    const [from, to] = isDown ? [one.at(-1)!, other[0]!] : [one[0]!, other.at(-1)!]
+  /** Builds a vertical line within a column, curving around any cards in between. */
+  #buildVerticalLine({ tie: edge, items }: Way): Line {
+    const [sourceCards, targetCards] = [this.#cards.get(edge.a)!, this.#cards.get(edge.b)!]
+    const isDown = sourceCards[0]!.y < targetCards[0]!.y
+    const [from, to] = isDown
+      ? [sourceCards.at(-1)!, targetCards[0]!]
+      : [sourceCards[0]!, targetCards.at(-1)!]
     const [high, low] = isDown ? [from, to] : [to, from]
     const isBlocked = [...this.#cards.values()]
       .flat()
@@ -148,28 +164,28 @@ class Between {
       ? `M${roundCoordinate(from.x + from.w)} ${start}C${out} ${start} ${out} ${end} ${roundCoordinate(to.x + to.w)} ${end}`
       : `M${roundCoordinate((left + right) / 2)} ${roundCoordinate(isDown ? from.y + from.h : from.y)}V${roundCoordinate(isDown ? to.y : to.y + to.h)}`
     return {
-      from: tie.a.party.id,
-      to: tie.b.party.id,
+      from: edge.a.party.id,
+      to: edge.b.party.id,
       path,
       tip: true,
-      tail: tie.back,
+      tail: edge.back,
       kind: 'line',
-      starts: one,
-      stops: other,
+      starts: sourceCards,
+      stops: targetCards,
       rails: [null, null],
     }
   }
 
-  /** From column to column. */
-  #across({ tie, items }: Way, start: Port, stop: Port): Line {
+  /** Builds a line between columns. */
+  #buildHorizontalLine({ tie: edge, items }: Way, start: Port, stop: Port): Line {
     if (stop.rail) stop.rail.into = true
-    if (start.rail && tie.back) start.rail.into = true
+    if (start.rail && edge.back) start.rail.into = true
     return {
-      from: tie.a.party.id,
-      to: tie.b.party.id,
-      path: this.#path(items, start.at, stop.at),
+      from: edge.a.party.id,
+      to: edge.b.party.id,
+      path: this.#buildPath(items, start.at, stop.at),
       tip: stop.rail === undefined,
-      tail: tie.back && start.rail === undefined,
+      tail: edge.back && start.rail === undefined,
       kind: 'line',
       starts: start.cards,
       stops: stop.cards,
@@ -177,21 +193,22 @@ class Between {
     }
   }
 
-  #path(items: Way['items'], start: Point, stop: Point): string {
+  #buildPath(items: Way['items'], start: Point, stop: Point): string {
     let at = start
     let path = `M${roundCoordinate(at[0])} ${roundCoordinate(at[1])}`
     for (let i = 1; i < items.length; i++) {
       const [before, item, after] = [items[i - 1]!, items[i]!, items[i + 1]]
       const [from, box] = [this.#plan.boxes.get(before)!, this.#plan.boxes.get(item)!]
-      const isFromLeft = this.#ways.side(item, before) === 'left'
+      const isFromLeft = this.#routes.side(item, before) === 'left'
       const to: Point =
         after === undefined ? stop : [isFromLeft ? box.x : box.x + box.w, portOf(box)]
-      if (this.#ways.side(before, item) === 'turn') {
+      if (this.#routes.side(before, item) === 'turn') {
         const out = roundCoordinate(Math.max(from.right, box.right) + px.turn)
         path += `C${out} ${roundCoordinate(at[1])} ${out} ${roundCoordinate(to[1])} ${roundCoordinate(to[0])} ${roundCoordinate(to[1])}`
       } else {
-        // Straight out of the column, so that a narrow card's lines pass no wider neighbour.
-        const isRight = this.#ways.side(before, item) === 'right'
+        // The line leaves its column straight, so that the lines of a narrow card do not cross a
+        // wider neighbor.
+        const isRight = this.#routes.side(before, item) === 'right'
         const out = isRight ? Math.max(at[0], from.right) : Math.min(at[0], from.left)
         const into = isFromLeft ? Math.min(to[0], box.left) : Math.max(to[0], box.right)
         if (out !== at[0]) path += `H${roundCoordinate(out)}`
@@ -199,7 +216,7 @@ class Between {
         if (into !== to[0]) path += `H${roundCoordinate(to[0])}`
       }
       at = to
-      if (after === undefined || this.#ways.side(item, after) === 'turn') continue
+      if (after === undefined || this.#routes.side(item, after) === 'turn') continue
       at = [isFromLeft ? box.x + box.w : box.x, to[1]]
       path += `H${roundCoordinate(at[0])}`
     }
@@ -207,7 +224,10 @@ class Between {
   }
 }
 
-const moved = (port: Port, by: number): Port => ({ ...port, at: [port.at[0], port.at[1] + by] })
+const shiftPort = (port: Port, offsetY: number): Port => ({
+  ...port,
+  at: [port.at[0], port.at[1] + offsetY],
+})
 
 function bend([x, y]: Point, [toX, toY]: Point): string {
   if (Math.abs(y - toY) < 0.6) return `H${roundCoordinate(toX)}`

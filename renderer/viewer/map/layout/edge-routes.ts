@@ -1,4 +1,4 @@
-/** Through which columns each line runs, and on which side of a card it begins and ends. */
+/** Determines which columns each edge passes through and which side of a card it attaches to. */
 
 import { innerLines, ranksOf } from './cost.ts'
 import type { ColumnSlot } from './crossing-reduction.ts'
@@ -6,103 +6,122 @@ import type { LayoutEdge, LayoutNode } from './graph.ts'
 import { portOf } from './heights.ts'
 import type { Plan } from './positions.ts'
 
-/** `turn`: around the right edge; `beside`: within the column. */
+/** `turn` goes around the right edge of the map, and `beside` stays within the column. */
 export type Side = 'left' | 'right' | 'turn' | 'beside'
 
-/** A line with all it passes, from caller to called. */
+/** An edge and the slots that it passes through, from caller to callee. */
 export interface Way {
   readonly tie: LayoutEdge
   readonly items: readonly ColumnSlot[]
 }
 
-/** The lines of a plan. */
+/** The routes of all edges in a layout. */
 export class Ways {
   readonly all: readonly Way[]
   readonly #plan: Plan
-  readonly #layerOf: ReadonlyMap<ColumnSlot, number>
-  /** By stand and side: the lines that meet it there. */
-  readonly #met = new Map<string, LayoutEdge[]>()
+  readonly #layerBySlot: ReadonlyMap<ColumnSlot, number>
+  /** The edges that attach to each side of each node. */
+  readonly #edgesBySide = new Map<string, LayoutEdge[]>()
 
   constructor(plan: Plan) {
     this.#plan = plan
-    this.#layerOf = new Map(
+    this.#layerBySlot = new Map(
       plan.layers.flatMap((layer, n) => layer.map((item): [ColumnSlot, number] => [item, n])),
     )
-    const itemOf = new Map(plan.layers.flat().map((item) => [item.stand, item]))
-    this.all = plan.graph.ties.map((tie) => ({
-      tie,
-      items: itemsOf(tie, itemOf.get(tie.a)!, itemOf.get(tie.b)!),
+    const slotByNode = new Map(plan.layers.flat().map((item) => [item.stand, item]))
+    this.all = plan.graph.ties.map((edge) => ({
+      tie: edge,
+      items: findRouteSlots(edge, slotByNode.get(edge.a)!, slotByNode.get(edge.b)!),
     }))
-    for (const { tie, items } of this.all) {
-      this.#meet(tie.a, this.side(items[0]!, items[1]!), tie)
-      this.#meet(tie.b, this.side(items.at(-1)!, items.at(-2)!), tie)
+    for (const { tie: edge, items } of this.all) {
+      this.#attach(edge.a, this.side(items[0]!, items[1]!), edge)
+      this.#attach(edge.b, this.side(items.at(-1)!, items.at(-2)!), edge)
     }
   }
 
-  #meet(stand: LayoutNode, side: Side, tie: LayoutEdge): void {
-    const key = `${stand.index} ${side}`
-    this.#met.set(key, [...(this.#met.get(key) ?? []), tie])
+  #attach(node: LayoutNode, side: Side, edge: LayoutEdge): void {
+    const key = `${node.index} ${side}`
+    this.#edgesBySide.set(key, [...(this.#edgesBySide.get(key) ?? []), edge])
   }
 
-  /** How many lines meet a card on one side. */
-  count(stand: LayoutNode, side: Side): number {
-    return this.#met.get(`${stand.index} ${side}`)?.length ?? 0
+  /** Counts the edges that attach to one side of a node. */
+  count(node: LayoutNode, side: Side): number {
+    return this.#edgesBySide.get(`${node.index} ${side}`)?.length ?? 0
   }
 
-  /** The side of `item` that looks at `other`, a neighbour on its way. */
+  /** Returns the side of `item` that faces `other`, its neighbor on the route. */
   side(item: ColumnSlot, other: ColumnSlot): Side {
     const { columns } = this.#plan
-    const [a, b] = [this.#layerOf.get(item)!, this.#layerOf.get(other)!]
+    const [a, b] = [this.#layerBySlot.get(item)!, this.#layerBySlot.get(other)!]
     if (a === b) return 'beside'
     if (a < columns !== b < columns) return 'turn'
     return a < columns === a < b ? 'right' : 'left'
   }
 
-  /** Lines on one side that a rail there would have to cross; those that arrive can share it. */
-  #foreign(stand: LayoutNode, side: Side): number {
-    const met = this.#met.get(`${stand.index} ${side}`) ?? []
-    return met.length + met.filter(({ a, back }) => a === stand || back).length * met.length
+  /**
+   * Estimates the crossings that a rail on this side would cause. Incoming edges can share the
+   * rail.
+   */
+  #estimateRailCrossings(node: LayoutNode, side: Side): number {
+    const attached = this.#edgesBySide.get(`${node.index} ${side}`) ?? []
+    return (
+      attached.length +
+      attached.filter(({ a, back }) => a === node || back).length * attached.length
+    )
   }
 
-  /** The side where a rail disturbs less. */
-  freeSide(stand: LayoutNode): 'left' | 'right' {
+  /** Returns the side on which a rail causes fewer crossings. */
+  freeSide(node: LayoutNode): 'left' | 'right' {
     const { graph, layers } = this.#plan
     const { left, right } =
-      stand.stacked > 1
-        ? { left: this.#foreign(stand, 'left'), right: this.#foreign(stand, 'right') }
-        : innerLines(graph, stand.party.id, ranksOf(layers))
+      node.stacked > 1
+        ? {
+            left: this.#estimateRailCrossings(node, 'left'),
+            right: this.#estimateRailCrossings(node, 'right'),
+          }
+        : innerLines(graph, node.party.id, ranksOf(layers))
     return right <= left ? 'right' : 'left'
   }
 
-  /** Lines that arrive keep off those that leave on the same side, if none then crosses another. */
-  aside(stand: LayoutNode, side: Side, own: LayoutEdge): number {
-    if (own.b !== stand) return 0
-    const [arrive, leave]: [number[], number[]] = [[], []]
-    for (const { tie, items } of this.all) {
-      if (tie.a !== stand && tie.b !== stand) continue
-      const isFrom = tie.a === stand
+  /**
+   * Returns a vertical offset that separates incoming from outgoing edges on one side, or 0 if that
+   * would cause a crossing.
+   */
+  aside(node: LayoutNode, side: Side, target: LayoutEdge): number {
+    if (target.b !== node) return 0
+    const [incoming, outgoing]: [number[], number[]] = [[], []]
+    for (const { tie: edge, items } of this.all) {
+      if (edge.a !== node && edge.b !== node) continue
+      const isFrom = edge.a === node
       const [at, next] = isFrom ? [items[0]!, items[1]!] : [items.at(-1)!, items.at(-2)!]
       if (this.side(at, next) !== side) continue
-      if (tie.back) return 0
-      ;(isFrom ? leave : arrive).push(portOf(this.#plan.boxes.get(next)!))
+      if (edge.back) return 0
+      ;(isFrom ? outgoing : incoming).push(portOf(this.#plan.boxes.get(next)!))
     }
-    if (arrive.length === 0 || leave.length === 0) return 0
-    if (Math.min(...arrive) > Math.max(...leave)) return 10
-    return Math.max(...arrive) < Math.min(...leave) ? -10 : 0
+    if (incoming.length === 0 || outgoing.length === 0) return 0
+    if (Math.min(...incoming) > Math.max(...outgoing)) return 10
+    return Math.max(...incoming) < Math.min(...outgoing) ? -10 : 0
   }
 }
 
-/** Lines are kept from left to right, whoever calls. */
-function itemsOf(tie: LayoutEdge, from: ColumnSlot, to: ColumnSlot): ColumnSlot[] {
-  return followed(tie, from, to) ?? followed(tie, to, from)?.reverse() ?? [from, to]
+/**
+ * Segments are stored from left to right regardless of the call direction, so both directions are
+ * tried.
+ */
+function findRouteSlots(edge: LayoutEdge, from: ColumnSlot, to: ColumnSlot): ColumnSlot[] {
+  return followSegments(edge, from, to) ?? followSegments(edge, to, from)?.reverse() ?? [from, to]
 }
 
-function followed(tie: LayoutEdge, from: ColumnSlot, to: ColumnSlot): ColumnSlot[] | undefined {
+function followSegments(
+  edge: LayoutEdge,
+  from: ColumnSlot,
+  to: ColumnSlot,
+): ColumnSlot[] | undefined {
   const items = [from]
   while (items.at(-1) !== to) {
-    const hop = items.at(-1)!.next.find((next) => next.tie === tie)
-    if (hop === undefined) return undefined
-    items.push(hop.to)
+    const segment = items.at(-1)!.next.find((next) => next.tie === edge)
+    if (segment === undefined) return undefined
+    items.push(segment.to)
   }
   return items
 }

@@ -1,61 +1,63 @@
-/** Who gets a card of their own, who shares one, and who rides on whose. */
+/**
+ * Builds the layout graph. It decides which replicas get their own cards, which share one, and
+ * which loads are attached to a card.
+ */
 import { layoutPenalties } from './constants.ts'
 import type { Link, MapNode, System } from './system.ts'
 
-/** A party as it is drawn: the broker may stand for all its queues. */
+/** A node as it is drawn. The broker node can represent all of its queues. */
 export interface Shown extends MapNode {
   readonly topics?: readonly MapNode[]
 }
 
-/** A card, or a stack of them, that is placed as one. */
+/** A card, or a stack of cards, that is positioned as a unit. */
 export interface LayoutNode {
   readonly index: number
   readonly party: Shown
-  /** Its replica's number; 0 stands for all. */
+  /** The replica number, or 0 for all replicas. */
   readonly replica: number
-  /** Cards of equal replicas, one above the other. */
+  /** The number of cards stacked vertically for equivalent replicas. */
   readonly stacked: number
-  /** Replicas drawn as numbered chips inside, 0 for none. */
+  /** The number of replicas drawn as numbered chips inside the card, or 0. */
   readonly chips: number
-  /** Loads that stand on it. */
+  /** The loads that are attached above the card. */
   readonly riders: LayoutNode[]
-  /** Its replicas talk among themselves. */
+  /** True if the replicas communicate with each other. */
   mesh: boolean
 }
 
-/** A line between two cards; `back`: they call each other. */
+/** An edge between two cards. `back` is true if they call each other. */
 export interface LayoutEdge {
   readonly a: LayoutNode
   readonly b: LayoutNode
   back: boolean
 }
 
-/** What is to be placed. */
 export interface Graph {
   readonly stands: readonly LayoutNode[]
   readonly ties: readonly LayoutEdge[]
-  /** Ids of the parties that are placed, in their order. */
+  /** The IDs of the map nodes to position, in order. */
   readonly groups: readonly string[]
-  /** What these choices cost, wherever the cards come to stand. */
+  /** The cost of the graph options, which does not depend on positions. */
   readonly fixed: number
-  /** Replicas have cards of their own, with callers of their own. */
+  /** True if some replicas are positioned independently because their callers differ. */
   readonly loose: boolean
 }
 
-/** What may be decided one way or the other. */
+/** The alternatives that the layout search tries. */
 export interface Choices {
-  /** Most replicas that get a card each. */
+  /** The maximum number of replicas that get one card each. */
   readonly most: number
   readonly oneBroker: boolean
-  /** Loads stand on the card they call. */
+  /** Attaches each load above the card that it calls. */
   readonly above: boolean
-  /** Replicas are drawn as equals though their callers differ. */
+  /** Draws replicas as equivalent even if their callers differ. */
   readonly merged: boolean
 }
 
-/** The cards and lines of a system. */
-export function graphOf({ parties, links }: System, choices: Choices): Graph {
-  const { most, oneBroker, above, merged } = choices
+/** Builds the layout graph of a system for one set of options. */
+export function graphOf({ parties, links }: System, options: Choices): Graph {
+  const { most: maxReplicaCards, oneBroker, above, merged } = options
   const queues = parties.filter(({ kind }) => kind === 'queue')
   const broker: Shown = {
     id: 'broker',
@@ -64,46 +66,58 @@ export function graphOf({ parties, links }: System, choices: Choices): Graph {
     lines: queues.length,
     topics: queues,
   }
-  const homes = new Map(
+  const displayNodeById = new Map(
     parties.map((party): [string, Shown] => [
       party.id,
       oneBroker && party.kind === 'queue' ? broker : party,
     ]),
   )
-  const shown = [...new Set(homes.values())]
-  const apart = new Set(
-    merged ? [] : shown.filter((party) => isApart(party, links, most)).map(({ id }) => id),
+  const shown = [...new Set(displayNodeById.values())]
+  const distinctIds = new Set(
+    merged
+      ? []
+      : shown.filter((party) => isApart(party, links, maxReplicaCards)).map(({ id }) => id),
   )
-  const stands: LayoutNode[] = []
+  const nodes: LayoutNode[] = []
   for (const party of shown) {
-    stands.push(...standsOf(party, stands.length, apart.has(party.id) ? 'loose' : most))
+    nodes.push(
+      ...createLayoutNodes(
+        party,
+        nodes.length,
+        distinctIds.has(party.id) ? 'loose' : maxReplicaCards,
+      ),
+    )
   }
-  const ties = tiesOf(links, homes, (party, replica) =>
-    stands.find((stand) => stand.party === party && (stand.replica || replica) === replica),
+  const edges = createEdges(links, displayNodeById, (party, replica) =>
+    nodes.find((node) => node.party === party && (node.replica || replica) === replica),
   )
-  const riding = above ? ridersOf(stands, ties) : new Map<LayoutNode, LayoutEdge>()
-  const ridden = new Set(riding.values())
-  const standing = stands.filter((stand) => !riding.has(stand))
-  // Replicas that show values of their own lose more when one card stands for all.
+  const attachedLoads = above ? attachLoads(nodes, edges) : new Map<LayoutNode, LayoutEdge>()
+  const attachedEdges = new Set(attachedLoads.values())
+  const freeNodes = nodes.filter((node) => !attachedLoads.has(node))
+  // Replicas that show their own state values lose more by sharing a card.
   const grouped = parties
-    .filter(({ replicas = 1 }) => replicas > most && replicas <= 6)
+    .filter(({ replicas = 1 }) => replicas > maxReplicaCards && replicas <= 6)
     .reduce((total, { lines = 0 }) => total + layoutPenalties.grouped * (lines > 1 ? 2.5 : 1), 0)
   return {
-    stands: standing,
-    ties: ties.filter((tie) => !ridden.has(tie)),
-    groups: [...new Set(standing.map(({ party }) => party.id))],
+    stands: freeNodes,
+    ties: edges.filter((edge) => !attachedEdges.has(edge)),
+    groups: [...new Set(freeNodes.map(({ party }) => party.id))],
     fixed:
       grouped +
       (oneBroker ? layoutPenalties.oneBroker : 0) +
       (above ? 0 : layoutPenalties.loadsLeft) +
       (merged ? layoutPenalties.merged : 0),
-    loose: apart.size > 0,
+    loose: distinctIds.size > 0,
   }
 }
 
-function standsOf(party: Shown, first: number, most: number | 'loose'): LayoutNode[] {
-  const stand = (replica: number, stacked: number, chips: number): LayoutNode => ({
-    index: first + Math.max(0, replica - 1),
+function createLayoutNodes(
+  party: Shown,
+  firstIndex: number,
+  maxReplicaCards: number | 'loose',
+): LayoutNode[] {
+  const node = (replica: number, stacked: number, chips: number): LayoutNode => ({
+    index: firstIndex + Math.max(0, replica - 1),
     party,
     replica,
     stacked,
@@ -112,66 +126,71 @@ function standsOf(party: Shown, first: number, most: number | 'loose'): LayoutNo
     mesh: false,
   })
   const { replicas = 1 } = party
-  if (most === 'loose') return Array.from({ length: replicas }, (_, i) => stand(i + 1, 1, 0))
-  return [replicas > most ? stand(0, 1, replicas) : stand(0, replicas, 0)]
+  if (maxReplicaCards === 'loose')
+    return Array.from({ length: replicas }, (_, i) => node(i + 1, 1, 0))
+  return [replicas > maxReplicaCards ? node(0, 1, replicas) : node(0, replicas, 0)]
 }
 
-function tiesOf(
+function createEdges(
   links: readonly Link[],
-  homes: ReadonlyMap<string, Shown>,
-  standAt: (party: Shown, replica: number) => LayoutNode | undefined,
+  displayNodeById: ReadonlyMap<string, Shown>,
+  findNode: (party: Shown, replica: number) => LayoutNode | undefined,
 ): LayoutEdge[] {
-  const ties = new Map<string, LayoutEdge>()
+  const edges = new Map<string, LayoutEdge>()
   for (const { from, to, between } of links) {
-    const [one, other] = [homes.get(from), homes.get(to)]
-    if (one === undefined || other === undefined) continue
+    const [source, target] = [displayNodeById.get(from), displayNodeById.get(to)]
+    if (source === undefined || target === undefined) continue
     for (const [i, j] of between) {
-      const [a, b] = [standAt(one, i), standAt(other, j)]
-      if (a === undefined || b === undefined || (one === other && one.kind === 'queue')) continue
-      if (one === other) {
-        for (const stand of [a, b]) stand.mesh = stand.chips === 0
+      const [a, b] = [findNode(source, i), findNode(target, j)]
+      if (a === undefined || b === undefined || (source === target && source.kind === 'queue'))
+        continue
+      if (source === target) {
+        for (const node of [a, b]) node.mesh = node.chips === 0
         continue
       }
-      const turned = ties.get(`${b.index} ${a.index}`)
-      if (turned !== undefined) turned.back = true
-      else if (!ties.has(`${a.index} ${b.index}`)) {
-        ties.set(`${a.index} ${b.index}`, { a, b, back: false })
+      const reverse = edges.get(`${b.index} ${a.index}`)
+      if (reverse !== undefined) reverse.back = true
+      else if (!edges.has(`${a.index} ${b.index}`)) {
+        edges.set(`${a.index} ${b.index}`, { a, b, back: false })
       }
     }
   }
-  return [...ties.values()]
+  return [...edges.values()]
 }
 
-/** Loads that call one card only ride on it: their arrow then meets nothing. */
-function ridersOf(
-  stands: readonly LayoutNode[],
-  ties: readonly LayoutEdge[],
+/** Attaches each load that calls only one card to that card, so that its arrow crosses nothing. */
+function attachLoads(
+  nodes: readonly LayoutNode[],
+  edges: readonly LayoutEdge[],
 ): Map<LayoutNode, LayoutEdge> {
-  const riding = new Map<LayoutNode, LayoutEdge>()
-  for (const stand of stands) {
-    if (stand.party.kind !== 'load') continue
-    const [tie, ...more] = ties.filter(({ a, b }) => a === stand || b === stand)
-    if (tie === undefined || more.length > 0 || tie.a !== stand) continue
-    tie.b.riders.push(stand)
-    riding.set(stand, tie)
+  const attachedLoads = new Map<LayoutNode, LayoutEdge>()
+  for (const node of nodes) {
+    if (node.party.kind !== 'load') continue
+    const [edge, ...rest] = edges.filter(({ a, b }) => a === node || b === node)
+    if (edge === undefined || rest.length > 0 || edge.a !== node) continue
+    edge.b.riders.push(node)
+    attachedLoads.set(node, edge)
   }
-  return riding
+  return attachedLoads
 }
 
-/** Its replicas have callers or callees that differ: each is a party of its own. */
+/**
+ * Returns whether a node's replicas have different callers or callees, in which case each is
+ * positioned separately.
+ */
 export function isApart(
   { id, replicas = 1 }: MapNode,
   links: readonly Link[],
-  most: number,
+  maxReplicaCards: number,
 ): boolean {
-  if (replicas === 1 || replicas > most) return false
-  const known = Array.from({ length: replicas }, () => new Set<string>())
+  if (replicas === 1 || replicas > maxReplicaCards) return false
+  const peersByReplica = Array.from({ length: replicas }, () => new Set<string>())
   for (const { from, to, between } of links) {
     if (from === to || (from !== id && to !== id)) continue
     for (const [i, j] of between) {
-      known[(from === id ? i : j) - 1]?.add(from === id ? `>${to} ${j}` : `<${from} ${i}`)
+      peersByReplica[(from === id ? i : j) - 1]?.add(from === id ? `>${to} ${j}` : `<${from} ${i}`)
     }
   }
-  const sets = known.filter(({ size }) => size > 0).map((set) => [...set].sort().join())
+  const sets = peersByReplica.filter(({ size }) => size > 0).map((set) => [...set].sort().join())
   return new Set(sets).size > 1
 }

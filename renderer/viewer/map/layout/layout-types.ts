@@ -1,43 +1,46 @@
-/** What a finished layout consists of. */
+/** The output types of the map layout. */
 import type { MapNode } from './system.ts'
 
-/** A card on the stage, px. */
+/** A positioned card, in pixels. */
 export interface Card {
   readonly party: string
   readonly name: string
   readonly kind: MapNode['kind']
-  /** 0 stands for all replicas. */
+  /** The replica number, or 0 for all replicas. */
   readonly replica: number
-  /** Replicas drawn as numbered chips inside, 0 for none. */
+  /** The number of replicas drawn as numbered chips inside the card, or 0. */
   readonly chips: number
-  /** Queues that the broker's card stands for. */
+  /** The queues that the broker's card represents. */
   readonly topics: readonly string[]
   readonly x: number
   readonly y: number
   readonly w: number
   readonly h: number
-  /** Lines and rows of the disk there is room for. */
+  /** The detail lines and database rows that fit. */
   readonly lines: number
   readonly disk: number
 }
 
-/** A line between parties, as an SVG path from `from` to `to`. */
+/** A connection between nodes, as an SVG path from `from` to `to`. */
 export interface Line {
   readonly from: string
   readonly to: string
   readonly path: string
-  /** An arrow at its end, and at its start where both call each other. */
+  /**
+   * Whether there is an arrowhead at the end. `tail` adds one at the start when the nodes call each
+   * other.
+   */
   readonly tip: boolean
   readonly tail: boolean
   /** A rail joins the replicas of a service. */
   readonly kind: 'line' | 'rail'
   readonly starts: readonly Card[]
   readonly stops: readonly Card[]
-  /** x of the rails it begins and ends at. */
+  /** The x coordinates of the rails at which the line starts and ends. */
   readonly rails: readonly [number | null, number | null]
 }
 
-/** Cards and lines, in px at scale 1: whoever draws enlarges the whole by `scale`. */
+/** Cards and lines in pixels at scale 1. The renderer magnifies everything by `scale`. */
 export interface MapLayout {
   readonly scale: number
   readonly width: number
@@ -46,7 +49,7 @@ export interface MapLayout {
   readonly lines: readonly Line[]
 }
 
-/** Height at which a line meets a card. */
+/** Returns the y coordinate at which lines attach to a card. */
 export const middleOf = ({ y, h }: Card): number => y + h / 2
-/** A coordinate in a path. */
+/** Rounds a path coordinate to one decimal place. */
 export const roundCoordinate = (n: number): number => Math.round(n * 10) / 10

@@ -1,4 +1,4 @@
-/** Maps of labs that are or will be, and of some larger systems: nothing disturbs the eye. */
+/** Checks the layouts of recorded lab systems and some larger systems for visual defects. */
 import { expect, test } from 'vitest'
 import { layoutMap } from './layout.ts'
 import type { Card, MapLayout } from './layout-types.ts'
@@ -12,30 +12,33 @@ const systems = recorded
   .split('\n')
   .map((line): System & { name: string } => JSON.parse(line))
 
-/** Pieces that cross; lines that only touch or run together can be parted by a small push. */
-function crossings(one: readonly Point[], other: readonly Point[]): number {
+/**
+ * Counts segment crossings. Lines that only touch or overlap do not count, because a small offset
+ * separates them.
+ */
+function countCrossings(first: readonly Point[], other: readonly Point[]): number {
   const side = ([ax, ay]: Point, [bx, by]: Point, [cx, cy]: Point) =>
     Math.sign((bx - ax) * (cy - ay) - (by - ay) * (cx - ax))
-  const pushes = [0.3, -0.3].flatMap((x) => [0.37, -0.37].map((y): Point => [x, y]))
-  const counts = pushes.map(([dx, dy]) => {
+  const offsets = [0.3, -0.3].flatMap((x) => [0.37, -0.37].map((y): Point => [x, y]))
+  const counts = offsets.map(([dx, dy]) => {
     const moved = other.map(([x, y]): Point => [x + dx, y + dy])
-    let met = 0
-    for (let m = 1; m < one.length; m++) {
-      const [p, q] = [one[m - 1]!, one[m]!]
+    let count = 0
+    for (let m = 1; m < first.length; m++) {
+      const [p, q] = [first[m - 1]!, first[m]!]
       for (let n = 1; n < moved.length; n++) {
         const [r, s] = [moved[n - 1]!, moved[n]!]
-        if (side(p, q, r) * side(p, q, s) < 0 && side(r, s, p) * side(r, s, q) < 0) met++
+        if (side(p, q, r) * side(p, q, s) < 0 && side(r, s, p) * side(r, s, q) < 0) count++
       }
     }
-    return met
+    return count
   })
   return Math.min(...counts)
 }
 
-const isInside = ({ x, y, w, h }: Card, [px, py]: Point, rim: number): boolean =>
-  px > x - rim && px < x + w + rim && py > y - rim && py < y + h + rim
+const isInside = ({ x, y, w, h }: Card, [px, py]: Point, margin: number): boolean =>
+  px > x - margin && px < x + w + margin && py > y - margin && py < y + h + margin
 
-/** Whether a line runs behind a card. */
+/** Returns whether a line passes behind a card. */
 const isBehind = (card: Card, points: readonly Point[]): boolean =>
   points.some((to, i) => {
     const from = points[i - 1]
@@ -53,79 +56,84 @@ const overlap = (a: Card, b: Card): boolean =>
   Math.min(a.x + a.w, b.x + b.w) - Math.max(a.x, b.x) > 0.5 &&
   Math.min(a.y + a.h, b.y + b.h) - Math.max(a.y, b.y) > 0.5
 
-/** What is wrong with a map, in words. */
-function faultsOf(map: MapLayout, { links }: System): string[] {
-  const faults: string[] = []
+/** Describes the visual defects of a layout. */
+function findDefects(map: MapLayout, { links }: System): string[] {
+  const defects: string[] = []
   const lines = map.lines.map((line) => ({ ...line, points: pointsOf(line.path) }))
   lines.forEach((line, i) => {
     const name = `${line.from} – ${line.to}`
     for (const other of lines.slice(0, i)) {
-      if (crossings(line.points, other.points) > 0) {
-        faults.push(`${name} crosses ${other.from} – ${other.to}`)
+      if (countCrossings(line.points, other.points) > 0) {
+        defects.push(`${name} crosses ${other.from} – ${other.to}`)
       }
     }
     for (const card of map.cards) {
-      if (isBehind(card, line.points)) faults.push(`${name} runs behind ${card.name}`)
+      if (isBehind(card, line.points)) defects.push(`${name} runs behind ${card.name}`)
     }
   })
   map.cards.forEach((card, i) => {
-    if (card.x < 0 || card.y < 0 || card.x + card.w > map.width + 0.5) faults.push('outside')
-    if (card.y + card.h > map.height + 0.5) faults.push(`${card.name} is outside`)
+    if (card.x < 0 || card.y < 0 || card.x + card.w > map.width + 0.5) defects.push('outside')
+    if (card.y + card.h > map.height + 0.5) defects.push(`${card.name} is outside`)
     for (const other of map.cards.slice(0, i)) {
-      if (overlap(card, other)) faults.push(`${card.name} lies on ${other.name}`)
+      if (overlap(card, other)) defects.push(`${card.name} lies on ${other.name}`)
     }
   })
   for (const { from, to, between } of links) {
     for (const [i, j] of between) {
-      const fault = wayFault(map, { party: from, replica: i }, { party: to, replica: j })
-      if (fault !== undefined) faults.push(fault)
+      const defect = findPathDefect(map, { party: from, replica: i }, { party: to, replica: j })
+      if (defect !== undefined) defects.push(defect)
     }
   }
-  return faults
+  return defects
 }
 
-/** A message travels from the sender's card to the receiver's. */
-function wayFault(map: MapLayout, from: End, to: End): string | undefined {
+/** Checks that a message's path runs from the sender's card to the receiver's. */
+function findPathDefect(map: MapLayout, from: End, to: End): string | undefined {
   const [start, end] = [cardOf(map, from)!, cardOf(map, to)!]
   if (start === end) return undefined
-  const way = wayOf(map, from, to)
+  const route = wayOf(map, from, to)
   const name = `${from.party} ${from.replica} → ${to.party} ${to.replica}`
-  if (way === undefined) return `${name} has no way`
-  const points = pointsOf(way.path)
-  if (way.back) points.reverse()
-  const isWhole = isInside(start, points[0]!, 2) && isInside(end, points.at(-1)!, 2)
-  return isWhole ? undefined : `${name} does not end at its cards`
+  if (route === undefined) return `${name} has no way`
+  const points = pointsOf(route.path)
+  if (route.back) points.reverse()
+  const reachesCards = isInside(start, points[0]!, 2) && isInside(end, points.at(-1)!, 2)
+  return reachesCards ? undefined : `${name} does not end at its cards`
 }
 
-/** The fullest systems on the smallest stage: two lines cross there. */
-const known = ['760 × 240: shop of 12']
+/**
+ * Known exceptions: two lines cross when the largest system is laid out in the smallest viewport.
+ */
+const knownExceptions = ['760 × 240: shop of 12']
 
 test.each([
   [880, 305],
   [760, 240],
   [1_150, 420],
-])('map: on %i × %i px no line crosses another or runs behind a card', (width, height) => {
-  const faults: Record<string, string[]> = {}
+])('has no crossing lines and no lines behind cards at %i × %i px', (width, height) => {
+  const defects: Record<string, string[]> = {}
   for (const system of systems) {
     const map = layoutMap(system, { width, height })
     expect(map.scale).toBeGreaterThanOrEqual(1)
-    const found = faultsOf(map, system)
-    if (found.length > 0) faults[`${width} × ${height}: ${system.name}`] = found
+    const found = findDefects(map, system)
+    if (found.length > 0) defects[`${width} × ${height}: ${system.name}`] = found
   }
-  for (const name of known) delete faults[name]
-  expect(faults).toEqual({})
+  for (const name of knownExceptions) delete defects[name]
+  expect(defects).toEqual({})
 })
 
-test('map: disks take the room that is left, and nobody loses a line or changes columns', () => {
+test('gives leftover space to databases without removing detail lines or moving cards between columns', () => {
   let deepened = 0
   for (const system of systems.filter(({ parties }) => parties.some(({ disk }) => disk))) {
     const parties = system.parties.map((party) => (party.disk ? { ...party, spare: 3 } : party))
     const stage = { width: 880, height: 305 }
     const [plain, deep] = [layoutMap(system, stage), layoutMap({ ...system, parties }, stage)]
-    expect(faultsOf(deep, system), system.name).toEqual([])
-    const kept = ({ scale, cards }: MapLayout) => [scale, cards.map(({ x, lines }) => [x, lines])]
-    expect(kept(deep), system.name).toEqual(kept(plain))
-    if (deep.cards.some(({ disk }, at) => disk > plain.cards[at]!.disk)) deepened++
+    expect(findDefects(deep, system), system.name).toEqual([])
+    const getInvariants = ({ scale, cards }: MapLayout) => [
+      scale,
+      cards.map(({ x, lines }) => [x, lines]),
+    ]
+    expect(getInvariants(deep), system.name).toEqual(getInvariants(plain))
+    if (deep.cards.some(({ disk }, index) => disk > plain.cards[index]!.disk)) deepened++
   }
   expect(deepened).toBeGreaterThan(5)
 })

@@ -1,6 +1,6 @@
 /**
- * Lays out the map of a system: who stands where on a stage of a given size, how lines run, and how
- * much each card has room to say. Systems are small, so layouts are tried and priced, not derived.
+ * Lays out a system map for a viewport: card positions, line routes, and how much detail each card
+ * shows. Systems are small, so the algorithm scores candidate layouts and selects the cheapest.
  */
 
 import { layoutPenalties, px, usualStage } from './constants.ts'
@@ -12,93 +12,98 @@ import { loadWidth, type Plan, place, ridersWidth } from './positions.ts'
 import { searched } from './search.ts'
 import type { Stage, System } from './system.ts'
 
-/** More would leave a disk looking empty while its run begins. */
-const mostSpareRows = 4
+/** More spare rows would make a database look empty at the start of a run. */
+const maxSpareRows = 4
 
-/** The map of a system with at least one party; the same for the same system and stage. */
+/**
+ * Lays out a system that has at least one node. The result is deterministic for a given system and
+ * viewport.
+ */
 export function layoutMap(system: System, stage: Stage): MapLayout {
-  // Who stands where is decided for one size, so that nothing changes places when a window grows.
-  const usual = searched(system, usualStage)
-  let best = place(usual.graph, usual.layers, stage, usual.columns)!
+  // The arrangement is chosen for a reference size, so that cards are not rearranged when the
+  // window grows.
+  const reference = searched(system, usualStage)
+  let best = place(reference.graph, reference.layers, stage, reference.columns)!
   if (stage.width < usualStage.width || stage.height < usualStage.height) {
-    const own = searched(system, stage)
-    if (own.cost < best.cost - layoutPenalties.moved) best = own
+    const candidate = searched(system, stage)
+    if (candidate.cost < best.cost - layoutPenalties.moved) best = candidate
   }
-  if (best.why.impossible > 0) return drawn(roomier(system, best), 1)
-  const { plan, scale } = enlarged(best, stage)
-  return drawn(deepened(plan), scale)
+  if (best.why.impossible > 0) return toMapLayout(layOutOverflowing(system, best), 1)
+  const { plan, scale } = scaleToFit(best, stage)
+  return toMapLayout(addSpareRows(plan), scale)
 }
 
-/** The same plan with as many more lines of tokens on its disks as bend no line between cards. */
-function deepened(plan: Plan): Plan {
-  const { graph, layers, stage, columns, why } = plan
-  for (let rows = mostSpareRows; rows > 0; rows--) {
+/** Adds as many table preview rows as possible without bending the lines between cards. */
+function addSpareRows(plan: Plan): Plan {
+  const { graph, layers, stage, columns, why: penalties } = plan
+  for (let rows = maxSpareRows; rows > 0; rows--) {
     const deeper = place(graph, layers, stage, columns, Number.POSITIVE_INFINITY, rows)!
-    if (deeper.why.slope <= why.slope + 1) return deeper
+    if (deeper.why.slope <= penalties.slope + 1) return deeper
   }
   return plan
 }
 
-/** What cannot fit with readable type is larger than its stage, and scrolls. */
-function roomier(system: System, { graph, layers, columns, stage }: Plan): Plan {
+/** Lays out a system that cannot fit at a readable font size on a larger canvas, which scrolls. */
+function layOutOverflowing(system: System, { graph, layers, columns, stage }: Plan): Plan {
   for (let size = 1.15; ; size *= 1.15) {
     const larger = { width: stage.width * Math.min(size, 2), height: stage.height * size }
     const same = place(graph, layers, larger, columns)!
     if (same.why.impossible > 0 && size <= 8) continue
-    const own = searched(system, larger)
-    return own.cost < same.cost ? own : same
+    const candidate = searched(system, larger)
+    return candidate.cost < same.cost ? candidate : same
   }
 }
 
-/** The largest type at which the same plan keeps as many lines. */
-function enlarged(plan: Plan, { width, height }: Stage): { plan: Plan; scale: number } {
-  const lostBy = ({ why }: Plan) => why.lostLine + why.lostRow + why.impossible
+/** Finds the largest scale at which the layout loses no more detail lines. */
+function scaleToFit(plan: Plan, { width, height }: Stage): { plan: Plan; scale: number } {
+  const countLostDetail = ({ why: penalties }: Plan) =>
+    penalties.lostLine + penalties.lostRow + penalties.impossible
   for (const scale of [1.35, 1.25, 1.15, 1.08]) {
     const stage = { width: width / scale, height: height / scale }
     const larger = place(plan.graph, plan.layers, stage, plan.columns)!
-    if (lostBy(larger) <= lostBy(plan)) return { plan: larger, scale }
+    if (countLostDetail(larger) <= countLostDetail(plan)) return { plan: larger, scale }
   }
   return { plan, scale: 1 }
 }
 
-function drawn(plan: Plan, scale: number): MapLayout {
-  const ways = new Ways(plan)
-  const cards = cardsOf(plan, ways)
+function toMapLayout(plan: Plan, scale: number): MapLayout {
+  const routes = new Ways(plan)
+  const cards = createCards(plan, routes)
   return {
     scale,
     width: plan.stage.width,
     height: plan.stage.height,
     cards: [...cards.values()].flat(),
-    lines: linesOf(plan, cards, ways),
+    lines: linesOf(plan, cards, routes),
   }
 }
 
-function cardsOf({ boxes }: Plan, ways: Ways): Map<LayoutNode, Card[]> {
+function createCards({ boxes }: Plan, routes: Ways): Map<LayoutNode, Card[]> {
   const cards = new Map<LayoutNode, Card[]>()
-  for (const [{ stand }, box] of boxes) {
-    if (stand === null) continue
-    const { stacked } = stand
-    const own = Array.from({ length: stacked }, (_, i) => ({
-      ...blank(stand),
-      replica: stacked > 1 ? i + 1 : stand.replica,
+  for (const [{ stand: node }, box] of boxes) {
+    if (node === null) continue
+    const { stacked } = node
+    const nodeCards = Array.from({ length: stacked }, (_, i) => ({
+      ...createBaseCard(node),
+      replica: stacked > 1 ? i + 1 : node.replica,
       x: box.x,
       y: box.y + box.lead + i * (box.each + px.above),
       w: box.w,
       h: stacked > 1 ? box.each : box.h - box.lead,
       ...box.gain,
     }))
-    cards.set(stand, own)
+    cards.set(node, nodeCards)
   }
-  for (const [{ stand }, box] of boxes) {
-    if (stand === null || stand.riders.length === 0) continue
-    // Above replicas they stand at the side where their line goes down.
-    const side = stand.stacked > 1 ? ways.freeSide(stand) : 'middle'
-    for (const [rider, card] of ridersOn(stand, box, side)) cards.set(rider, [card])
+  for (const [{ stand: node }, box] of boxes) {
+    if (node === null || node.riders.length === 0) continue
+    // Above a stack of replicas, loads are aligned with the side on which their line runs down.
+    const side = node.stacked > 1 ? routes.freeSide(node) : 'middle'
+    for (const [load, card] of positionAttachedLoads(node, box, side)) cards.set(load, [card])
   }
   return cards
 }
 
-const blank = ({ party, replica, chips }: LayoutNode) => ({
+const createBaseCard = ({ party, replica, chips }: LayoutNode) => ({
   party: party.id,
   name: party.name,
   kind: party.kind,
@@ -109,21 +114,21 @@ const blank = ({ party, replica, chips }: LayoutNode) => ({
   disk: 0,
 })
 
-/** Loads side by side above a card, as wide as it lets them. */
-function ridersOn(
-  stand: LayoutNode,
+/** Positions loads side by side above a card, stretching them toward its width. */
+function positionAttachedLoads(
+  node: LayoutNode,
   { x, y, w }: { readonly x: number; readonly y: number; readonly w: number },
   side: 'left' | 'middle' | 'right',
 ): [LayoutNode, Card][] {
-  const { riders } = stand
-  const gaps = 8 * (riders.length - 1)
-  const stretch = Math.min(1.6, Math.max(1, (w - gaps) / (ridersWidth(stand) - gaps)))
-  const widths = riders.map((rider) => loadWidth(rider) * stretch)
+  const { riders: loads } = node
+  const gaps = 8 * (loads.length - 1)
+  const stretch = Math.min(1.6, Math.max(1, (w - gaps) / (ridersWidth(node) - gaps)))
+  const widths = loads.map((load) => loadWidth(load) * stretch)
   const rest = w - widths.reduce((a, b) => a + b, gaps)
-  let at = x + (side === 'left' ? 0 : side === 'right' ? rest : rest / 2)
-  return riders.map((rider, i) => {
-    const card = { ...blank(rider), x: at, y, w: widths[i]!, h: px.load }
-    at += widths[i]! + 8
-    return [rider, card]
+  let nextX = x + (side === 'left' ? 0 : side === 'right' ? rest : rest / 2)
+  return loads.map((load, i) => {
+    const card = { ...createBaseCard(load), x: nextX, y, w: widths[i]!, h: px.load }
+    nextX += widths[i]! + 8
+    return [load, card]
   })
 }

@@ -1,19 +1,19 @@
-/** The way of a message on a finished map. */
+/** Finds the path that a message follows on a finished map. */
 import { type Card, type Line, type MapLayout, middleOf, roundCoordinate } from './layout-types.ts'
 
-/** Who sends or gets something: a party and its replica, from 1. */
+/** A sender or receiver: a node ID and a one-based replica number. */
 export interface End {
   readonly party: string
   readonly replica: number
 }
 
-/** An SVG path; `back`: the message runs from its end to its start. */
+/** An SVG path. If `back` is true, the message travels from the path's end to its start. */
 export interface MessageWay {
   readonly path: string
   readonly back: boolean
 }
 
-/** The card on which a party's replica is seen. */
+/** Finds the card that shows a node's replica. */
 export function cardOf({ cards }: MapLayout, { party, replica }: End): Card | undefined {
   return cards.find(
     (card) =>
@@ -22,29 +22,30 @@ export function cardOf({ cards }: MapLayout, { party, replica }: End): Card | un
   )
 }
 
-/** Undefined where both ends stand on one card. */
+/** Returns undefined if both endpoints are on the same card or no line connects them. */
 export function wayOf(map: MapLayout, from: End, to: End): MessageWay | undefined {
   const [a, b] = [cardOf(map, from), cardOf(map, to)]
   if (a === undefined || b === undefined || a === b) return undefined
-  const joining = (one: Card, other: Card) =>
-    map.lines.find(({ starts, stops }) => starts.includes(one) && stops.includes(other))
-  const forwards = joining(a, b)
-  const line = forwards ?? joining(b, a)
+  const findLine = (source: Card, target: Card) =>
+    map.lines.find(({ starts, stops }) => starts.includes(source) && stops.includes(target))
+  const forwards = findLine(a, b)
+  const line = forwards ?? findLine(b, a)
   if (line === undefined) return undefined
   const back = forwards === undefined
-  return { path: back ? pathOf(line, b, a) : pathOf(line, a, b), back }
+  return { path: back ? extendPath(line, b, a) : extendPath(line, a, b), back }
 }
 
-/** A line's path, from and to the very cards where it ends at a rail. */
-function pathOf({ kind, path, rails }: Line, start: Card, end: Card): string {
+/** Returns a line's path, extended to the specific cards where it ends at a rail. */
+function extendPath({ kind, path, rails }: Line, start: Card, end: Card): string {
   const [first, last] = rails
   const from = (rail: number) =>
-    `M${sideOf(start, rail)} ${roundCoordinate(middleOf(start))}H${roundCoordinate(rail)}`
-  const to = (rail: number) => `V${roundCoordinate(middleOf(end))}H${sideOf(end, rail)}`
+    `M${getFacingEdgeX(start, rail)} ${roundCoordinate(middleOf(start))}H${roundCoordinate(rail)}`
+  const to = (rail: number) => `V${roundCoordinate(middleOf(end))}H${getFacingEdgeX(end, rail)}`
   if (kind === 'rail' && first !== null) return `${from(first)}${to(first)}`
-  const whole =
+  const extended =
     first === null ? path : path.replace(/^M\S+ ([\d.-]+)/, (_, y) => `${from(first)}V${y}`)
-  return last === null ? whole : `${whole}${to(last)}`
+  return last === null ? extended : `${extended}${to(last)}`
 }
 
-const sideOf = ({ x, w }: Card, rail: number): number => roundCoordinate(rail < x ? x : x + w)
+const getFacingEdgeX = ({ x, w }: Card, rail: number): number =>
+  roundCoordinate(rail < x ? x : x + w)

@@ -1,4 +1,4 @@
-/** Widths, heights and places of the cards of a plan, and what the plan costs. */
+/** Computes the sizes, positions, and cost of a candidate layout. */
 import type { Bands, Box, Gain, Spot, Why } from './boxes.ts'
 import { chipsInRow, layoutPenalties, px } from './constants.ts'
 import { judge } from './cost.ts'
@@ -7,68 +7,78 @@ import type { Graph, LayoutNode } from './graph.ts'
 import { gapAfter, settle } from './heights.ts'
 import type { Stage } from './system.ts'
 
-/** Cards with places. */
+/** A candidate layout with positioned cards. */
 export interface Plan {
   readonly graph: Graph
   readonly layers: Layers
-  /** Columns in the first band. */
+  /** The number of columns in the first band. */
   readonly columns: number
   readonly boxes: ReadonlyMap<ColumnSlot, Box>
-  /** What disturbs in it, by the names of the prices. */
+  /** The number of occurrences of each penalty. */
   readonly why: Readonly<Why>
   readonly cost: number
   readonly stage: Stage
 }
-const parts = Object.keys(layoutPenalties) as (keyof Why)[]
+const penaltyNames = Object.keys(layoutPenalties) as (keyof Why)[]
 
-/** Width of a load's name. */
+/** Returns the width that a load's name needs. */
 export const loadWidth = ({ party }: LayoutNode): number =>
   Math.max(76, Math.round(party.name.length * 6.9 + 18))
-/** Width of all loads on a card. */
-export const ridersWidth = ({ riders }: LayoutNode): number =>
-  riders.reduce((sum, rider) => sum + loadWidth(rider) + 8, -8)
+/** Returns the total width of the loads attached to a card. */
+export const ridersWidth = ({ riders: loads }: LayoutNode): number =>
+  loads.reduce((sum, load) => sum + loadWidth(load) + 8, -8)
 
-/** Least and greatest width. */
-function widthsOf({ stand }: ColumnSlot): readonly [number, number] {
-  if (stand === null) return [0, 0]
-  const { party } = stand
-  if (party.kind === 'load') return [loadWidth(stand), 130]
+/** Returns the minimum and maximum widths. */
+function getWidthRange({ stand: node }: ColumnSlot): readonly [number, number] {
+  if (node === null) return [0, 0]
+  const { party } = node
+  if (party.kind === 'load') return [loadWidth(node), 130]
   if (party.kind === 'queue' && party.topics === undefined) {
-    const own = Math.max(px.queue, party.size?.w ?? 0, Math.round(party.name.length * 6.3 + 12))
-    return [own, own]
+    const queueWidth = Math.max(
+      px.queue,
+      party.size?.w ?? 0,
+      Math.round(party.name.length * 6.3 + 12),
+    )
+    return [queueWidth, queueWidth]
   }
   const name = Math.max(px.card, Math.min(200, Math.round(party.name.length * 7.6 + 76)))
-  const riders = ridersWidth(stand) + (stand.stacked > 1 ? px.rail : 0)
-  return [Math.max(name, riders), Math.max(px.widest, riders)]
+  const loads = ridersWidth(node) + (node.stacked > 1 ? px.rail : 0)
+  return [Math.max(name, loads), Math.max(px.widest, loads)]
 }
 
-/** Height without any line that can be lost. */
-function leastHeight({ stand }: ColumnSlot, width: number): number {
-  if (stand === null) return px.slot
-  const { party, riders, chips, stacked } = stand
+/** Returns the height without any optional lines. */
+function getMinHeight({ stand: node }: ColumnSlot, width: number): number {
+  if (node === null) return px.slot
+  const { party, riders: loads, chips, stacked } = node
   if (party.kind === 'load') return px.load
   if (party.topics !== undefined) return px.head + px.line * Math.min(3, party.topics.length)
   if (party.kind === 'queue') return party.size?.h ?? px.queueHigh
-  const lead = riders.length > 0 ? px.load + px.drop : 0
+  const lead = loads.length > 0 ? px.load + px.drop : 0
   const rows = chips > 0 ? Math.ceil(chips / chipsInRow(width)) * px.chipRow + 6 : 0
   return lead + stacked * (px.head + px.above) - px.above + rows
 }
 
-/** Lines and rows a card would like to have besides. */
-function wishOf({ stand }: ColumnSlot): Gain {
-  if (stand === null) return { lines: 0, disk: 0 }
-  const { topics, kind, lines = 0, disk = 0 } = stand.party
+/** Returns the optional detail lines and database rows that a card can use. */
+function getPreferredRows({ stand: node }: ColumnSlot): Gain {
+  if (node === null) return { lines: 0, disk: 0 }
+  const { topics, kind, lines = 0, disk = 0 } = node.party
   if (topics !== undefined) return { lines: topics.length - 3, disk: 0 }
   return kind === 'service' || kind === 'disk' ? { lines, disk } : { lines: 0, disk: 0 }
 }
 
-/** At the edge one card follows another: a straight line down instead of a bow around the side. */
+/**
+ * Returns whether there is a single card on each side of the wrap, so that a vertical line can
+ * replace a curve around the edge.
+ */
 export const turnsDown = (layers: Layers, columns: number): boolean =>
   [layers[columns - 1], layers[columns]].every(
     (layer) => layer?.length === 1 && layer[0]!.stand?.stacked === 1,
   )
 
-/** What follows the turn stands below it, upside down, so that lines nest. */
+/**
+ * Assigns layers to columns and bands. Layers after the wrap are placed below in reverse order, so
+ * that their lines nest.
+ */
 export function spotsOf(layers: Layers, columns: number): Spot[] {
   return layers.map((layer, n) =>
     n < columns
@@ -78,9 +88,9 @@ export function spotsOf(layers: Layers, columns: number): Spot[] {
 }
 
 /**
- * Gives everything its place; undefined as soon as it is known to cost `limit` or more. `columns`
- * is how many stand side by side before the map turns. `mostSpare` is how many of its spare
- * rows a disk may take, where room is left.
+ * Positions every card, or returns undefined as soon as the cost reaches `limit`. `columns` is the
+ * number of columns before the map wraps. `maxSpareRows` limits the spare rows that a database may
+ * use.
  */
 export function place(
   graph: Graph,
@@ -88,140 +98,157 @@ export function place(
   stage: Stage,
   columns: number,
   limit = Number.POSITIVE_INFINITY,
-  mostSpare = 0,
+  maxSpareRows = 0,
 ): Plan | undefined {
-  const why = Object.fromEntries(parts.map((part) => [part, 0])) as Why
-  const costOf = () => {
+  const penalties = Object.fromEntries(penaltyNames.map((penalty) => [penalty, 0])) as Why
+  const getCost = () => {
     let cost = graph.fixed
-    for (const part of parts) cost += layoutPenalties[part] * why[part]
+    for (const penalty of penaltyNames) cost += layoutPenalties[penalty] * penalties[penalty]
     return cost
   }
   const { crossings, apart } = tangleOf(layers)
-  why.crossing = crossings
-  why.apart = apart
-  why.turn = layers.length > columns ? 1 : 0
-  if (costOf() >= limit) return undefined
-  const spots = spotsOf(layers, columns)
-  const across = columnsOn(spots, layers, columns, stage, why)
-  const heights = bandsOn(spots, across, stage, why)
-  const boxes = boxesOf(spots, across, heights, why, mostSpare)
-  if (costOf() >= limit) return undefined
-  settle(spots, boxes, heights)
-  judge(graph, layers, boxes, why)
-  const cost = costOf()
-  return cost >= limit ? undefined : { graph, layers, columns, boxes, why, cost, stage }
+  penalties.crossing = crossings
+  penalties.apart = apart
+  penalties.turn = layers.length > columns ? 1 : 0
+  if (getCost() >= limit) return undefined
+  const placedLayers = spotsOf(layers, columns)
+  const columnLayout = layOutColumns(placedLayers, layers, columns, stage, penalties)
+  const heights = layOutBands(placedLayers, columnLayout, stage, penalties)
+  const boxes = createBoxes(placedLayers, columnLayout, heights, penalties, maxSpareRows)
+  if (getCost() >= limit) return undefined
+  settle(placedLayers, boxes, heights)
+  judge(graph, layers, boxes, penalties)
+  const cost = getCost()
+  return cost >= limit ? undefined : { graph, layers, columns, boxes, why: penalties, cost, stage }
 }
 
-/** Where columns begin, and how wide they are. */
-interface Across {
+/** The left edges and widths of the columns. */
+interface ColumnLayout {
   readonly lefts: readonly number[]
   readonly widths: readonly number[]
 }
 
-/** First lines get air, then cards grow, then lines again. */
-function columnsOn(
-  spots: readonly Spot[],
+/** Distributes spare width first to the gaps, then to the cards, and then to the gaps again. */
+function layOutColumns(
+  placedLayers: readonly Spot[],
   layers: Layers,
   columns: number,
   stage: Stage,
-  why: Why,
-): Across {
-  const isBow = layers.length > columns && !turnsDown(layers, columns)
+  penalties: Why,
+): ColumnLayout {
+  const hasCurvedWrap = layers.length > columns && !turnsDown(layers, columns)
   const isRailed = layers
     .flat()
-    .some(({ stand }) => stand !== null && (stand.stacked > 1 || stand.mesh))
+    .some(({ stand: node }) => node !== null && (node.stacked > 1 || node.mesh))
   const railed = isRailed ? px.rail : 0
-  const width = stage.width - 2 * px.pad - (isBow ? px.turn : 0) - railed
+  const width = stage.width - 2 * px.pad - (hasCurvedWrap ? px.turn : 0) - railed
   const ranges = Array.from({ length: columns }, (_, column) => {
-    const own = spots.filter((spot) => spot.column === column).flatMap(({ items }) => items)
-    const all = own.map(widthsOf)
+    const slots = placedLayers
+      .filter((placed) => placed.column === column)
+      .flatMap(({ items }) => items)
+    const all = slots.map(getWidthRange)
     return {
-      low: Math.max(0, ...all.map(([least]) => least)),
-      high: Math.max(0, ...all.map(([, most]) => most)),
+      low: Math.max(0, ...all.map(([minWidth]) => minWidth)),
+      high: Math.max(0, ...all.map(([, maxWidth]) => maxWidth)),
     }
   })
   const gaps = columns - 1
-  const least = ranges.reduce((sum, { low }) => sum + low, 0)
-  const most = ranges.reduce((sum, { high }) => sum + high, 0)
-  let rest = width - least - px.between * gaps
-  if (rest < 0) why.impossible += 1 - rest / 100
+  const minWidth = ranges.reduce((sum, { low }) => sum + low, 0)
+  const maxWidth = ranges.reduce((sum, { high }) => sum + high, 0)
+  let rest = width - minWidth - px.between * gaps
+  if (rest < 0) penalties.impossible += 1 - rest / 100
   rest = Math.max(0, rest)
-  const air = gaps > 0 ? Math.min(px.airy - px.between, rest / gaps) : 0
-  rest -= air * gaps
-  const growth = most > least ? Math.min(1, rest / (most - least)) : 0
-  rest -= growth * (most - least)
+  const extraGap = gaps > 0 ? Math.min(px.airy - px.between, rest / gaps) : 0
+  rest -= extraGap * gaps
+  const growth = maxWidth > minWidth ? Math.min(1, rest / (maxWidth - minWidth)) : 0
+  rest -= growth * (maxWidth - minWidth)
   const more = gaps > 0 ? Math.min(px.widestGap - px.airy, rest / gaps) : 0
-  const gap = px.between + air + more
+  const gap = px.between + extraGap + more
   const widths = ranges.map(({ low, high }) => low + growth * (high - low))
   const used = widths.reduce((a, b) => a + b, 0) + gap * gaps
   let x = px.pad + railed / 2 + (width - used) / 2
-  const lefts = widths.map((own) => {
+  const lefts = widths.map((columnWidth) => {
     const at = x
-    x += own + gap
+    x += columnWidth + gap
     return at
   })
   return { lefts, widths }
 }
 
-function widthIn(item: ColumnSlot, { widths }: Across, column: number): number {
-  const [least, most] = widthsOf(item)
-  const own = widths[column]!
-  return item.stand === null ? own : Math.min(most, Math.max(least, own))
+function getSlotWidth(item: ColumnSlot, { widths }: ColumnLayout, column: number): number {
+  const [minWidth, maxWidth] = getWidthRange(item)
+  const columnWidth = widths[column]!
+  return item.stand === null ? columnWidth : Math.min(maxWidth, Math.max(minWidth, columnWidth))
 }
 
-const leastOf = ({ items, column }: Spot, across: Across): number =>
+const getMinLayerHeight = ({ items, column }: Spot, columnLayout: ColumnLayout): number =>
   items.reduce(
-    (sum, item, i) => sum + leastHeight(item, widthIn(item, across, column)) + gapAfter(items, i),
+    (sum, item, i) =>
+      sum + getMinHeight(item, getSlotWidth(item, columnLayout, column)) + gapAfter(items, i),
     0,
   )
 
-/** Each band gets what it needs, then its share of the rest. */
-function bandsOn(spots: readonly Spot[], across: Across, stage: Stage, why: Why): Bands {
+/** Gives each band its minimum height plus an equal share of the remainder. */
+function layOutBands(
+  placedLayers: readonly Spot[],
+  columnLayout: ColumnLayout,
+  stage: Stage,
+  penalties: Why,
+): Bands {
   const height = stage.height - 2 * px.pad
-  const needOf = (band: number) =>
-    Math.max(0, ...spots.filter((spot) => spot.band === band).map((spot) => leastOf(spot, across)))
-  const needs = [needOf(0), needOf(1)] as const
-  const isTurned = spots.some(({ band }) => band === 1)
+  const getMinBandHeight = (band: number) =>
+    Math.max(
+      0,
+      ...placedLayers
+        .filter((placed) => placed.band === band)
+        .map((placed) => getMinLayerHeight(placed, columnLayout)),
+    )
+  const needs = [getMinBandHeight(0), getMinBandHeight(1)] as const
+  const isTurned = placedLayers.some(({ band }) => band === 1)
   const between = isTurned ? px.turn : 0
   const need = needs[0] + needs[1] + between
-  why.tight = need / height
-  if (need > height) why.impossible += 1 + (need - height) / 100
+  penalties.tight = need / height
+  if (need > height) penalties.impossible += 1 + (need - height) / 100
   const share = Math.max(0, height - need) / 2
   return { between, heights: isTurned ? [needs[0] + share, needs[1] + share] : [height, 0] }
 }
 
-/** Cards take the lines that fit. */
-function boxesOf(
-  spots: readonly Spot[],
-  across: Across,
+/** Sizes each card to include the detail lines that fit. */
+function createBoxes(
+  placedLayers: readonly Spot[],
+  columnLayout: ColumnLayout,
   { heights }: Bands,
-  why: Why,
-  mostSpare: number,
+  penalties: Why,
+  maxSpareRows: number,
 ): Map<ColumnSlot, Box> {
   const boxes = new Map<ColumnSlot, Box>()
-  for (const spot of spots) {
-    const { column, band, items } = spot
-    const gains = gainsOf(items, heights[band] - leastOf(spot, across), mostSpare)
-    const left = across.lefts[column]!
-    const room = across.widths[column]!
+  for (const placed of placedLayers) {
+    const { column, band, items } = placed
+    const gains = distributeRows(
+      items,
+      heights[band] - getMinLayerHeight(placed, columnLayout),
+      maxSpareRows,
+    )
+    const left = columnLayout.lefts[column]!
+    const room = columnLayout.widths[column]!
     for (const item of items) {
       const gain = gains.get(item)!
-      const wish = wishOf(item)
-      why.lostLine += wish.lines - gain.lines
-      why.lostRow += Math.max(0, wish.disk - gain.disk)
-      const w = widthIn(item, across, column)
-      if (item.stand?.party.kind === 'service') why.narrow += Math.max(0, 210 - w)
+      const preferred = getPreferredRows(item)
+      penalties.lostLine += preferred.lines - gain.lines
+      penalties.lostRow += Math.max(0, preferred.disk - gain.disk)
+      const w = getSlotWidth(item, columnLayout, column)
+      if (item.stand?.party.kind === 'service') penalties.narrow += Math.max(0, 210 - w)
       const rim = gain.disk > 0 ? px.rim : gain.lines > 0 ? 4 : 0
-      const one = px.line * (gain.lines + gain.disk) + rim
+      const extraHeight = px.line * (gain.lines + gain.disk) + rim
       boxes.set(item, {
         x: left + (room - w) / 2,
         y: 0,
         left,
         right: left + room,
         w,
-        h: leastHeight(item, w) + one * (item.stand?.stacked ?? 1),
+        h: getMinHeight(item, w) + extraHeight * (item.stand?.stacked ?? 1),
         lead: (item.stand?.riders.length ?? 0) > 0 ? px.load + px.drop : 0,
-        each: px.head + one,
+        each: px.head + extraHeight,
         gain,
         band,
       })
@@ -230,33 +257,34 @@ function boxesOf(
   return boxes
 }
 
-/** Shares out the room that is left: one line or row to everyone in turn. */
-function gainsOf(
+/** Distributes the remaining height round-robin, one line or row at a time. */
+function distributeRows(
   items: readonly ColumnSlot[],
   room: number,
-  mostSpare: number,
+  maxSpareRows: number,
 ): Map<ColumnSlot, Gain> {
   const gains = new Map(items.map((item): [ColumnSlot, Gain] => [item, { lines: 0, disk: 0 }]))
   let rest = room
   for (let round = 0; round < 12; round++) {
     for (const [item, gain] of gains) {
-      const { lines, disk } = wishOf(item)
-      // The disk's first row comes before all lines: it is what stays.
+      const { lines, disk } = getPreferredRows(item)
+      // The first database row takes priority over detail lines, because it shows the durable
+      // state.
       const isDisk = gain.disk < disk && (gain.disk === 0 || gain.lines >= Math.min(lines, 2))
       if (!isDisk && gain.lines >= lines) continue
       const rim = isDisk ? (gain.disk === 0 ? px.rim : 0) : gain.lines + gain.disk === 0 ? 4 : 0
-      const costs = (item.stand?.stacked ?? 1) * (px.line + rim)
-      if (rest < costs) continue
-      rest -= costs
+      const neededPx = (item.stand?.stacked ?? 1) * (px.line + rim)
+      if (rest < neededPx) continue
+      rest -= neededPx
       gain[isDisk ? 'disk' : 'lines']++
     }
   }
-  for (let round = 0; round < mostSpare; round++) {
-    for (const [{ stand }, gain] of gains) {
-      const { disk = 0, spare = 0 } = stand?.party ?? {}
-      const costs = (stand?.stacked ?? 1) * px.line
-      if (gain.disk < disk || gain.disk >= disk + spare || rest < costs) continue
-      rest -= costs
+  for (let round = 0; round < maxSpareRows; round++) {
+    for (const [{ stand: node }, gain] of gains) {
+      const { disk = 0, spare = 0 } = node?.party ?? {}
+      const neededPx = (node?.stacked ?? 1) * px.line
+      if (gain.disk < disk || gain.disk >= disk + spare || rest < neededPx) continue
+      rest -= neededPx
       gain.disk++
     }
   }

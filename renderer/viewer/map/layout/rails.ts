@@ -1,6 +1,6 @@
 /**
- * A rail joins the replicas of a service on one side: where several lines end, or where they talk
- * among themselves.
+ * A rail is a vertical line that joins a service's replicas on one side. It is used where several
+ * lines end or where the replicas communicate with each other.
  */
 
 import { px } from './constants.ts'
@@ -8,42 +8,43 @@ import type { Ways } from './edge-routes.ts'
 import type { LayoutNode } from './graph.ts'
 import { type Card, type Line, middleOf, roundCoordinate } from './layout-types.ts'
 
-/** A rail and the cards it joins. */
 export interface Rail {
   readonly x: number
   readonly top: number
   readonly bottom: number
   readonly cards: readonly Card[]
-  /** Something arrives over it. */
+  /** True if messages arrive through the rail. */
   into: boolean
 }
 
-/** The rails of a map, made as lines need them. */
+/** The rails of a map, which are created on demand. */
 export class Rails {
   readonly #rails = new Map<string, Rail>()
   readonly #cards: ReadonlyMap<LayoutNode, readonly Card[]>
 
-  constructor(cards: ReadonlyMap<LayoutNode, readonly Card[]>, ways: Ways) {
+  constructor(cards: ReadonlyMap<LayoutNode, readonly Card[]>, routes: Ways) {
     this.#cards = cards
-    for (const stand of cards.keys()) {
-      const isCalledFromAbove = stand.stacked > 1 && stand.riders.length > 0
-      if (stand.mesh || isCalledFromAbove) this.at(stand, ways.freeSide(stand)).into = true
+    for (const node of cards.keys()) {
+      const isCalledFromAbove = node.stacked > 1 && node.riders.length > 0
+      if (node.mesh || isCalledFromAbove) this.at(node, routes.freeSide(node)).into = true
     }
   }
 
-  has(stand: LayoutNode, side: string): boolean {
-    return this.#rails.has(keyOf(stand, side))
+  has(node: LayoutNode, side: string): boolean {
+    return this.#rails.has(getRailKey(node, side))
   }
 
-  /** The rail on one side of a service's replicas, made when it is first asked for. */
-  at(stand: LayoutNode, side: string): Rail {
-    const key = keyOf(stand, side)
-    const known = this.#rails.get(key)
-    if (known !== undefined) return known
+  /** Returns the rail on one side of a service's replicas, creating it if necessary. */
+  at(node: LayoutNode, side: string): Rail {
+    const key = getRailKey(node, side)
+    const existing = this.#rails.get(key)
+    if (existing !== undefined) return existing
     const cards =
-      stand.stacked > 1
-        ? this.#cards.get(stand)!
-        : [...this.#cards].flatMap(([{ party }, own]) => (party === stand.party ? own : []))
+      node.stacked > 1
+        ? this.#cards.get(node)!
+        : [...this.#cards].flatMap(([{ party }, nodeCards]) =>
+            party === node.party ? nodeCards : [],
+          )
     const [first, last] = [cards[0]!, cards.at(-1)!]
     const rail = {
       x: side === 'left' ? first.x - px.rail : first.x + first.w + px.rail,
@@ -56,7 +57,7 @@ export class Rails {
     return rail
   }
 
-  /** The rails themselves, with a stub to each card. */
+  /** Returns the lines that draw each rail, including a stub to each card. */
   lines(): Line[] {
     return [...this.#rails.values()].flatMap(({ x, top, bottom, cards, into }) => {
       const party = cards[0]!.party
@@ -72,5 +73,5 @@ export class Rails {
   }
 }
 
-const keyOf = ({ party, stacked, index }: LayoutNode, side: string): string =>
+const getRailKey = ({ party, stacked, index }: LayoutNode, side: string): string =>
   `${party.id} ${side} ${stacked > 1 ? index : ''}`

@@ -1,6 +1,6 @@
 /**
- * Finds the best plan: columns follow the flow of messages, then one party at a time is tried
- * elsewhere.
+ * Searches for the cheapest layout. Columns initially follow the message flow, and hill climbing
+ * then moves one node at a time.
  */
 
 import { layoutPenalties } from './constants.ts'
@@ -16,25 +16,24 @@ import {
 import { type Plan, place } from './positions.ts'
 import type { Stage, System } from './system.ts'
 
-/** The cheapest plan on a stage. */
 export function searched(system: System, stage: Stage): Plan {
   let best: Plan | undefined
-  for (const choices of choicesFor(system)) {
-    const graph = graphOf(system, choices)
-    // Replicas with a line each: a few lines tell who calls whom, many tell nothing.
-    if (!choices.merged && graph.loose && graph.ties.length > 14) continue
-    const found = climbed(graph, stage)
-    if (best === undefined || found.cost < best.cost - 1e-6) best = found
+  for (const options of listGraphOptions(system)) {
+    const graph = graphOf(system, options)
+    // Separate lines per replica show the call pattern, but too many of them are unreadable.
+    if (!options.merged && graph.loose && graph.ties.length > 14) continue
+    const candidate = hillClimb(graph, stage)
+    if (best === undefined || candidate.cost < best.cost - 1e-6) best = candidate
   }
   return best!
 }
 
-function choicesFor({ parties, links }: System): Choices[] {
+function listGraphOptions({ parties, links }: System): Choices[] {
   const queues = parties.filter(({ kind }) => kind === 'queue').length
-  const isFew = parties.some(({ replicas = 1 }) => replicas > 1 && replicas <= 6)
+  const hasFewReplicas = parties.some(({ replicas = 1 }) => replicas > 1 && replicas <= 6)
   const brokers = queues > 5 ? [true] : queues > 1 ? [false, true] : [false]
   return brokers.flatMap((oneBroker) =>
-    (isFew ? [6, 1] : [6]).flatMap((most) =>
+    (hasFewReplicas ? [6, 1] : [6]).flatMap((most) =>
       [true, false].flatMap((above) =>
         (parties.some((party) => isApart(party, links, most)) ? [false, true] : [false]).map(
           (merged) => ({ oneBroker, most, above, merged }),
@@ -44,67 +43,73 @@ function choicesFor({ parties, links }: System): Choices[] {
   )
 }
 
-/** Column of each party. */
+/** Maps each node ID to its column. */
 type Ranks = ReadonlyMap<string, number>
 
-function climbed(graph: Graph, stage: Stage): Plan {
-  const busy = busyPart(graph)
-  const idle = graph.groups.filter((id) => !busy.groups.includes(id))
+function hillClimb(graph: Graph, stage: Stage): Plan {
+  const connected = getConnectedSubgraph(graph)
+  const idle = graph.groups.filter((id) => !connected.groups.includes(id))
   let best: Plan | undefined
-  for (const startOf of [longest, nearest, evenly]) {
-    // The last is worth its time only where lines still cross.
-    if (startOf === evenly && best?.why.crossing === 0) break
-    let found = improved(busy, startOf(busy), busy.groups, stage)
+  for (const rankInitially of [rankByLongestPath, rankByShortestPath, rankEvenly]) {
+    // The last starting point is only worth trying if lines still cross.
+    if (rankInitially === rankEvenly && best?.why.crossing === 0) break
+    let candidate = improveRanks(connected, rankInitially(connected), connected.groups, stage)
     if (idle.length > 0) {
-      // Who has nothing to do stands at the end, and goes elsewhere only for want of room.
-      const end = Math.max(...found.ranks.values())
-      const all = new Map([...found.ranks, ...idle.map((id): [string, number] => [id, end])])
-      found = improved(graph, all, idle, stage)
+      // Unconnected nodes start in the last column and move only if there is no room.
+      const end = Math.max(...candidate.ranks.values())
+      const all = new Map([...candidate.ranks, ...idle.map((id): [string, number] => [id, end])])
+      candidate = improveRanks(graph, all, idle, stage)
     }
-    if (best === undefined || found.plan.cost < best.cost - 1e-6) best = found.plan
+    if (best === undefined || candidate.plan.cost < best.cost - 1e-6) best = candidate.plan
   }
   return best!
 }
 
-/** What messages reach; everything if there are none. */
-function busyPart(graph: Graph): Graph {
-  const met = new Set(graph.ties.flatMap(({ a, b }) => [a.party.id, b.party.id]))
-  for (const { party, riders } of graph.stands) if (riders.length > 0) met.add(party.id)
-  if (met.size === 0) return graph
+/** Returns the connected part of the graph, or the whole graph if nothing is connected. */
+function getConnectedSubgraph(graph: Graph): Graph {
+  const connectedIds = new Set(graph.ties.flatMap(({ a, b }) => [a.party.id, b.party.id]))
+  for (const { party, riders: loads } of graph.stands)
+    if (loads.length > 0) connectedIds.add(party.id)
+  if (connectedIds.size === 0) return graph
   return {
     ...graph,
-    stands: graph.stands.filter(({ party }) => met.has(party.id)),
-    groups: graph.groups.filter((id) => met.has(id)),
+    stands: graph.stands.filter(({ party }) => connectedIds.has(party.id)),
+    groups: graph.groups.filter((id) => connectedIds.has(id)),
   }
 }
 
-/** How many plans are tried: each takes longer the more cards and lines there are. */
-const triesFor = ({ stands, ties }: Graph): number =>
-  Math.ceil(100_000_000 / (stands.length + ties.length) ** 3)
+/**
+ * Returns the search budget, which shrinks as the graph grows because each candidate takes longer.
+ */
+const getSearchBudget = ({ stands: nodes, ties: edges }: Graph): number =>
+  Math.ceil(100_000_000 / (nodes.length + edges.length) ** 3)
 
-/** Tries each of these parties in every column, as long as that helps and is worth its time. */
-function improved(
+/**
+ * Tries each of the given nodes in every column until there is no improvement or the budget runs
+ * out.
+ */
+function improveRanks(
   graph: Graph,
   start: Ranks,
   parties: readonly string[],
   stage: Stage,
 ): { readonly plan: Plan; readonly ranks: Ranks } {
   let ranks = start
-  let plan = planned(graph, ranks, stage)!
-  let left = triesFor(graph)
+  let plan = layOutRanks(graph, ranks, stage)!
+  let remainingTries = getSearchBudget(graph)
   for (let isBetter = true, sweeps = 0; isBetter && sweeps < 6; sweeps++) {
     isBetter = false
     for (const party of parties) {
       const last = Math.max(...ranks.values())
-      for (let rank = -1; rank <= last + 1 && left > 0; rank++) {
+      for (let rank = -1; rank <= last + 1 && remainingTries > 0; rank++) {
         if (rank === ranks.get(party)) continue
-        left--
+        remainingTries--
         const next = new Map(ranks).set(party, rank)
-        const tried = planned(graph, next, stage, plan.cost - 1e-6)
-        if (tried === undefined) continue
-        const least = Math.min(...next.values())
-        plan = tried
-        ranks = new Map([...next].map(([id, n]) => [id, n - least]))
+        const candidate = layOutRanks(graph, next, stage, plan.cost - 1e-6)
+        if (candidate === undefined) continue
+        const minRank = Math.min(...next.values())
+        plan = candidate
+        ranks = new Map([...next].map(([id, n]) => [id, n - minRank]))
         isBetter = true
       }
     }
@@ -112,14 +117,14 @@ function improved(
   return { plan, ranks }
 }
 
-/** As far from the start as messages come. */
-function longest({ groups, ties }: Graph): Ranks {
+/** Ranks each node by its longest path from the start. */
+function rankByLongestPath({ groups, ties: edges }: Graph): Ranks {
   const ranks = new Map(groups.map((id) => [id, 0]))
   const isForwards = ({ a, b }: LayoutEdge) =>
     groups.indexOf(a.party.id) < groups.indexOf(b.party.id)
   for (const _ of groups) {
-    for (const tie of ties) {
-      const [from, to] = isForwards(tie) ? [tie.a, tie.b] : [tie.b, tie.a]
+    for (const edge of edges) {
+      const [from, to] = isForwards(edge) ? [edge.a, edge.b] : [edge.b, edge.a]
       const next = Math.max(ranks.get(to.party.id)!, ranks.get(from.party.id)! + 1)
       ranks.set(to.party.id, next)
     }
@@ -127,13 +132,13 @@ function longest({ groups, ties }: Graph): Ranks {
   return ranks
 }
 
-/** As near to who is called by nobody as a message can come. */
-function nearest({ groups, ties }: Graph): Ranks {
-  const called = new Set(ties.map(({ b }) => b.party.id))
+/** Ranks each node by its shortest path from a node that has no callers. */
+function rankByShortestPath({ groups, ties: edges }: Graph): Ranks {
+  const called = new Set(edges.map(({ b }) => b.party.id))
   const ranks = new Map(groups.filter((id) => !called.has(id)).map((id) => [id, 0]))
   if (ranks.size === 0) ranks.set(groups[0]!, 0)
   for (let depth = 0; depth < groups.length; depth++) {
-    for (const { a, b } of ties) {
+    for (const { a, b } of edges) {
       if (ranks.get(a.party.id) === depth && !ranks.has(b.party.id)) {
         ranks.set(b.party.id, depth + 1)
       }
@@ -143,35 +148,35 @@ function nearest({ groups, ties }: Graph): Ranks {
   return ranks
 }
 
-/** In the order of first messages, as many in each of five columns. */
-const evenly = ({ groups }: Graph): Ranks =>
+/** Spreads nodes evenly over five columns in the order of their first messages. */
+const rankEvenly = ({ groups }: Graph): Ranks =>
   new Map(groups.map((id, i) => [id, Math.floor((i * 5) / groups.length)]))
 
-/** The best plan for these columns, if it costs less than `limit`. */
-function planned(
+/** Returns the best layout for these ranks if it costs less than `limit`. */
+function layOutRanks(
   graph: Graph,
   ranks: Ranks,
   stage: Stage,
   limit = Number.POSITIVE_INFINITY,
 ): Plan | undefined {
   const used = [...new Set(ranks.values())].sort((a, b) => a - b)
-  const rankOf = ({ party }: LayoutNode) => used.indexOf(ranks.get(party.id)!)
-  // Most columns are too dear before anything is placed.
-  let least = graph.fixed
+  const getRank = ({ party }: LayoutNode) => used.indexOf(ranks.get(party.id)!)
+  // A lower bound on the cost rejects most rankings before anything is positioned.
+  let lowerBound = graph.fixed
   for (const { a, b, back } of graph.ties) {
-    const span = rankOf(b) - rankOf(a)
-    if (span === 0) least += layoutPenalties.beside
+    const span = getRank(b) - getRank(a)
+    if (span === 0) lowerBound += layoutPenalties.beside
     else
-      least +=
+      lowerBound +=
         (Math.abs(span) - 1) * layoutPenalties.slot +
         (span < 0 && !back ? layoutPenalties.backwards : 0)
   }
-  if (least >= limit) return undefined
-  const layers = untangled(layersOf(graph, rankOf))
+  if (lowerBound >= limit) return undefined
+  const layers = untangled(layersOf(graph, getRank))
   let best: Plan | undefined
   for (let columns = Math.ceil(layers.length / 2); columns <= layers.length; columns++) {
-    const below = Math.min(limit, best === undefined ? limit : best.cost - 1e-6)
-    best = place(graph, layers, stage, columns, below) ?? best
+    const costLimit = Math.min(limit, best === undefined ? limit : best.cost - 1e-6)
+    best = place(graph, layers, stage, columns, costLimit) ?? best
   }
   return best !== undefined && best.cost < limit ? best : undefined
 }

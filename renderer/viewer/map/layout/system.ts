@@ -1,41 +1,44 @@
-/** What a map is laid out from: who takes part in a run, and who sends whom anything. */
+/** The input of the map layout: the participants of a run and the links between them. */
 
-/** Who has a place on the map. */
+/** A participant that appears on the map. */
 export interface MapNode {
   readonly id: string
-  /** What stands on its card: its width counts. */
+  /** The card's label, which affects its width. */
   readonly name: string
-  /** A queue is a topic or queue of the broker, where messages wait; a disk a shared database. */
+  /** `queue` is a topic or queue of the broker, and `disk` is a shared database. */
   readonly kind: 'load' | 'service' | 'queue' | 'disk'
-  /** Where it is, if the lab has places: what is at one stands together. */
+  /** The node's region, if the lab has regions. Nodes in one region are placed together. */
   readonly place?: string | undefined
-  /** Of a queue that shows more than what waits: px its card takes. */
+  /** The card size in pixels, for a queue that shows more than its backlog. */
   readonly size?: { readonly w: number; readonly h: number }
-  /** 1 unless said. */
+  /** The default is 1. */
   readonly replicas?: number
-  /** Lines its card would like to have below its name. */
+  /** The preferred number of detail lines below the name. */
   readonly lines?: number
-  /** Rows its disk would like to have; 0 without a database of its own. */
+  /** The preferred number of database rows, or 0 if the node has no dedicated database. */
   readonly disk?: number
-  /** Further rows that its disk could fill. They decide nothing: it gets what room is left. */
+  /**
+   * Additional rows that the database could fill. They only use leftover space and do not affect
+   * the arrangement.
+   */
   readonly spare?: number
 }
 
-/** One party sends another something; in the order of first messages. */
+/** A node that sends messages to another. Links are ordered by their first message. */
 export interface Link {
   readonly from: string
   readonly to: string
-  /** Which replicas do, counted from 1. */
+  /** The pairs of one-based replica numbers that communicate. */
   readonly between: readonly (readonly [from: number, to: number])[]
 }
 
-/** Parties in the order messages first reach them, the busiest load first. */
+/** Nodes are in the order in which messages first reach them, starting with the busiest load. */
 export interface System {
   readonly parties: readonly MapNode[]
   readonly links: readonly Link[]
 }
 
-/** Room for a map, px. */
+/** The space available for a map, in pixels. */
 export interface Stage {
   readonly width: number
   readonly height: number
