@@ -12,9 +12,10 @@ export function editedFiles(
   const edited: Record<string, string> = {}
   for (const { file, find, put } of edits) {
     const text = edited[file] ?? services[file]
-    if (text === undefined) throw new Error(`there is no ${file} to edit`)
+    if (text === undefined) throw new Error(`Cannot edit ${file} because the file does not exist.`)
     const count = text.split(find).length - 1
-    if (count !== 1) throw new Error(`“${find}” is ${count} times in ${file}, not once`)
+    if (count !== 1)
+      throw new Error(`“${find}” must occur once in ${file}, but it occurs ${count} times.`)
     edited[file] = text.replace(find, () => put)
   }
   return edited

@@ -81,7 +81,9 @@ test('evaluates the exercise check first and then the lab checks that are not su
 })
 
 test('fails a run in which the exercise check was not evaluated', () => {
-  expect(gradeChecks([result('sold')])).toBe('this run gives no occasion to see it')
+  expect(gradeChecks([result('sold')])).toBe(
+    'The check was not evaluated because its precondition did not occur in this run.',
+  )
   const elsewhere = { check: check('it is done once', { scenarios: ['busy'] }) }
   expect(gradeChecks([result('sold')], elsewhere)).toBe('solved')
 })
@@ -89,12 +91,12 @@ test('fails a run in which the exercise check was not evaluated', () => {
 test('replaces a comparison of undefined values with a hint', () => {
   const getMessage = (because: string) => gradeChecks([result('it is done once', broken(because))])
   expect(getMessage('undefined + undefined, not 12')).toMatch(
-    /^what this compares is not there yet/,
+    /^A value that this check reads is missing/,
   )
   const error = "Cannot read properties of undefined (reading 'id')"
   expect(getMessage(error)).toBe(error)
   expect(gradeChecks([result('it is done once', { kind: 'sometimes', held: false })])).toBe(
-    'it did not happen',
+    'The expected event was not observed.',
   )
 })
 
@@ -104,8 +106,10 @@ test('applies edits in order and requires each one to match exactly once', () =>
   expect(editedFiles(services, [edit('b', 'c $& d'), edit('c', 'a')])).toEqual({
     'shop.ts': 'a a $& d a',
   })
-  expect(() => editedFiles(services, [edit('a', 'c')])).toThrow('“a” is 2 times in shop.ts')
-  expect(() => editedFiles(services, [edit('a', 'c', 'gone.ts')])).toThrow('there is no gone.ts')
+  expect(() => editedFiles(services, [edit('a', 'c')])).toThrow(
+    '“a” must occur once in shop.ts, but it occurs 2 times',
+  )
+  expect(() => editedFiles(services, [edit('a', 'c', 'gone.ts')])).toThrow('Cannot edit gone.ts')
 })
 
 test('shows a solution as a diff with two lines of context', () => {

@@ -38,7 +38,11 @@ export function failureIn(
   const appliesToScenario = check.scenarios?.includes(scenario) ?? true
   const own = appliesToScenario ? checks.find(({ name }) => name === check.name) : undefined
   if (appliesToScenario && own === undefined) {
-    return { check: check.name, because: 'this run gives no occasion to see it', event: 0 }
+    return {
+      check: check.name,
+      because: 'The check was not evaluated because its precondition did not occur in this run.',
+      event: 0,
+    }
   }
   if (own !== undefined && !own.held) return { ...toFailure(own), because: explainFailure(own) }
   if (isPlain(exercise)) return null
@@ -49,7 +53,7 @@ export function failureIn(
 }
 
 function toFailure(result: CheckResult): Failure {
-  const { event = 0, because = 'it did not happen' } = result.witness ?? {}
+  const { event = 0, because = 'The expected event was not observed.' } = result.witness ?? {}
   return { check: result.name, because, event }
 }
 
@@ -63,6 +67,6 @@ function explainFailure(own: CheckResult): string {
   const hasMissingValue =
     /\b(undefined|NaN)\b/.test(because) && !/Cannot |is not (a|def|iter)/.test(because)
   return hasMissingValue
-    ? 'what this compares is not there yet: look for the names in the task'
+    ? 'A value that this check reads is missing. Use the names that the task specifies.'
     : because
 }

@@ -106,7 +106,7 @@ export function isViolated({ judged, held, kind }: CheckResult): boolean {
   return judged && !held && kind !== 'sometimes'
 }
 
-/** Returns the label that describes a check's result. */
+/** Returns the status of a check, which the UI and the command line map to their labels. */
 export function verdictWord({ judged, held, kind }: CheckResult) {
   if (!judged) return 'not judged'
   if (kind === 'sometimes') return held ? 'seen' : 'unseen'

@@ -33,25 +33,25 @@ const replayFileSchema = z.strictObject({
 export function readReplay(text: string): Replay | string {
   if (text.length > replayCharacters) {
     const maxMillions = replayCharacters / 1_000_000
-    return `This file is too long for a replay: at most ${maxMillions} million characters are read.`
+    return `This file is too long for a replay. The limit is ${maxMillions} million characters.`
   }
   // Some Windows editors add a byte order mark.
   const { value: data, lost } = readLooseJson(text.replace(/^\uFEFF/, ''))
   if (data === undefined) {
-    return 'This is no replay file: a replay is one JSON object, and this is not JSON.'
+    return 'This is not a replay file because it does not contain valid JSON.'
   }
   if (typeof data !== 'object' || data === null || !('orrery' in data)) {
-    return 'This is no replay file: a replay is a JSON object that begins with its format, "orrery".'
+    return 'This is not a replay file. A replay is a JSON object with an "orrery" field.'
   }
   if (typeof data.orrery !== 'number') {
     const found = JSON.stringify(data.orrery).slice(0, 40)
     return `The "orrery" field of this replay must be a format number without quotes, such as ${replayFormat}, but it is ${found}.`
   }
   if (data.orrery !== replayFormat) {
-    return `This replay is of format ${data.orrery}; this Orrery reads format ${replayFormat}.`
+    return `This replay uses format ${data.orrery}, but this version of Orrery supports only format ${replayFormat}.`
   }
   // A partly parsed replay would describe a different run.
-  if (lost[0] !== undefined) return `This replay is damaged: ${lost[0]} can't be read.`
+  if (lost[0] !== undefined) return `This replay is damaged: ${lost[0]} cannot be parsed.`
   const parsed = replayFileSchema.safeParse(data, { reportInput: true })
   if (!parsed.success) return describeSchemaError(parsed.error)
   const { orrery: _, ...replay } = parsed.data
@@ -75,15 +75,15 @@ function describeSchemaError({ issues }: z.ZodError): string {
   const prefix = at === '' ? '' : `${at}.`
   if (issue.code === 'unrecognized_keys') {
     const keys = issue.keys.map((key) => `"${prefix}${key}"`.slice(0, 60))
-    return `This replay says ${formatList(keys.slice(0, 5))}, which format ${replayFormat} does not have.`
+    return `This replay contains ${formatList(keys.slice(0, 5))}, which format ${replayFormat} does not support.`
   }
   if (issue.message.endsWith('received undefined')) {
-    return `This replay lacks "${at}": the file is not whole.`
+    return `This replay is missing the required field "${at}".`
   }
   const expected = expectedFormats.get(String(issue.path[0]))
   if (expected !== undefined && (issue.code === 'invalid_format' || issue.code === 'invalid_key')) {
     const found = JSON.stringify(String(issue.input).slice(0, 80))
-    return `This replay is not right at "${at.slice(0, 100)}": expected ${expected}, but found ${found}.`
+    return `This replay has an invalid value at "${at.slice(0, 100)}": expected ${expected}, but found ${found}.`
   }
-  return `This replay is not right at "${at}": ${issue.message.slice(0, 200)}.`
+  return `This replay has an invalid value at "${at}": ${issue.message.slice(0, 200)}.`
 }

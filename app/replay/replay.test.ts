@@ -57,9 +57,9 @@ test('preserves every input of a run through serialization', () => {
 test('rejects a run that did not complete', () => {
   const stopped = { code: 'stopped', message: 'The run was stopped.' } as const
   expect(replayOf(spec, { ...outcome, error: stopped })).toBe(
-    'Only a run that came to its end can be replayed. It ended so: The run was stopped.',
+    'Only a completed run can be replayed. The run was stopped.',
   )
-  expect(replayOf(spec, { fingerprint: '', events: 0 })).toMatch(/^Only a run that came to its end/)
+  expect(replayOf(spec, { fingerprint: '', events: 0 })).toMatch(/^Only a completed run/)
   expect(replayOf({ ...spec, host: 'threads' }, outcome)).toMatch(/^A run on threads/)
   const thrown = { code: 'uncaught', message: 'order.ts:3 threw' } as const
   expect(replayOf(spec, { ...outcome, error: thrown })).toMatchObject(outcome)
@@ -67,13 +67,13 @@ test('rejects a run that did not complete', () => {
 
 test('reports a lab, variant, or file that does not match', () => {
   expect(specOf({ ...makeReplay(), lab: 'retry' }, lab)).toBe(
-    'This is a run of the lab retry, not of outbox.',
+    'This replay belongs to the lab retry, not to outbox.',
   )
   expect(specOf({ ...makeReplay(), variant: 'naives' }, lab)).toBe(
     'outbox has no variant naives: there are pattern and naive. Did you mean naive?',
   )
   expect(specOf({ ...makeReplay(), code: { 'email.ts': '' } }, lab)).toBe(
-    'outbox has no service file email.ts: it has order.ts and stock.ts.',
+    'outbox has no service file email.ts. Its service files are order.ts and stock.ts.',
   )
 })
 
@@ -106,25 +106,29 @@ test('accepts a hand-edited file and identifies the damage in a broken one', () 
   expect(byHand.length).toBeGreaterThan(text.length + 9)
   expect(read(byHand)).toEqual(makeReplay(fullSpec))
   expect(read(text.replace('"seed": 7', '"seed": seven'))).toBe(
-    'This replay is damaged: “"seed" : seven” can\'t be read.',
+    'This replay is damaged: “"seed" : seven” cannot be parsed.',
   )
-  expect(read(text.slice(0, -20))).toBe("This replay is damaged: its end can't be read.")
+  expect(read(text.slice(0, -20))).toBe('This replay is damaged: its end cannot be parsed.')
 })
 
 const edited = (change: object) =>
   JSON.stringify({ ...JSON.parse(writeReplay(makeReplay())), ...change })
 
 test.each([
-  ['nothing', '', /^This is no replay file: .* this is not JSON/],
-  ['another file', '{ "name": "orrery" }', /^This is no replay file: .*begins with its format/],
-  ['a list', '[1]', /^This is no replay file/],
-  ['null', 'null', /^This is no replay file/],
+  ['an empty file', '', /^This is not a replay file .* valid JSON/],
+  ['another JSON file', '{ "name": "orrery" }', /^This is not a replay file\. .*an "orrery" field/],
+  ['a list', '[1]', /^This is not a replay file/],
+  ['null', 'null', /^This is not a replay file/],
   [
     'a later format',
     edited({ orrery: 2 }),
-    'This replay is of format 2; this Orrery reads format 1.',
+    'This replay uses format 2, but this version of Orrery supports only format 1.',
   ],
-  ['an odd format', edited({ orrery: { a: 1 } }), /must be a format number .* it is {"a":1}\.$/],
+  [
+    'an object as the format',
+    edited({ orrery: { a: 1 } }),
+    /must be a format number .* it is {"a":1}\.$/,
+  ],
   ['a quoted format', edited({ orrery: '1' }), /without quotes, such as 1, but it is "1"\.$/],
   [
     'a title in place of the lab ID',
@@ -139,52 +143,68 @@ test.each([
     /without a folder, such as "order.ts", but found "services\/order.ts"\.$/,
   ],
   [
-    'a key too many',
+    'an unknown field',
     edited({ speed: 2 }),
-    'This replay says "speed", which format 1 does not have.',
+    'This replay contains "speed", which format 1 does not support.',
   ],
-  ['a way out', edited({ lab: '../../etc' }), /^This replay is not right at "lab"/],
   [
-    'a file elsewhere',
+    'path traversal in the lab ID',
+    edited({ lab: '../../etc' }),
+    /^This replay has an invalid value at "lab"/,
+  ],
+  [
+    'path traversal in a file name',
     edited({ code: { '../order.ts': ['x'] } }),
-    /^This replay is not right at "code/,
+    /^This replay has an invalid value at "code/,
   ],
-  ['a prototype', edited({}).replace('{', '{"__proto__":{"a":1},'), /__proto__/],
+  ['a __proto__ field', edited({}).replace('{', '{"__proto__":{"a":1},'), /__proto__/],
   [
-    'text for lines',
+    'a string instead of an array of lines',
     edited({ code: { 'order.ts': 'x' } }),
-    /^This replay is not right at "code.order.ts"/,
+    /^This replay has an invalid value at "code.order.ts"/,
   ],
   [
-    'a source too long',
+    'an oversized source file',
     edited({ code: { 'order.ts': ['x'.repeat(600_000)] } }),
-    /^This replay is not right at "code.order.ts"/,
+    /^This replay has an invalid value at "code.order.ts"/,
   ],
   [
     'an unknown fault',
     edited({ faults: [{ kind: 'meteor' }] }),
-    /^This replay is not right at "faults.0/,
+    /^This replay has an invalid value at "faults.0/,
   ],
   [
-    'a fault too much',
+    'an unknown field in a fault',
     edited({ faults: [{ kind: 'start', service: 'a', atMs: 1, x: 1 }] }),
     /"faults.0.x"/,
   ],
   [
-    'a key too few',
+    'a missing field',
     edited({ seed: undefined }),
-    'This replay lacks "seed": the file is not whole.',
+    'This replay is missing the required field "seed".',
   ],
-  ['no fingerprint', edited({ fingerprint: 'abc' }), /^This replay is not right at "fingerprint"/],
-  ['half an event', edited({ events: 1.5 }), /^This replay is not right at "events"/],
   [
-    'rows of something else',
+    'an invalid fingerprint',
+    edited({ fingerprint: 'abc' }),
+    /^This replay has an invalid value at "fingerprint"/,
+  ],
+  [
+    'a fractional event count',
+    edited({ events: 1.5 }),
+    /^This replay has an invalid value at "events"/,
+  ],
+  [
+    'rows that are not Base64',
     edited({ rows: ['<script>'] }),
-    /^This replay is not right at "rows.0"/,
+    /^This replay has an invalid value at "rows.0"/,
   ],
-  ['depth', `{"orrery":1,"knobs":${'['.repeat(100_000)}${']'.repeat(100_000)}}`, /^This replay/],
   [
-    'length',
+    'deeply nested JSON',
+    `{"orrery":1,"knobs":${'['.repeat(100_000)}${']'.repeat(100_000)}}`,
+    /^This replay/,
+  ],
+  [
+    'an oversized file',
     `${writeReplay(makeReplay())}${' '.repeat(3_000_000)}`,
     /^This file is too long for a replay/,
   ],

@@ -56,12 +56,12 @@ export type Known = Pick<RunResult, 'fingerprint' | 'events'> & {
 export function replayOf(spec: RunSpec, outcome: Known): Replay | string {
   const { lab, variant, scenario, seed, knobs, faults = [], withoutScenarioFaults = false } = spec
   if (spec.host === 'threads') {
-    return 'A run on threads is another one each time: only a simulated run can be replayed.'
+    return 'A run on threads is not deterministic, so it cannot be replayed. Use a simulated run.'
   }
   const { fingerprint, events, error = null, batches = [] } = outcome
   if (fingerprint === '' || error?.code === 'stopped') {
-    const why = error === null ? '' : ` It ended so: ${error.message}`
-    return `Only a run that came to its end can be replayed.${why}`
+    const why = error === null ? '' : ` ${error.message}`
+    return `Only a completed run can be replayed.${why}`
   }
   const shipped = servicesOf(lab.files, variant) ?? {}
   const edited = Object.entries(spec.code ?? {}).filter(([file, text]) => shipped[file] !== text)
@@ -111,14 +111,15 @@ export function writeReplay(replay: Replay): string {
  */
 export function specOf(replay: Replay, lab: LabFiles): RunSpec | string {
   const { variant, scenario, seed, knobs, faults, withoutScenarioFaults, exercise, code } = replay
-  if (lab.id !== replay.lab) return `This is a run of the lab ${replay.lab}, not of ${lab.id}.`
+  if (lab.id !== replay.lab)
+    return `This replay belongs to the lab ${replay.lab}, not to ${lab.id}.`
   const services = servicesOf(lab.files, variant)
   if (services === null) {
     return `${lab.id} has no variant ${variant}: ${suggestAlternatives(variant, variantsOf(lab.files))}`
   }
   const unknown = Object.keys(code).find((file) => !(file in services))
   if (unknown !== undefined) {
-    return `${lab.id} has no service file ${unknown}: it has ${formatList(Object.keys(services))}.`
+    return `${lab.id} has no service file ${unknown}. Its service files are ${formatList(Object.keys(services))}.`
   }
   return {
     lab,

@@ -51,7 +51,7 @@ test('preserves any number through delta encoding', () => {
       for (const [value, from] of pairs) output.difference(value, from)
       const input = new Input(output.taken())
       for (const [value, from] of pairs) expect(input.difference(from)).toBe(value)
-      expect(() => input.number()).toThrow('the bytes have ended')
+      expect(() => input.number()).toThrow('unexpected end of data')
     }),
   )
 })
@@ -82,8 +82,8 @@ test('either decodes or rejects arbitrarily corrupted bytes', () => {
 })
 
 test('reports data that is not a compressed trace as damaged', async () => {
-  expect(await unpackedRows(['AAAA'])).toBe('The rows in this replay are damaged.')
-  expect(await unpackedRows(['====', '!'])).toBe('The rows in this replay are damaged.')
+  expect(await unpackedRows(['AAAA'])).toBe('The events in this replay are damaged.')
+  expect(await unpackedRows(['====', '!'])).toBe('The events in this replay are damaged.')
   const lines = await packedRows(drawn(''))
   expect(lines).toEqual([])
 })
@@ -94,5 +94,5 @@ test('rejects a decompression bomb', async () => {
   const deflated = Buffer.from(await new Response(stream).arrayBuffer())
   expect(deflated.length).toBeLessThan(1 << 20)
   const lines = deflated.toString('base64').match(/.{1,96}/g)!
-  expect(await unpackedRows(lines)).toBe('The rows in this replay are too many to be read.')
+  expect(await unpackedRows(lines)).toBe('The events in this replay exceed the size limit.')
 })

@@ -57,10 +57,10 @@ export async function unpackedRows(lines: readonly string[]): Promise<TraceReade
     const binary = atob(lines.join(''))
     const deflated = Uint8Array.from(binary, (character) => character.charCodeAt(0))
     const packed = await transformBytes(deflated, DecompressionStream)
-    if (packed === null) return 'The rows in this replay are too many to be read.'
+    if (packed === null) return 'The events in this replay exceed the size limit.'
     return unpackTrace(packed, new TraceReader())
   } catch {
-    return 'The rows in this replay are damaged.'
+    return 'The events in this replay are damaged.'
   }
 }
 

@@ -75,7 +75,7 @@ export class Input {
     let value = 0
     for (let scale = 1; scale <= 2 ** 49; scale *= 128) {
       const byte = this.data[this.at++]
-      if (byte === undefined) throw new Error('replay: the bytes have ended')
+      if (byte === undefined) throw new Error('replay: unexpected end of data')
       value += (byte % 128) * scale
       if (byte < 128) return value
     }
@@ -87,7 +87,8 @@ export class Input {
     const base = isDeltaEncodable(from) ? from : 0
     if (code % 4 === 0) return base + code / 4
     if (code % 4 === 2) return base - (code + 2) / 4
-    if (code !== 1 || this.at + 8 > this.data.length) throw new Error('replay: no such number')
+    if (code !== 1 || this.at + 8 > this.data.length)
+      throw new Error('replay: invalid number encoding')
     const double = this.data.slice(this.at, this.at + 8)
     this.at += 8
     return new Float64Array(double.buffer)[0]!

@@ -49,7 +49,7 @@ const jobNouns = {
   run: 'run',
   sweep: 'sweep',
   judge: 'run',
-  describe: 'reading of the lab',
+  describe: 'lab definition',
 } as const
 
 /** The parts of a job that its problem message needs. */
@@ -68,12 +68,12 @@ export function problemOf(verdict: Verdict, { kind, limits, watch }: WatchedJob)
     case 'start':
       return {
         code: 'died',
-        message: 'The lab process did not start within 60 s: the computer may be out of memory.',
+        message: 'The lab process did not start within 60 s. The computer may be out of memory.',
       }
     case 'silent':
       return createLocatedProblem(
         'died',
-        `The lab process has not answered for a while and was ended${where}: the computer may be ` +
+        `The lab process stopped responding${where} and was terminated. The computer may be ` +
           'out of memory.',
         watch,
       )
@@ -81,14 +81,14 @@ export function problemOf(verdict: Verdict, { kind, limits, watch }: WatchedJob)
       return createLocatedProblem(
         'memory',
         `The ${jobNouns[kind]} used more than ${groupDigits(limits.memoryMb)} MB of memory${where} and ` +
-          'was stopped: look for something that grows without end.',
+          'was stopped. Look for a data structure that grows without limit.',
         watch,
       )
     case 'limit':
       return createLocatedProblem(
         'limit',
-        `The run used more than ${formatSeconds(limits.cpuMs)} s of processor time and was ` +
-          `stopped${where}: a shorter scenario or a lower rate needs less.`,
+        `The run used more than ${formatSeconds(limits.cpuMs)} s of CPU time and was ` +
+          `stopped${where}. Use a shorter scenario or a lower request rate.`,
         watch,
       )
     default:
@@ -100,21 +100,22 @@ function createHangProblem(kind: JobKind, where: string, watch: Watch): Problem 
   if (kind === 'describe') {
     return {
       code: 'hang',
-      message: 'lab.ts, checks.ts or exercises.ts does not come to an end: look for a loop there.',
+      message:
+        'The lab did not finish loading. Look for an infinite loop in lab.ts, checks.ts, or exercises.ts.',
     }
   }
   const { at, doing, stillMs } = watch
-  const after = `after ${formatSeconds(stillMs)} s of processor time it had not come to an end, and was stopped`
+  const outcome = `It was stopped after ${formatSeconds(stillMs)} s of CPU time without progress`
   if (doing !== null)
-    return createLocatedProblem('hang', `The ${jobNouns[kind]} hung${where}: ${after}.`, watch)
+    return createLocatedProblem('hang', `The ${jobNouns[kind]} hung${where}. ${outcome}.`, watch)
   if (at === null || at.instance === '') {
     const when = at === null || at.row === 0 ? "before any service's code ran" : 'in a check'
-    return { code: 'hang', message: `The ${jobNouns[kind]} hung ${when}: ${after}.` }
+    return { code: 'hang', message: `The ${jobNouns[kind]} hung ${when}. ${outcome}.` }
   }
-  const advice = 'Look for a loop, a query or a regular expression without an end.'
+  const advice = 'Look for a loop, query, or regular expression that never finishes.'
   return createLocatedProblem(
     'hang',
-    `The ${jobNouns[kind]} hung${where}: ${after}. ${advice}`,
+    `The ${jobNouns[kind]} hung${where}. ${outcome}. ${advice}`,
     watch,
   )
 }
@@ -130,16 +131,20 @@ export function exitProblem(exit: Exit, { kind, watch }: WatchedJob): Problem {
   if (exit.signal === 'SIGABRT' || exit.code === 134 || outOfMemory.test(exit.said)) {
     return createLocatedProblem(
       'memory',
-      `The ${jobNouns[kind]} ran out of memory${where}: look for an array, a map or a text that ` +
-        'grows without end.',
+      `The ${jobNouns[kind]} ran out of memory${where}. Look for an array, map, or string that ` +
+        'grows without limit.',
       watch,
     )
   }
   const how = exit.signal === null ? `exit code ${exit.code}` : `signal ${exit.signal}`
   // If no service code ran, the error on stderr is the only available clue.
   const lastError = /^.*\b\w*Error\b.*$/m.exec(exit.said)?.[0].trim() ?? ''
-  const last = lastError === '' || where.startsWith(' in ') ? '' : ` It said: ${lastError}`
-  return createLocatedProblem('died', `The lab process ended (${how})${where}.${last}`, watch)
+  const last = lastError === '' || where.startsWith(' in ') ? '' : ` Error output: ${lastError}`
+  return createLocatedProblem(
+    'died',
+    `The lab process exited unexpectedly (${how})${where}.${last}`,
+    watch,
+  )
 }
 
 /** Returns the problem for a job that the user stopped. */

@@ -23,7 +23,7 @@ export class Job {
   readonly watch: Watch
   readonly limits: Limits
   readonly done: Promise<Final>
-  /** The reason why the job was asked to stop, or null. */
+  /** The reason for the stop request, or null if there is none. */
   stopping: Problem | null = null
   readonly #command: WorkCommand
   #listener: (report: Report) => void

@@ -50,7 +50,9 @@ export class Questions {
       if (attempt === maxAttempts) break
       await this.#rerun(of, spec)
     }
-    return onlyProblem('The run cannot be asked: its process was lost each time it was tried.')
+    return onlyProblem(
+      'The query failed because the lab process exited on every attempt. Try a query that needs less memory.',
+    )
   }
 
   /** Resolves the query that a process has responded to. */

@@ -248,7 +248,7 @@ describe('assigning jobs', () => {
       await vi.waitFor(() => expect(processes[i]!.sent).toHaveLength(2))
       processes[i]!.exit({ code: 134, signal: null, said: '' })
     }
-    expect((await pendingQuery).problem?.message).toMatch(/its process was lost each time/)
+    expect((await pendingQuery).problem?.message).toMatch(/the lab process exited on every attempt/)
   })
 
   test('starts no process before the first job if no spares are configured', () => {
@@ -294,8 +294,8 @@ describe('ending failed jobs', () => {
       code: 'hang',
       message:
         'The run hung in handler "placeOrder" of order#2 (order.ts:31) after event 2,408 at ' +
-        '602 ms: after 30 s of processor time it had not come to an end, and was stopped. Look ' +
-        'for a loop, a query or a regular expression without an end.',
+        '602 ms. It was stopped after 30 s of CPU time without progress. Look ' +
+        'for a loop, query, or regular expression that never finishes.',
       file: 'order.ts',
       line: 31,
       service: 'order',
@@ -338,7 +338,7 @@ describe('ending failed jobs', () => {
     const { error, fingerprint } = (await job.done).result
     expect(fingerprint).toBe('f00d')
     expect(error?.code).toBe('limit')
-    expect(error?.message).toMatch(/^The run used more than 3 s of processor time and was stopped/)
+    expect(error?.message).toMatch(/^The run used more than 3 s of CPU time and was stopped/)
   })
 
   test('names the activity that hangs outside a service', async () => {
@@ -357,8 +357,8 @@ describe('ending failed jobs', () => {
     expect((await ended).result.error).toEqual({
       code: 'hang',
       message:
-        'The run hung in the check “no order is lost”: after 30 s of processor time it had not ' +
-        'come to an end, and was stopped.',
+        'The run hung in the check “no order is lost”. It was stopped after 30 s of CPU time ' +
+        'without progress.',
       file: 'checks.ts',
     })
   })
@@ -408,8 +408,8 @@ describe('ending failed jobs', () => {
     const exits: [Exit, string, string][] = [
       [{ code: null, signal: 'SIGABRT', said: '' }, 'memory', 'ran out of memory'],
       [{ code: 5, signal: null, said: 'Fatal: heap out of memory' }, 'memory', 'ran out of memory'],
-      [{ code: 3, signal: null, said: '' }, 'died', 'ended (exit code 3)'],
-      [{ code: null, signal: 'SIGSEGV', said: '' }, 'died', 'ended (signal SIGSEGV)'],
+      [{ code: 3, signal: null, said: '' }, 'died', 'exited unexpectedly (exit code 3)'],
+      [{ code: null, signal: 'SIGSEGV', said: '' }, 'died', 'exited unexpectedly (signal SIGSEGV)'],
     ]
     for (const [exit, code, fragment] of exits) {
       const { processes, supervisor } = setUp()
@@ -446,7 +446,7 @@ describe('ending failed jobs', () => {
     const stderr = "node:internal\n\nError: Cannot find module 'x'\n    at y\n"
     processes[0]!.exit({ code: 1, signal: null, said: stderr })
     expect((await job.done).result.error?.message).toBe(
-      "The lab process ended (exit code 1) before the first event. It said: Error: Cannot find module 'x'",
+      "The lab process exited unexpectedly (exit code 1) before the first event. Error output: Error: Cannot find module 'x'",
     )
   })
 

@@ -104,6 +104,6 @@ export class ListSource implements Source {
   }
 
   ran(): void {
-    throw new Error('no plan of a list is watched')
+    throw new Error('A static plan source has no watched plans.')
   }
 }

@@ -28,10 +28,10 @@ export function simplerFaults(fault: Fault): Fault[] {
       const shorter = listSmallerValues(untilMs - fromMs, 1).map((ms): Fault => {
         return { ...fault, untilMs: fromMs + ms }
       })
-      const listEarlierPositions = listSmallerValues(fromMs, 0).map((ms): Fault => {
+      const earlierStarts = listSmallerValues(fromMs, 0).map((ms): Fault => {
         return { ...fault, fromMs: ms, untilMs: ms + untilMs - fromMs }
       })
-      if (fault.kind !== 'slow') return [...shorter, ...listEarlierPositions]
+      if (fault.kind !== 'slow') return [...shorter, ...earlierStarts]
       return [
         ...listSmallerValues(fault.factor, 2).map((factor) => ({ ...fault, factor })),
         ...shorter,

@@ -108,17 +108,17 @@ describe('run', () => {
     expect(out).not.toContain('\x1b')
     const lines = out.split('\n')
     expect(lines[0]).toMatch(/^Transactional outbox · naive · [\w-]+ · seed 1$/)
-    const head = lines.findIndex((line) => line.startsWith('What happened, around event '))
+    const head = lines.findIndex((line) => line.startsWith('Trace around event '))
     expect(head).toBeGreaterThan(0)
     const rows = lines.slice(head + 1, lines.indexOf('', head + 1))
     expect(rows.length).toBeGreaterThan(3)
     expect(rows.length).toBeLessThanOrEqual(40)
-    for (const row of rows) expect(row).toMatch(/^ +\d+\.\d{3} \d{3} s {2}\S+ +\w+/)
+    for (const row of rows) expect(row).toMatch(/^ +\d+\.\d{3} ms {2}\S+ +\w+/)
     expect(out).toMatch(/^Checks\n/m)
     expect(out).toMatch(/^ {2}✗ failed +(always|eventually) /m)
-    expect(out).toMatch(/^Latency, ms +count +per s +P50 +P95 +P99 +P99\.9 +max$/m)
+    expect(out).toMatch(/^Latency \(ms\) +count +rate\/s +P50 +P95 +P99 +P99\.9 +max$/m)
     const fingerprint = /^fingerprint {2}([0-9a-f]{64})$/m.exec(out)![1]
-    const again = /^again {8}npm run orrery -- (.*)$/m.exec(out)![1]!
+    const again = /^reproduce {4}npm run orrery -- (.*)$/m.exec(out)![1]!
     const repeated = await orrery(...again.split(' '), '--json')
     expect(JSON.parse(repeated.out).fingerprint).toBe(fingerprint)
     // Without a terminal, at most one progress line is printed.
@@ -131,7 +131,7 @@ describe('run', () => {
       orrery(...args, '--watch'),
       orrery(...args, '--json'),
     ])
-    const rows = watched.out.split('\n').filter((line) => /^ +\d+\.\d{3} \d{3} s {2}/.test(line))
+    const rows = watched.out.split('\n').filter((line) => /^ +\d+\.\d{3} ms {2}/.test(line))
     const { events, fingerprint } = JSON.parse(result.out)
     expect(rows).toHaveLength(events)
     expect(watched.out).toContain(fingerprint)
@@ -201,8 +201,8 @@ describe('note', () => {
     expect(code).toBe(0)
     expect(out).toMatch(/\[it blows\]\(@breaker=open\) {2}outage, pattern, seed 1\n +event [\d,]+ /)
     expect(out).toMatch(/\[5\]\(=failures\) {2}outage, pattern, seed 1\n/)
-    expect(out).toMatch(/\n\d+ places in circuit-breaker\/note.md, 0 wrong\.\n/)
-    expect(out).toMatch(/\n\d+ places in circuit-breaker\/cards.md, 0 wrong\.\n$/)
+    expect(out).toMatch(/\n\d+ links in circuit-breaker\/note.md, 0 wrong\.\n/)
+    expect(out).toMatch(/\n\d+ links in circuit-breaker\/cards.md, 0 wrong\.\n$/)
   })
 })
 
@@ -210,67 +210,67 @@ describe('a usage error exits with 2 and prints one line to stderr', () => {
   const empty = () => folderWith('empty', { 'notes.txt': '' })
   const foreign = () => folderWith('foreign', { 'chekout.ts': '' })
   test.each<[string, () => string[], RegExp]>([
-    ['no command', () => [], /^Say what to do: there are list, run, .*and \w+\.$/],
+    ['no command', () => [], /^Missing command: there are list, run, .*and \w+\.$/],
     [
-      'a lab that is not there',
+      'an unknown lab',
       () => ['run', 'load-balancr'],
-      /^No lab is called "load-balancr": there are .*load-balancer.* Did you mean load-balancer\?$/,
+      /^Unknown lab "load-balancr": there are .*load-balancer.* Did you mean load-balancer\?$/,
     ],
-    ['a path as a lab', () => ['run', '../patterns/load-balancer'], /^No lab is called/],
+    ['a path as a lab', () => ['run', '../patterns/load-balancer'], /^Unknown lab/],
     [
-      'a variant',
+      'an unknown variant',
       () => ['run', 'load-balancer', '--variant', 'naiv'],
-      /^No variant is called "naiv": there are pattern and naive\. Did you mean naive\?$/,
+      /^Unknown variant "naiv": there are pattern and naive\. Did you mean naive\?$/,
     ],
     [
-      'a scenario',
+      'an unknown scenario',
       () => ['run', 'load-balancer', '--scenario', 'server-dead'],
-      /^No scenario is called "server-dead": there are server-dies, .* Did you mean server-dies\?$/,
+      /^Unknown scenario "server-dead": there are server-dies, .* Did you mean server-dies\?$/,
     ],
     [
-      'a knob',
+      'an unknown parameter',
       () => ['run', 'load-balancer', '--set', 'rat=5'],
-      /^No knob is called "rat": there are algorithm, .* Did you mean rate\?$/,
+      /^Unknown parameter "rat": there are algorithm, .* Did you mean rate\?$/,
     ],
     [
       'a value out of range',
       () => ['sweep', 'load-balancer', '--set', 'rate=500'],
-      /^rate is a number from 20 to 180 1\/s, not "500"\.$/,
+      /^rate must be a number from 20 to 180 1\/s, but it is "500"\.$/,
     ],
     [
-      'a value that is no number',
+      'a value that is not a number',
       () => ['run', 'load-balancer', '--set', 'rate=fast'],
-      /^rate is a number from 20 to 180 1\/s, not "fast"\.$/,
+      /^rate must be a number from 20 to 180 1\/s, but it is "fast"\.$/,
     ],
     [
       'an option that is not offered',
       () => ['run', 'load-balancer', '--set', 'algorithm=random'],
-      /^algorithm is round-robin, weighted, session-affinity or least-connections, not "random"\.$/,
+      /^algorithm must be round-robin, weighted, session-affinity or least-connections, but it is "random"\.$/,
     ],
     [
-      'a flag',
+      'an unknown option',
       () => ['sweep', 'load-balancer', '--seed', '1', '--watch'],
-      /^sweep has no flag --watch/,
+      /^Unknown option --watch for sweep/,
     ],
     [
       'a folder without services',
       () => ['run', 'circuit-breaker', '--code', empty()],
-      /holds no service file of circuit-breaker: there are checkout\.ts and payments\.ts\.$/,
+      /contains no service file of circuit-breaker\. Its service files are checkout\.ts and payments\.ts\.$/,
     ],
     [
-      'a folder with a file that is no service',
+      'a folder with a file that is not a service',
       () => ['run', 'circuit-breaker', '--code', foreign()],
       /^circuit-breaker has no service file chekout\.ts: .* Did you mean checkout\.ts\?$/,
     ],
     [
-      'a folder that is not there',
+      'a missing folder',
       () => ['run', 'circuit-breaker', '--code', path.join(folder, 'nowhere')],
-      /^--code takes a folder; there is none at /,
+      /^--code requires a folder, but .* does not exist/,
     ],
     [
-      'a place that cannot be written to',
+      'an output path in a missing folder',
       () => ['trace', 'circuit-breaker', '--format', 'json', '-o', path.join(folder, 'no', 'f')],
-      /^There is no folder .* to write to\.$/,
+      /^Cannot write the file because the folder .* does not exist\.$/,
     ],
   ])('%s', async (_name, args, message) => {
     const { code, out, error } = await orrery(...args())
@@ -313,12 +313,12 @@ describe('sweep', () => {
     const args = ['sweep', 'transactional-outbox', '--variant', 'naive', '--crash-points']
     const { code, out } = await orrery(...args, '--services', 'order')
     expect(code).toBe(0)
-    expect(out).toMatch(/ broke a check$/m)
-    expect(out).toMatch(/^ {2}seed {3}1$/m)
-    expect(out).toMatch(/^ {2}fault {2}\w+ crashes (before|after|at|right after) /m)
-    expect(out).toMatch(/^ {2}event {2}[\d,]+$/m)
-    const fingerprint = /^ {2}print {2}([0-9a-f]{64})$/m.exec(out)![1]
-    const again = /^ {2}print.*\n {2}again {2}npm run orrery -- (.*)$/m.exec(out)![1]!
+    expect(out).toMatch(/ failed a check$/m)
+    expect(out).toMatch(/^ {2}seed {9}1$/m)
+    expect(out).toMatch(/^ {2}fault {8}\w+ crashes (before|after|at|right after) /m)
+    expect(out).toMatch(/^ {2}event {8}[\d,]+$/m)
+    const fingerprint = /^ {2}fingerprint {2}([0-9a-f]{64})$/m.exec(out)![1]
+    const again = /^ {2}fingerprint.*\n {2}reproduce {4}npm run orrery -- (.*)$/m.exec(out)![1]!
     const parts = again.match(/'[^']*'|\S+/g)!.map((part) => part.replace(/^'|'$/g, ''))
     const repeated = JSON.parse((await orrery(...parts, '--json')).out)
     expect(repeated.fingerprint).toBe(fingerprint)
@@ -343,13 +343,13 @@ describe('files', () => {
   test('writes valid trace files and reports when one is replaced', async () => {
     const traced = async (format: string) => {
       const file = path.join(folder, `trace.${format}`)
-      if (format === 'chrome') writeFileSync(file, 'the file there was')
+      if (format === 'chrome') writeFileSync(file, 'old contents')
       const { code, out } = await orrery(
         ...['trace', 'transactional-outbox', '--variant', 'naive', '--format', format, '-o', file],
       )
       expect(code).toBe(0)
-      expect(out).toMatch(new RegExp(`^[\\d,]+ events as ${format} in `, 'm'))
-      expect(out.includes('in place of the file there was')).toBe(format === 'chrome')
+      expect(out).toMatch(new RegExp(`^Wrote [\\d,]+ events in ${format} format to `, 'm'))
+      expect(out.includes('replaced the existing file')).toBe(format === 'chrome')
       return readFileSync(file, 'utf8')
     }
     const [otlp, metrics, chrome] = await Promise.all(
@@ -363,7 +363,7 @@ describe('files', () => {
   })
 
   test('writes the metrics, totals, and final tables with run --csv', async () => {
-    const directory = folderWith('csv', { 'metrics.csv': 'the file there was' })
+    const directory = folderWith('csv', { 'metrics.csv': 'old contents' })
     const { code, out, error } = await orrery(
       'run',
       'transactional-outbox',
@@ -451,9 +451,11 @@ describe('sql', () => {
   test('rejects invalid arguments before the run starts', async () => {
     const service = await orrery('sql', 'transactional-outbox', 'select 1', '--service', 'ordr')
     expect(service).toMatchObject({ code: 2 })
-    expect(service.error).toContain('No service is called "ordr": there are order and shipping')
+    expect(service.error).toContain('Unknown service "ordr": there are order and shipping')
     const at = await orrery('sql', 'transactional-outbox', 'select 1', '--at', 'noon')
     expect(at).toMatchObject({ code: 2 })
-    expect(at.error).toContain('--at is an event (1204) or a virtual time (300ms), not "noon".')
+    expect(at.error).toContain(
+      '--at must be an event number (1204) or a virtual time (300ms), but it is "noon".',
+    )
   })
 })

@@ -92,7 +92,7 @@ test('shows that the load balancer picks different servers for the same requests
   ])
   expect(out).toMatch(/^They part at event \d+, at [\d. ]+ s, in with whom\.$/m)
   // The same request goes to different servers, so one event has a different peer.
-  const other = /^ {2}≠ A +(\S+ \d+ s {2}balancer +send +→ server#)(\d)( get .*)$/m.exec(out)!
+  const other = /^ {2}≠ A +(\S+ ms {2}balancer +send +→ server#)(\d)( get .*)$/m.exec(out)!
   const line = lines[lines.indexOf(other[0]) + 1]!
   expect(line).toContain(`${other[1]}`)
   expect(line).toMatch(/\(another instance\)$/)
@@ -141,13 +141,13 @@ test('compares two replay files', async () => {
   expect(printed.out).toMatch(
     /^ {2}A {2}naive\.orrery \(naive, brown-out, seed 1\) +[\d,]+ events/m,
   )
-  expect(printed.out).toMatch(/^again {2}A {2}npm run orrery -- replay \S+naive\.orrery$/m)
+  expect(printed.out).toMatch(/^reproduce {2}A {2}npm run orrery -- replay \S+naive\.orrery$/m)
 })
 
 test('reports invalid comparisons and compile errors', async () => {
   const alike = await orrery('compare', 'retry')
   expect(alike).toMatchObject({ code: 2, out: '' })
-  expect(alike.error).toMatch(/Both runs would be the same\. Say --with-code DIR, .*naive/)
+  expect(alike.error).toMatch(/Both runs would be identical\. Use --with-code DIR, .*naive/)
   const unknown = await orrery('compare', 'retry', '--with-variant', 'naiv')
   expect(unknown).toMatchObject({ code: 2, out: '' })
   expect(unknown.error).toContain('Did you mean naive?')

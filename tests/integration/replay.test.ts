@@ -64,7 +64,7 @@ test('shows both sides of a divergence', async () => {
   const { code, out } = await orrery('replay', at('other.orrery'))
   expect(code).toBe(1)
   expect(out).toMatch(/✗ diverged at event \d+: /)
-  expect(out).toContain('its files have changed since')
+  expect(out).toContain('have changed since this replay was recorded')
   const sides = out.split('\n').filter((line) => /^[−+] /.test(line))
   expect(sides.map((line) => line[0]).join('')).toBe('−−−−++++')
   const json = JSON.parse((await orrery('replay', at('other.orrery'), '--json')).out)
@@ -107,15 +107,18 @@ test('reports an error for an invalid replay file', async () => {
     writeFileSync(at(name), JSON.stringify({ ...file, ...change }))
     return [at(name)]
   }
-  await expectRejected([], 'Say which file: replay FILE.orrery.')
-  await expectRejected([at('nowhere')], /^There is no file .*nowhere\.$/m)
-  await expectRejected([folder], /is a folder; replay takes a file/)
-  await expectRejected(['package.json'], 'This is no replay file')
-  await expectRejected(written('format', { orrery: 9 }), 'This replay is of format 9')
-  await expectRejected(written('key', { speed: 1 }), 'says "speed"')
-  await expectRejected(written('lab', { lab: 'transactional-inbox' }), 'No lab is called')
+  await expectRejected([], 'Missing file name. Use replay FILE.orrery.')
+  await expectRejected([at('nowhere')], /^The file .*nowhere does not exist\.$/m)
+  await expectRejected([folder], /is a folder\. Specify a replay file/)
+  await expectRejected(['package.json'], 'This is not a replay file')
+  await expectRejected(written('format', { orrery: 9 }), 'This replay uses format 9')
+  await expectRejected(written('key', { speed: 1 }), 'contains "speed"')
+  await expectRejected(written('lab', { lab: 'transactional-inbox' }), 'Unknown lab')
   await expectRejected(written('variant', { variant: 'naiv' }), 'has no variant naiv')
-  await expectRejected(written('rows', { rows: ['AAAA'] }), 'The rows in this replay are damaged.')
+  await expectRejected(
+    written('rows', { rows: ['AAAA'] }),
+    'The events in this replay are damaged.',
+  )
   const scenario = await orrery('replay', ...written('scenario', { scenario: 'nothing' }))
   expect(scenario).toMatchObject({ code: 1, error: expect.stringContaining("'nothing'") })
 })

@@ -29,8 +29,8 @@ test('warns about source files that are not services', () => {
   expect(read(copies)).toEqual({
     code: { 'order.ts': 'new' },
     told: [
-      'order2.ts is left out: it is no service of shop (order.ts and shipping.ts).',
-      'payments.ts is left out: it is no service of shop (order.ts and shipping.ts).',
+      'order2.ts is ignored because it is not a service of shop (order.ts and shipping.ts).',
+      'payments.ts is ignored because it is not a service of shop (order.ts and shipping.ts).',
     ],
   })
 })
@@ -43,7 +43,7 @@ test('reads UTF-16 and reports the line that uses a legacy encoding', () => {
   const text = "// Prüft\nlog('für Köln')"
   expect(read({ 'order.ts': Buffer.from(`\uFEFF${text}`, 'utf16le') }).code['order.ts']).toBe(text)
   expect(() => read({ 'order.ts': Buffer.from(`log(1)\n${text}`, 'latin1') })).toThrow(
-    'order.ts is not saved as UTF-8: its line 2 would read “// Pr\uFFFDft”. Save it again with that encoding.',
+    'order.ts is not valid UTF-8. Line 2 would be read as “// Pr\uFFFDft”. Save the file as UTF-8.',
   )
 })
 
@@ -69,7 +69,7 @@ test('rejects two shared files that supply the same service', () => {
 
 test('reports an unknown or misspelled service in a shared name', () => {
   expect(read({ 'order,payments.ts': '' }).told).toEqual([
-    expect.stringMatching(/^payments\.ts \(named in order,payments\.ts\) is left out/),
+    expect.stringMatching(/^payments\.ts \(named in order,payments\.ts\) is ignored/),
   ])
   rmSync(path.join(folder, 'order,payments.ts'))
   expect(() => read({ 'order,shiping.ts': '' })).toThrow(/Did you mean shipping\.ts\?/)
@@ -79,7 +79,7 @@ test.each(['shipping.js', 'shipping.TS', 'shipping.ts.txt', 'shipping.final.ts',
   'warns that %s is ignored',
   (name) => {
     const { told } = read({ 'order.ts': "import type { A } from './types'", [name]: '' })
-    expect(told).toEqual([expect.stringContaining(`${name} is left out`)])
+    expect(told).toEqual([expect.stringContaining(`${name} is ignored`)])
   },
 )
 
@@ -87,6 +87,8 @@ test('warns that a file next to services/ is ignored', () => {
   mkdirSync(path.join(folder, 'services'))
   expect(read({ 'services/order.ts': 'new', 'shipping.ts': 'new' })).toEqual({
     code: { 'order.ts': 'new' },
-    told: [expect.stringMatching(/^shipping\.ts is left out: only the files in .*services are/)],
+    told: [
+      expect.stringMatching(/^shipping\.ts is ignored because only the files in .*services are/),
+    ],
   })
 })

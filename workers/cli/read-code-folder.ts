@@ -25,7 +25,9 @@ export function readCode(
 ): Record<string, string> {
   const services = Object.keys(servicesOf(lab.files, variant) ?? {})
   if (!existsSync(folder) || !statSync(folder).isDirectory()) {
-    throw new UsageError(`--code takes a folder; there is none at ${folder}.`)
+    throw new UsageError(
+      `--code requires a folder, but ${folder} does not exist or is not a folder.`,
+    )
   }
   const inner = path.join(folder, 'services')
   const hasInner = existsSync(inner) && statSync(inner).isDirectory()
@@ -46,7 +48,7 @@ export function readCode(
   }
   if (sources.size === 0) {
     throw new UsageError(
-      `${sourceFolder} holds no service file of ${lab.id}: there are ${formatList(services)}.`,
+      `${sourceFolder} contains no service file of ${lab.id}. Its service files are ${formatList(services)}.`,
     )
   }
   const code: Record<string, string> = {}
@@ -54,10 +56,10 @@ export function readCode(
   const isReported = (file: string) => !isSupportFile(file, Object.values(code))
   for (const { name, label } of unmatched) {
     if (!isReported(name)) continue
-    warn(`${label} is left out: it is no service of ${lab.id} (${formatList(services)}).`)
+    warn(`${label} is ignored because it is not a service of ${lab.id} (${formatList(services)}).`)
   }
   for (const file of hasInner ? listSources(folder).filter(isReported) : []) {
-    warn(`${file} is left out: only the files in ${inner} are used.`)
+    warn(`${file} is ignored because only the files in ${inner} are used.`)
   }
   return code
 }
@@ -104,7 +106,7 @@ function readText(file: string): string {
   if (text !== null) return text
   const { line, words } = lostAt(bytes)
   throw new UsageError(
-    `${path.basename(file)} is not saved as UTF-8: its line ${line} would read “${words}”. ` +
-      'Save it again with that encoding.',
+    `${path.basename(file)} is not valid UTF-8. Line ${line} would be read as “${words}”. ` +
+      'Save the file as UTF-8.',
   )
 }

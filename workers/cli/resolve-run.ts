@@ -54,7 +54,7 @@ export async function prepare(
   args: RunWords,
 ): Promise<Prepared> {
   const lab = findLab(folder, args.lab)
-  const end = terminal.progress(() => `starting ${lab.id} …`, 'never')
+  const end = terminal.progress(() => `Starting ${lab.id} …`, 'never')
   const described = await supervisor.describe(lab)
   end()
   if (described.lab === null) throw new BrokenLab(described.error!)
@@ -88,7 +88,7 @@ export function findLab(folder: string, id: string): LabFiles {
   if (/^[\w-]+$/.test(id) && existsSync(path.join(folder, id, 'lab.ts'))) {
     return readLabFiles(folder, id)
   }
-  throw new UsageError(`No lab is called "${id}": ${suggestAlternatives(id, ids)}`)
+  throw new UsageError(`Unknown lab "${id}": ${suggestAlternatives(id, ids)}`)
 }
 
 /**
@@ -105,7 +105,7 @@ export function defaultScenario(description: LabDescription, variant: string): s
 /** Throws a {@link UsageError} if `name` is not among the valid names. */
 export function refuse(what: string, name: string, valid: readonly string[]): void {
   if (valid.includes(name)) return
-  throw new UsageError(`No ${what} is called "${name}": ${suggestAlternatives(name, valid)}`)
+  throw new UsageError(`Unknown ${what} "${name}": ${suggestAlternatives(name, valid)}`)
 }
 
 function parseKnobs(
@@ -115,7 +115,7 @@ function parseKnobs(
   const ids = knobs.map((knob) => knob.id)
   const values: Record<string, number | string> = {}
   for (const [id, text] of written) {
-    refuse('knob', id, ids)
+    refuse('parameter', id, ids)
     values[id] = parseKnobValue(knobs.find((knob) => knob.id === id)!, text)
   }
   return values
@@ -127,7 +127,7 @@ function parseKnobValue(knob: Knob, text: string): number | string {
     const closest = nearest(text, knob.options)
     const suggestion = closest === undefined ? '' : ` Did you mean ${closest}?`
     throw new UsageError(
-      `${knob.id} is ${formatChoices(knob.options)}, not "${text}".${suggestion}`,
+      `${knob.id} must be ${formatChoices(knob.options)}, but it is "${text}".${suggestion}`,
     )
   }
   const value = Number(text)
@@ -135,7 +135,9 @@ function parseKnobValue(knob: Knob, text: string): number | string {
   const max = knob.max ?? Number.POSITIVE_INFINITY
   if (text.trim() === '' || !Number.isFinite(value) || value < min || value > max) {
     const unit = knob.unit === '' ? '' : ` ${knob.unit}`
-    throw new UsageError(`${knob.id} is a number from ${min} to ${max}${unit}, not "${text}".`)
+    throw new UsageError(
+      `${knob.id} must be a number from ${min} to ${max}${unit}, but it is "${text}".`,
+    )
   }
   return value
 }

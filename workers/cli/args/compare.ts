@@ -5,9 +5,10 @@ export function twoFiles(
 ): readonly [a: string, b: string] | string {
   const [a, b, extra] = positionals
   if (a === undefined || b === undefined || extra !== undefined) {
-    return 'compare takes two replay files: compare A.orrery B.orrery.'
+    return 'compare requires exactly two replay files. Usage: compare A.orrery B.orrery'
   }
   const flag = flags.find((name) => name !== 'json')
-  if (flag !== undefined) return `A replay file says itself what is run: leave out --${flag}.`
+  if (flag !== undefined)
+    return `--${flag} cannot be used with replay files, because each file defines its own run.`
   return [a, b]
 }

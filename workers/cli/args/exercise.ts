@@ -17,17 +17,20 @@ export function exerciseWords(
   flagValues: ReadonlyMap<string, readonly string[]>,
 ): ExerciseWords {
   const [lab, exercise = null, extra] = positionals
-  if (lab === undefined) throw new UsageError('Say which lab: exercise <lab>; list shows them.')
+  if (lab === undefined)
+    throw new UsageError('Missing lab name. Use exercise <lab>, or use list to see the labs.')
   if (extra !== undefined) {
-    throw new UsageError(`exercise takes a lab and an exercise, found "${extra}" as well.`)
+    throw new UsageError(`Unexpected argument "${extra}". exercise takes one lab and one exercise.`)
   }
   const code = flagValues.get('code')?.[0] ?? null
   const actions = ['code', 'hint', 'solution'].filter((flag) => flagValues.has(flag))
   if (actions.length > 1) {
-    throw new UsageError(`Choose one of ${actions.map((flag) => `--${flag}`).join(' and ')}.`)
+    throw new UsageError(
+      `${actions.map((flag) => `--${flag}`).join(' and ')} cannot be used together.`,
+    )
   }
   if (exercise === null && actions.length > 0 && code === null) {
-    throw new UsageError(`Say which exercise: exercise ${lab} <id> --${actions[0]}.`)
+    throw new UsageError(`Missing exercise ID. Use exercise ${lab} <id> --${actions[0]}.`)
   }
   const show = flagValues.has('hint') ? 'hint' : flagValues.has('solution') ? 'solution' : 'task'
   return { lab, exercise, code, show, json: flagValues.has('json') }

@@ -12,16 +12,18 @@ export function readFault(text: string): Fault {
   try {
     data = JSON.parse(text)
   } catch {
-    throw new UsageError(`--fault takes a fault as JSON, as sweep prints it, found "${text}".`)
+    throw new UsageError(
+      `--fault must be a JSON object in the format that sweep prints, but it is "${text}".`,
+    )
   }
   const parsed = faultSchema.safeParse(data)
   if (parsed.success) return parsed.data
   const { kind } = (data ?? {}) as { kind?: unknown }
   if (typeof kind !== 'string' || !(faultKinds as readonly string[]).includes(kind)) {
     throw new UsageError(
-      `A fault has a kind: ${suggestAlternatives(String(kind ?? ''), faultKinds)}`,
+      `The fault has no valid "kind": ${suggestAlternatives(String(kind ?? ''), faultKinds)}`,
     )
   }
   const where = parsed.error.issues.map((issue) => issue.path.join('.') || issue.message)
-  throw new UsageError(`This ${kind} is not complete or not right; look at ${formatList(where)}.`)
+  throw new UsageError(`This ${kind} fault has missing or invalid fields: ${formatList(where)}.`)
 }

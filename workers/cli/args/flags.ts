@@ -4,10 +4,10 @@ import type { Request } from './request.ts'
 import { sweepFlags } from './sweep.ts'
 
 const runFlags: Record<string, Flag> = {
-  variant: { value: 'v' },
-  scenario: { value: 's' },
-  seed: { value: 'n' },
-  set: { value: 'knob=value', repeats: true },
+  variant: { value: 'NAME' },
+  scenario: { value: 'NAME' },
+  seed: { value: 'N' },
+  set: { value: 'name=value', repeats: true },
   fault: { value: 'JSON', repeats: true },
   'no-scenario-faults': {},
   code: { value: 'DIR' },
@@ -18,11 +18,11 @@ export const flags: Record<Exclude<Request['command'], 'help'>, Record<string, F
   list: { json: {} },
   run: {
     ...runFlags,
-    exercise: { value: 'id' },
+    exercise: { value: 'ID' },
     comparisons: {},
     json: {},
     watch: {},
-    csv: { value: 'FOLDER' },
+    csv: { value: 'DIR' },
     save: { value: 'FILE' },
   },
   sweep: { ...runFlags, ...sweepFlags, json: {} },
@@ -33,13 +33,13 @@ export const flags: Record<Exclude<Request['command'], 'help'>, Record<string, F
   },
   compare: {
     ...runFlags,
-    'with-variant': { value: 'v' },
+    'with-variant': { value: 'NAME' },
     'with-code': { value: 'DIR' },
-    'with-set': { value: 'knob=value', repeats: true },
+    'with-set': { value: 'name=value', repeats: true },
     json: {},
   },
   replay: { json: {} },
-  sql: { ...runFlags, service: { value: 's' }, at: { value: 'event|ms' }, json: {}, csv: {} },
+  sql: { ...runFlags, service: { value: 'NAME' }, at: { value: 'EVENT|TIME' }, json: {}, csv: {} },
   exercise: { code: { value: 'DIR' }, hint: {}, solution: {}, json: {} },
-  note: { write: {}, seeds: { value: 'n' }, json: {} },
+  note: { write: {}, seeds: { value: 'N' }, json: {} },
 }

@@ -18,7 +18,7 @@ const commands = Object.keys(flags) as (keyof typeof flags)[]
 export function parseArguments(args: readonly string[]): Request {
   const [command, ...rest] = args
   if (command === undefined)
-    throw new UsageError(`Say what to do: ${suggestAlternatives('', commands)}`)
+    throw new UsageError(`Missing command: ${suggestAlternatives('', commands)}`)
   if (
     ['help', '--help', '-h'].includes(command) ||
     rest.includes('--help') ||
@@ -27,16 +27,14 @@ export function parseArguments(args: readonly string[]): Request {
     return { command: 'help' }
   }
   if (!Object.hasOwn(flags, command)) {
-    throw new UsageError(
-      `No command is called "${command}": ${suggestAlternatives(command, commands)}`,
-    )
+    throw new UsageError(`Unknown command "${command}": ${suggestAlternatives(command, commands)}`)
   }
   const known = command as keyof typeof flags
   const { plain: positionals, given: flagValues } = splitArguments(known, rest)
   const has = (name: string) => flagValues.has(name)
   if (known === 'list') {
     if (positionals.length > 0)
-      throw new UsageError(`list takes no name, found "${positionals[0]}".`)
+      throw new UsageError(`Unexpected argument "${positionals[0]}". list takes no arguments.`)
     return { command: 'list', json: has('json') }
   }
   if (known === 'note') {
@@ -48,8 +46,9 @@ export function parseArguments(args: readonly string[]): Request {
     return { command: 'exercise', ...exerciseWords(positionals, flagValues) }
   if (known === 'replay') {
     const [file, extra] = positionals
-    if (file === undefined) throw new UsageError('Say which file: replay FILE.orrery.')
-    if (extra !== undefined) throw new UsageError(`replay takes one file, found "${extra}" too.`)
+    if (file === undefined) throw new UsageError('Missing file name. Use replay FILE.orrery.')
+    if (extra !== undefined)
+      throw new UsageError(`Unexpected argument "${extra}". replay takes one file.`)
     return { command: 'replay', file, json: has('json') }
   }
   if (known === 'compare' && positionals.some((arg) => arg.endsWith('.orrery'))) {
@@ -61,7 +60,8 @@ export function parseArguments(args: readonly string[]): Request {
   const run = parseRunArgs(known, positionals, flagValues)
   if (known === 'sql') return { command: 'sql', run, ...parseSqlArgs(query, flagValues) }
   if (known === 'run') {
-    if (has('json') && has('watch')) throw new UsageError('Choose one of --json and --watch.')
+    if (has('json') && has('watch'))
+      throw new UsageError('--json and --watch cannot be used together.')
     const output = has('json') ? 'json' : has('watch') ? 'watch' : 'text'
     const csv = flagValues.get('csv')?.[0]
     const save = flagValues.get('save')?.[0]
@@ -93,9 +93,9 @@ function parseSqlArgs(
   sql: string | undefined,
   flagValues: ReadonlyMap<string, readonly string[]>,
 ): Omit<Extract<Request, { command: 'sql' }>, 'command' | 'run'> {
-  if (sql === undefined) throw new UsageError('Say what to ask: sql <lab> "select …".')
+  if (sql === undefined) throw new UsageError('Missing query. Use sql <lab> "select …".')
   if (flagValues.has('json') && flagValues.has('csv'))
-    throw new UsageError('Choose one of --json and --csv.')
+    throw new UsageError('--json and --csv cannot be used together.')
   const output = flagValues.has('json') ? 'json' : flagValues.has('csv') ? 'csv' : 'text'
   return {
     sql,
@@ -123,20 +123,21 @@ function splitArguments(command: keyof typeof flags, args: readonly string[]) {
     if (name === undefined) {
       const names = Object.keys(valid).map((flag) => `--${flag}`)
       throw new UsageError(
-        `${command} has no flag ${written}: ${suggestAlternatives(written, names)}`,
+        `Unknown option ${written} for ${command}: ${suggestAlternatives(written, names)}`,
       )
     }
     const flag = valid[name]!
     if (flagValues.has(name) && flag.repeats !== true)
-      throw new UsageError(`--${name} is there twice.`)
+      throw new UsageError(`--${name} can be specified only once.`)
     let value = inline ?? ''
     if (flag.value === undefined) {
-      if (inline !== undefined) throw new UsageError(`--${name} takes no value, found "${inline}".`)
+      if (inline !== undefined)
+        throw new UsageError(`--${name} does not take a value. Remove "=${inline}".`)
     } else if (inline === undefined) {
       const next = args[++i]
       // An argument that starts with a dash is the next flag, unless it is a negative number.
       if (next === undefined || /^-[^\d.]/.test(next)) {
-        throw new UsageError(`--${name} needs a value: --${name} ${flag.value}.`)
+        throw new UsageError(`--${name} requires a value. Use --${name} ${flag.value}.`)
       }
       value = next
     }
@@ -152,9 +153,10 @@ function findFlagName(valid: Record<string, Flag>, written: string): string | un
 }
 
 function parseLabArg(command: string, [lab, extra]: readonly string[]): string {
-  if (lab === undefined) throw new UsageError(`Say which lab: ${command} <lab>; list shows them.`)
+  if (lab === undefined)
+    throw new UsageError(`Missing lab name. Use ${command} <lab>, or use list to see the labs.`)
   if (extra !== undefined)
-    throw new UsageError(`${command} takes one lab, found "${extra}" as well.`)
+    throw new UsageError(`Unexpected argument "${extra}". ${command} takes one lab.`)
   return lab
 }
 
@@ -187,9 +189,10 @@ function parseKnobSettings(
   const knobs = new Map<string, string>()
   for (const setting of flagValues) {
     const at = setting.indexOf('=')
-    if (at < 1) throw new UsageError(`${flag} takes knob=value, found "${setting}".`)
+    if (at < 1)
+      throw new UsageError(`${flag} must have the form name=value, but it is "${setting}".`)
     const knob = setting.slice(0, at)
-    if (knobs.has(knob)) throw new UsageError(`${flag} ${knob} is there twice.`)
+    if (knobs.has(knob)) throw new UsageError(`${flag} ${knob} can be specified only once.`)
     knobs.set(knob, setting.slice(at + 1))
   }
   return knobs
@@ -197,10 +200,12 @@ function parseKnobSettings(
 
 function parseHost(command: string, host: string): RunWords['host'] {
   if (host === 'threads' && command !== 'run' && command !== 'trace') {
-    throw new UsageError(`${command} repeats a run, which real threads cannot: leave --host away.`)
+    throw new UsageError(
+      `${command} requires a deterministic run and does not support --host threads. Remove the --host option.`,
+    )
   }
   if (host === 'simulation' || host === 'threads') return host
   throw new UsageError(
-    `No host is called "${host}": ${suggestAlternatives(host, ['simulation', 'threads'])}`,
+    `Unknown host "${host}": ${suggestAlternatives(host, ['simulation', 'threads'])}`,
   )
 }

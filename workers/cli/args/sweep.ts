@@ -34,11 +34,11 @@ export const sweepFlags: Record<string, Flag> = {
   mode: { value: sweepModes.join('|') },
   'crash-points': {},
   crashes: { value: crashSets.join('|') },
-  seeds: { value: 'n' },
-  bound: { value: 'k' },
+  seeds: { value: 'N' },
+  bound: { value: 'N' },
   services: { value: 'a,b' },
-  max: { value: 'n' },
-  delay: { value: 'ms' },
+  max: { value: 'N' },
+  delay: { value: 'MS' },
   output: { value: 'FILE', short: 'o' },
 }
 
@@ -61,14 +61,16 @@ export function sweepWords(flagValues: Given): SweepWords {
   for (const [flag, modes] of Object.entries(modesByFlag)) {
     if (flagValues.has(flag) && !modes.includes(mode)) {
       throw new UsageError(
-        `--${flag} means nothing in --mode ${mode}, only in ${modes.join(', ')}.`,
+        `--${flag} cannot be used with --mode ${mode}. It applies to these modes: ${modes.join(', ')}.`,
       )
     }
   }
   const fixed =
     mode === 'comparisons' ? fixedInComparisons.find((flag) => flagValues.has(flag)) : null
   if (fixed) {
-    throw new UsageError(`--${fixed} means nothing in --mode comparisons: the lab says which runs.`)
+    throw new UsageError(
+      `--${fixed} cannot be used with --mode comparisons, because the lab defines the runs.`,
+    )
   }
   const number = (flag: string, upperLimit: number): number | undefined => {
     const [text] = flagValues.get(flag) ?? []
@@ -82,7 +84,8 @@ export function sweepWords(flagValues: Given): SweepWords {
     .get('services')?.[0]
     ?.split(',')
     .filter((name) => name !== '')
-  if (services?.length === 0) throw new UsageError('--services takes names: --services a,b.')
+  if (services?.length === 0)
+    throw new UsageError('--services requires at least one service name, as in --services a,b.')
   const crashes = parseCrashSet(flagValues)
   return {
     mode,
@@ -109,12 +112,12 @@ function parseMode(flagValues: Given): SweepMode {
   if (written === undefined) return isShort ? 'crash-points' : 'seeds'
   const mode = sweepModes.find((candidate) => candidate === written)
   if (mode === undefined) {
-    throw new UsageError(
-      `No mode is called "${written}": ${suggestAlternatives(written, sweepModes)}`,
-    )
+    throw new UsageError(`Unknown mode "${written}": ${suggestAlternatives(written, sweepModes)}`)
   }
   if (isShort && mode !== 'crash-points') {
-    throw new UsageError('--crash-points is short for --mode crash-points: choose one mode.')
+    throw new UsageError(
+      '--crash-points is short for --mode crash-points and cannot be combined with another mode.',
+    )
   }
   return mode
 }

@@ -10,12 +10,10 @@ export function target(flagValues: ReadonlyMap<string, readonly string[]>): {
   const format = flagValues.get('format')?.[0]
   const file = flagValues.get('output')?.[0]
   if (format === undefined)
-    throw new UsageError(`Say --format: ${suggestAlternatives('', traceFormats)}`)
+    throw new UsageError(`Missing --format: ${suggestAlternatives('', traceFormats)}`)
   if (!(traceFormats as readonly string[]).includes(format)) {
-    throw new UsageError(
-      `No format is called "${format}": ${suggestAlternatives(format, traceFormats)}`,
-    )
+    throw new UsageError(`Unknown format "${format}": ${suggestAlternatives(format, traceFormats)}`)
   }
-  if (file === undefined) throw new UsageError('Say where to write the trace: -o FILE.')
+  if (file === undefined) throw new UsageError('Missing output file. Use -o FILE.')
   return { format: format as TraceFormat, file }
 }

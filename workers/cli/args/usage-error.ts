@@ -10,7 +10,7 @@ export type Given = ReadonlyMap<string, readonly string[]>
 export function whole(name: string, text: string, min: number, max: number): number {
   const value = Number(text)
   if (!/^\d+$/.test(text) || value < min || value > max) {
-    throw new UsageError(`${name} is a whole number from ${min} to ${max}, not "${text}".`)
+    throw new UsageError(`${name} must be an integer from ${min} to ${max}, but it is "${text}".`)
   }
   return value
 }

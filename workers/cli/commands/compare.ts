@@ -80,7 +80,7 @@ async function resolveSides(
     const others = first.description.variants.filter((variant) => variant !== variantA)
     const hint = suggestAlternatives('', others)
     throw new UsageError(
-      `Both runs would be the same. Say --with-code DIR, --with-set knob=value or --with-variant: ${hint}`,
+      `Both runs would be identical. Use --with-code DIR, --with-set name=value, or --with-variant with another variant: ${hint}`,
     )
   }
   const lead = variantA === 'pattern' ? variantB : variantA
@@ -104,10 +104,10 @@ function createSide(spec: RunSpec, code: string | null, knobs: ReadonlyMap<strin
 /** Loads both runs from replay files. */
 function loadReplaySides(context: CommandContext, files: readonly [string, string]): Sides {
   const replays = files.map(readReplayFile) as [Replay, Replay]
-  const [replayA, other] = replays
-  if (replayA.lab !== other.lab) {
+  const [replayA, replayB] = replays
+  if (replayA.lab !== replayB.lab) {
     throw new UsageError(
-      `compare takes two runs of one lab; these are of ${replayA.lab} and of ${other.lab}.`,
+      `Both replays must belong to the same lab, but they belong to ${replayA.lab} and ${replayB.lab}.`,
     )
   }
   const lab = findLab(context.folder, replayA.lab)
@@ -115,7 +115,7 @@ function loadReplaySides(context: CommandContext, files: readonly [string, strin
     const file = files[i]!
     const spec = told(file, specOf(replay, lab))
     tellAboutCode(context.terminal, file, replay)
-    const changed = labHasChanged(replay, lab) ? ', of a lab that has changed since' : ''
+    const changed = labHasChanged(replay, lab) ? ', lab changed since recording' : ''
     const { variant, scenario, seed } = replay
     const name = `${path.basename(file)} (${variant}, ${scenario}, seed ${seed}${changed})`
     return { spec, name, code: null, again: `${orrery} replay ${quoted(file)}` }
@@ -135,7 +135,7 @@ async function runSide(
   let latest: Progress | null = null
   const line = () => {
     const elapsed = span(performance.now() - startedMs)
-    return `running ${name} … ${elapsed}${latest === null ? '' : `, ${groupDigits(latest.events)} events`}`
+    return `Running ${name} … ${elapsed}${latest === null ? '' : `, ${groupDigits(latest.events)} events`}`
   }
   const end = context.terminal.progress(line, isForScript ? 'never' : 'once')
   const work = context.supervisor.run(spec, (report: Report) => {

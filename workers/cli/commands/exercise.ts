@@ -37,7 +37,7 @@ export async function exercise(context: CommandContext, args: ExerciseRequest): 
     await terminal.print(toJson(args.exercise === null ? selected : selected[0]))
   else if (args.show === 'hint') {
     const { hint } = selected[0]!
-    await terminal.print(...wrapText(hint || 'There is no hint for this one.', terminal.width))
+    await terminal.print(...wrapText(hint || 'This exercise has no hint.', terminal.width))
   } else
     await terminal.print(
       ...selected.flatMap((item) => formatTask(terminal, item)),
@@ -81,8 +81,8 @@ async function grade(
 }
 
 function formatProgress(id: string, latest: SweepProgress | null): string {
-  if (latest === null) return `judging ${id} …`
-  return `judging ${id} … ${groupDigits(latest.done)} of ${pluralize(latest.total, 'run')}`
+  if (latest === null) return `Grading ${id} …`
+  return `Grading ${id} … ${groupDigits(latest.done)} of ${pluralize(latest.total, 'run')}`
 }
 
 function formatVerdict(
@@ -95,21 +95,21 @@ function formatVerdict(
   const name = `${title}${terminal.style('dim', ` · ${exercise}`)}`
   const numbers = measured.map(({ title, value, unit }) => `           ${title}: ${value} ${unit}`)
   if (solved) {
-    const line = `${terminal.style('green', '✓ solved')}   ${name}, in ${pluralize(runs, 'run')}`
+    const line = `${terminal.style('green', '✓ solved')}   ${name} (${pluralize(runs, 'run')} passed)`
     return [line, ...numbers]
   }
-  const head = `${terminal.style('red', '✗ not yet')}  ${name}`
+  const head = `${terminal.style('red', '✗ failed')}   ${name}`
   if (failed === null || error !== null) return [head]
   const { scenario, seed, knobs, faults, withoutScenarioFaults, check, because, event } = failed
   const own = { lab, variant, exercise, scenario, seed, knobs, faults, withoutScenarioFaults }
   const width = terminal.width - 11
-  const where = event > 0 ? `event ${groupDigits(event)} of` : 'seen in'
+  const where = event > 0 ? `See event ${groupDigits(event)} in:` : 'To reproduce:'
   return [
     head,
     ...wrapText(`${check}:`, width).map((line) => `           ${line}`),
     ...wrapText(because, width).map((line) => `           ${terminal.style('bold', line)}`),
     ...numbers,
-    terminal.style('dim', `           ${where}  ${replayCommand(own, { code })}`),
+    terminal.style('dim', `           ${where} ${replayCommand(own, { code })}`),
   ]
 }
 
@@ -120,7 +120,10 @@ function formatTask(terminal: Terminal, { id, title, task }: Exercise): string[]
 
 function formatNextStep({ lab, exercise }: ExerciseRequest): string[] {
   const id = exercise ?? '<id>'
-  return [`${orrery} exercise ${lab} ${id} --code DIR judges your files; --hint helps.`]
+  return [
+    `To grade your files, run: ${orrery} exercise ${lab} ${id} --code DIR`,
+    'For a hint, use --hint instead of --code.',
+  ]
 }
 
 function formatSolution(

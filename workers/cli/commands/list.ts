@@ -29,7 +29,7 @@ export async function list(
   const { labs, chapters } = patterns.value
   let read = 0
   const done = terminal.progress(
-    () => `reading the labs … ${read} of ${labs.length}`,
+    () => `Loading labs … ${read} of ${labs.length}`,
     asJson ? 'never' : 'once',
   )
   const listed: ListedLab[] = []
@@ -50,7 +50,7 @@ export async function list(
       const own = listed.filter(({ lab }) => chapter.labs.includes(lab.id))
       for (const entry of own) await terminal.print(...formatLab(terminal, entry), '')
     }
-    await terminal.print(terminal.style('dim', `${orrery} run <lab>`))
+    await terminal.print(terminal.style('dim', `To run a lab: ${orrery} run <lab>`))
   }
   return exitCode
 }
@@ -99,7 +99,7 @@ function formatLab(terminal: Terminal, { lab, description }: ListedLab): string[
       'scenarios',
       description.scenarios.map(({ id }) => id),
     ),
-    ...(knobs.length === 0 ? [] : formatField('knobs', knobs)),
+    ...(knobs.length === 0 ? [] : formatField('parameters', knobs)),
     ...description.checks.map(({ name, kind }, i) => {
       const head = i === 0 ? 'checks' : ''
       return `${terminal.style('dim', `    ${head.padEnd(12)}`)} ${kind}: ${name}`

@@ -41,7 +41,7 @@ export async function note(context: CommandContext, request: NoteRequest): Promi
   const problems = findParseErrors(lab)
   for (const problem of problems) terminal.tell(`${id}/${problem}`)
   if (problems.length > 0) return 1
-  const end = terminal.progress(() => `making the runs of ${id}'s note …`, json ? 'never' : 'once')
+  const end = terminal.progress(() => `Verifying the lesson of ${id} …`, json ? 'never' : 'once')
   const described = await supervisor.describe(lab)
   if (described.lab === null) throw new BrokenLab(described.error!)
   const makeRuns = () => runsOf(supervisor, lab)
@@ -71,7 +71,7 @@ export async function note(context: CommandContext, request: NoteRequest): Promi
       await terminal.print(
         ...own.flatMap((assertion) => formatAssertion(terminal, assertion, request)),
       )
-      const sum = `${pluralize(own.length, 'place')} in ${id}/${file}, ${own.filter(isWrong).length} wrong`
+      const sum = `${pluralize(own.length, 'link')} in ${id}/${file}, ${own.filter(isWrong).length} wrong`
       await terminal.print(terminal.style('dim', `${sum}.`))
     }
   }
@@ -122,7 +122,7 @@ function formatAssertion(
   const add = (style: 'dim' | 'green' | 'red' | 'yellow', message: string) =>
     lines.push(terminal.style(style, `      ${message}`))
   if (problem !== null) {
-    if (isWritten(assertion, write)) add('green', `${found} is written now`)
+    if (isWritten(assertion, write)) add('green', `updated to ${found}`)
     else add('red', problem)
   } else if (event !== null) add('dim', `event ${groupDigits(event)}  ${found}`)
   if (missing.length > 0) {

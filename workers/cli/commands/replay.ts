@@ -52,7 +52,9 @@ export async function replay(
   const { trace, done } = await follow(context, spec, true)
   const { result, batches = [] } = done
   if (result.fingerprint === '') {
-    terminal.tell(terminal.style('red', result.error ? problemLine(result.error) : 'It broke off.'))
+    terminal.tell(
+      terminal.style('red', result.error ? problemLine(result.error) : 'The run was aborted.'),
+    )
     return 1
   }
   const verdict = verdictOf(saved, expected, { ...result, batches, trace })
@@ -86,13 +88,14 @@ export function readReplayFile(file: string): Replay {
   let text: string
   try {
     // A character takes at most four bytes, so a larger file can be rejected without reading it.
-    if (statSync(file).size > 4 * replayCharacters) throw new Error('it is too long for a replay')
+    if (statSync(file).size > 4 * replayCharacters)
+      throw new Error('it exceeds the size limit for a replay')
     text = textOfFile(readFileSync(file)) ?? ''
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException
-    if (code === 'ENOENT') throw new UsageError(`There is no file ${file}.`)
-    if (code === 'EISDIR') throw new UsageError(`${file} is a folder; replay takes a file.`)
-    throw new UsageError(`${file} can't be read: ${message}.`)
+    if (code === 'ENOENT') throw new UsageError(`The file ${file} does not exist.`)
+    if (code === 'EISDIR') throw new UsageError(`${file} is a folder. Specify a replay file.`)
+    throw new UsageError(`Cannot read ${file}: ${message}.`)
   }
   return told(file, readReplay(text))
 }
@@ -102,7 +105,7 @@ function formatResult(terminal: Terminal, replayed: Replayed): string[] {
   const text = verdictText(verdict, groupDigits)
   const changed = terminal.style(
     'yellow',
-    `The lab ${replay.lab} is not the one this was made with: its files have changed since.`,
+    `The files of the lab ${replay.lab} have changed since this replay was recorded.`,
   )
   if (verdict.kind === 'identical') {
     return [
@@ -119,7 +122,7 @@ function formatResult(terminal: Terminal, replayed: Replayed): string[] {
     ...formatDivergence(terminal, replayed, verdict),
     '',
     `expected     ${replay.fingerprint}, ${groupDigits(replay.events)} events`,
-    `here         ${result.fingerprint}, ${groupDigits(result.events)} events`,
+    `actual       ${result.fingerprint}, ${groupDigits(result.events)} events`,
   ]
 }
 
@@ -135,7 +138,7 @@ function formatDivergence(
     return [
       terminal.style(
         'dim',
-        'The file does not tell which it is, so that this side alone can be shown:',
+        'The file does not identify the exact event. These are the first replayed events in that range:',
       ),
       ...formatRows(trace, event, event + rowsAfter - 1, 8).map((line) => `  ${line}`),
     ]
@@ -143,7 +146,7 @@ function formatDivergence(
   const width = Math.max(laneWidthOf(expected), laneWidthOf(trace))
   const side = (mark: '−' | '+', source: TraceReader) => {
     const shown = formatRows(source, event, event + rowsAfter - 1, width)
-    const texts = shown.length > 0 ? shown : ['the run had ended']
+    const texts = shown.length > 0 ? shown : ['(end of run)']
     return texts.map((line, i) => {
       const text = `${mark} ${line}`
       return i > 0
@@ -153,7 +156,7 @@ function formatDivergence(
   }
   return [
     '',
-    terminal.style('bold', 'What happened: − as it was kept, + as it is here'),
+    terminal.style('bold', 'Events at the divergence (− recorded, + replayed)'),
     ...formatRows(trace, event - rowsBefore, event - 1, width).map((line) => `  ${line}`),
     ...side('−', expected),
     ...side('+', trace),

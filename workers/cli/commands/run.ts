@@ -112,7 +112,7 @@ export async function follow(
   const line = () =>
     stallMessage === ''
       ? formatProgress(spec, latest, performance.now() - startedMs)
-      : `${stallMessage}; Ctrl-C stops it`
+      : `${stallMessage}. Press Ctrl-C to stop the run.`
   const end = context.terminal.progress(line, isInteractive ? 'once' : 'never')
   const listener = (report: Report) => {
     if (report.type === 'progress') latest = report
@@ -132,10 +132,11 @@ export async function follow(
 function formatProgress(spec: RunSpec, latest: Progress | null, elapsedMs: number): string {
   const name = `${spec.lab.id} · ${spec.variant} · ${spec.scenario}`
   if (latest === null || latest.phase !== 'running') {
-    return `${latest?.phase ?? 'starting'} ${name} … ${span(elapsedMs)}`
+    const phase = latest?.phase ?? 'starting'
+    return `${phase[0]!.toUpperCase()}${phase.slice(1)} ${name} … ${span(elapsedMs)}`
   }
   const { virtualMs, endMs, events } = latest
-  return `running ${name} … ${span(virtualMs)} of ${span(endMs)}, ${groupDigits(events)} events`
+  return `Running ${name} … ${span(virtualMs)} of ${span(endMs)}, ${groupDigits(events)} events`
 }
 
 /**
@@ -149,9 +150,7 @@ function formatVariantHint(
 ): string[] {
   const scenario = description.scenarios.find(({ id }) => id === spec.scenario)
   if (scenario === undefined || scenario.variant === spec.variant || !hasPassed) return []
-  return [
-    terminal.style('dim', `This scenario is meant to be seen with --variant ${scenario.variant}.`),
-  ]
+  return [terminal.style('dim', `This scenario is designed for --variant ${scenario.variant}.`)]
 }
 
 /** Prints the trace as it grows, and respects backpressure from stdout. */

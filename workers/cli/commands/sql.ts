@@ -36,16 +36,16 @@ export async function sql(context: CommandContext, request: SqlRequest): Promise
   const { terminal } = context
   const { service, at } = request
   if (at !== null && !timePattern.test(at) && !/^\d+$/.test(at)) {
-    throw new UsageError(`--at is an event (1204) or a virtual time (300ms), not "${at}".`)
+    throw new UsageError(
+      `--at must be an event number (1204) or a virtual time (300ms), but it is "${at}".`,
+    )
   }
   const { spec, title } = await prepare(context, request.run)
   const services = Object.keys(servicesOf(spec.lab.files, spec.variant) ?? {}).map((file) =>
     file.replace(/\.ts$/, ''),
   )
   if (service !== null && !services.includes(serviceOf(service))) {
-    throw new UsageError(
-      `No service is called "${service}": ${suggestAlternatives(service, services)}`,
-    )
+    throw new UsageError(`Unknown service "${service}": ${suggestAlternatives(service, services)}`)
   }
   // The trace is needed to convert a time to an event.
   const isTimed = at !== null && timePattern.test(at)

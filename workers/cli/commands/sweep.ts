@@ -76,7 +76,9 @@ function createSweepSpec(
   for (const name of options.services ?? []) {
     if (description.services.includes(name)) continue
     const known = description.services.join(', ')
-    throw new UsageError(`${description.id} has no service "${name}" (it has: ${known}).`)
+    throw new UsageError(
+      `Unknown service "${name}". The services of ${description.id} are: ${known}.`,
+    )
   }
   return { base, ...options }
 }
@@ -89,7 +91,7 @@ async function saveSmallestFailure(
   { shrunk, first }: SweepResult,
 ): Promise<string> {
   const found = shrunk[0] ?? first
-  if (found === null) return `${file} was not written: no check failed.`
+  if (found === null) return `${file} was not written because no check failed.`
   const faults = [...(base.faults ?? []), ...found.faults]
   const scenarioFaults = mode === 'seeds' ? {} : { withoutScenarioFaults: true }
   const spec = { ...base, ...scenarioFaults, seed: found.seed, faults }
@@ -98,11 +100,11 @@ async function saveSmallestFailure(
 }
 
 function formatProgress(latest: SweepProgress | null, elapsedMs: number): string {
-  if (latest === null) return `starting the sweep … ${span(elapsedMs)}`
+  if (latest === null) return `Starting the sweep … ${span(elapsedMs)}`
   const { done, total, violations, reducing } = latest
-  if (reducing) return `reducing what was found … ${groupDigits(done)} tries`
+  if (reducing) return `Shrinking the failing schedules … ${pluralize(done, 'attempt')}`
   const perSecond = figure(done / Math.max(0.001, elapsedMs / 1000))
-  const counts = `${groupDigits(done)} of ${groupDigits(total)} schedules, ${perSecond} a second`
+  const counts = `${groupDigits(done)} of ${groupDigits(total)} schedules, ${perSecond} per second`
   return `${counts}, ${groupDigits(violations)} violations`
 }
 
@@ -114,12 +116,12 @@ function getProcessCount(): number {
   return Math.min(8, availableParallelism())
 }
 
-const nouns: Readonly<Record<SweepMode, readonly [one: string, many: string]>> = {
+const nouns: Readonly<Record<SweepMode, readonly [singular: string, plural: string]>> = {
   seeds: ['seed', 'seeds'],
   'crash-points': ['crash point', 'crash points'],
-  messages: ['plan of message faults', 'plans of message faults'],
-  orders: ['order', 'orders'],
-  mix: ['mixed plan', 'mixed plans'],
+  messages: ['message fault plan', 'message fault plans'],
+  orders: ['delivery order', 'delivery orders'],
+  mix: ['mixed fault plan', 'mixed fault plans'],
   comparisons: ['run', 'runs'],
 }
 
@@ -134,11 +136,11 @@ function formatSummary(
     return comparisonLines(terminal, spec.base.lab, result.comparisons, code)
   }
   const count = pluralize(result.schedules, ...nouns[spec.mode])
-  const head = `${count} at ${figure(result.perSecond)} a second`
+  const head = `${count} (${figure(result.perSecond)} per second)`
   const verdict =
     result.violations === 0
-      ? terminal.style('green', 'every check held')
-      : terminal.style('red', `${groupDigits(result.violations)} broke a check`)
+      ? terminal.style('green', 'no check failed')
+      : terminal.style('red', `${groupDigits(result.violations)} failed a check`)
   const lines = ['', `${head}: ${verdict}`, ...formatCaveats(result)]
   if (result.violations === 0) return lines
   const byCheck = Object.entries(result.byCheck).map(([name, times]) => [
@@ -161,12 +163,13 @@ function formatSummary(
 function formatCaveats({ pruned, limited, unfinished }: SweepResult): string[] {
   const lines: string[] = []
   if (pruned > 0) {
-    const are = pruned === 1 ? 'is' : 'are'
-    lines.push(`  ${groupDigits(pruned)} more ${are} one of these in other words, and not run`)
+    lines.push(`  Skipped ${pluralize(pruned, 'equivalent order')}.`)
   }
-  if (limited) lines.push('  there are more: --max raises the limit')
+  if (limited) lines.push('  More schedules are available. Increase --max to run them.')
   if (unfinished !== null) {
-    lines.push(`  ${pluralize(unfinished.count, 'run')} without a verdict: ${unfinished.because}`)
+    lines.push(
+      `  ${pluralize(unfinished.count, 'run')} could not be evaluated: ${unfinished.because}`,
+    )
   }
   return lines
 }
@@ -179,21 +182,21 @@ function formatFinding(
 ): string[] {
   const { seed, faults, event } = found
   const lines: string[] = []
-  if ('tries' in found && found.from > 0) lines.push(`  size   ${formatShrinkResult(found)}`)
-  lines.push(`  seed   ${seed}`)
-  for (const fault of faults) lines.push(`  fault  ${faultText(fault)}`)
-  lines.push(`  event  ${groupDigits(event)}`)
+  if ('tries' in found && found.from > 0) lines.push(`  shrunk to    ${formatShrinkResult(found)}`)
+  lines.push(`  seed         ${seed}`)
+  for (const fault of faults) lines.push(`  fault        ${faultText(fault)}`)
+  lines.push(`  event        ${groupDigits(event)}`)
   const { first } = result
   const isFirst = first !== null && first.schedule === found.schedule && first.check === found.check
   const fingerprint = 'tries' in found ? found.fingerprint : isFirst ? first.fingerprint : ''
-  if (fingerprint !== '') lines.push(`  print  ${fingerprint}`)
+  if (fingerprint !== '') lines.push(`  fingerprint  ${fingerprint}`)
   const scenarioFaults = spec.mode === 'seeds' ? {} : { withoutScenarioFaults: true }
   const again = replayCommand({ ...spec.base, ...scenarioFaults, seed }, { code, faults })
-  lines.push(`  again  ${again}`)
+  lines.push(`  reproduce    ${again}`)
   return lines
 }
 
 /** Describes how far a schedule was shrunk. */
 function formatShrinkResult({ faults, from, tries }: Shrunk): string {
-  return `${faults.length} of ${pluralize(from, 'fault')}, after ${pluralize(tries, 'try', 'tries')}`
+  return `${faults.length} of ${pluralize(from, 'fault')} in ${pluralize(tries, 'attempt')}`
 }

@@ -23,7 +23,7 @@ export async function trace(
     const replaced = await writeWhole(file, tracePieces(format, { trace: rows, result, series }))
     await terminal.print(
       titleLine(terminal, title, spec),
-      `${groupDigits(rows.count)} events as ${format} in ${file}${replaced ? ', in place of the file there was' : ''}`,
+      `Wrote ${groupDigits(rows.count)} events in ${format} format to ${file}${replaced ? ' (replaced the existing file)' : ''}`,
       ...(fingerprint === '' ? [] : [`fingerprint  ${fingerprint}`]),
     )
   }

@@ -4,7 +4,7 @@ import type { LabFiles, RunSpec } from '../../../app/protocol/run.ts'
 import type { ComparisonResult, SweepResult } from '../../../app/protocol/sweep.ts'
 import { pluralize } from '../../../app/trace/text/format-value.ts'
 import type { CommandContext } from '../resolve-run.ts'
-import { replayCommand } from './run-report.ts'
+import { replayCommand, verdictWidth } from './run-report.ts'
 import { figure, groupDigits, wrapText } from './table.ts'
 import type { Terminal } from './terminal.ts'
 
@@ -13,7 +13,7 @@ export async function judgeComparisons(
   context: CommandContext,
   base: RunSpec,
 ): Promise<SweepResult> {
-  const end = context.terminal.progress(() => 'making the runs that are compared …', 'never')
+  const end = context.terminal.progress(() => 'Running the comparisons …', 'never')
   const work = context.supervisor.sweep({ base, mode: 'comparisons', seeds: 1 })
   context.working(work)
   const { result } = await work.done
@@ -29,9 +29,9 @@ export function openComparisons(
   if (comparisons.length === 0) return []
   return [
     '',
-    terminal.style('bold', 'Over several runs'),
-    ...comparisons.map(({ name }) => `${terminal.style('yellow', '○ not asked')}   ${name}`),
-    terminal.style('dim', '              --comparisons makes their runs'),
+    terminal.style('bold', 'Comparisons'),
+    ...comparisons.map(({ name }) => `${terminal.style('yellow', '○ not evaluated')}  ${name}`),
+    terminal.style('dim', indent('Use --comparisons to evaluate them.')),
   ]
 }
 
@@ -44,17 +44,19 @@ export function comparisonLines(
   results: readonly ComparisonResult[],
   code: string | null,
 ): string[] {
-  if (results.length === 0) return ['', 'This lab compares no runs.']
-  const lines = ['', terminal.style('bold', 'Over several runs')]
+  if (results.length === 0) return ['', 'This lab has no comparisons.']
+  const lines = ['', terminal.style('bold', 'Comparisons')]
   for (const { name, judged, held, because, unit, runs, seeds, failed } of results) {
-    const [sign, color] = held ? (['✓ held', 'green'] as const) : (['✗ failed', 'red'] as const)
-    const label = judged ? sign : '○ not judged'
+    const [sign, color] = held ? (['✓ passed', 'green'] as const) : (['✗ failed', 'red'] as const)
+    const label = judged ? sign : '○ not evaluated'
     const which = failed > 0 ? `${groupDigits(failed)} of ` : ''
     const seedCounts = seeds > 1 ? ` (on ${which}${pluralize(seeds, 'seed')})` : ''
     lines.push(
-      `${terminal.style(judged ? color : 'yellow', label.padEnd(12))}  ${name}${seedCounts}`,
+      `${terminal.style(judged ? color : 'yellow', label.padEnd(verdictWidth))}  ${name}${seedCounts}`,
     )
-    if (!judged) for (const line of wrapText(because, terminal.width - 14)) lines.push(indent(line))
+    if (!judged)
+      for (const line of wrapText(because, terminal.width - verdictWidth - 2))
+        lines.push(indent(line))
     for (const { name: runName, value, ...settings } of judged ? runs : []) {
       lines.push(indent(`${runName}: ${figure(value)} ${unit}`.trimEnd()))
       const command = replayCommand({ lab, ...settings }, { code })
@@ -64,4 +66,4 @@ export function comparisonLines(
   return lines
 }
 
-const indent = (line: string) => `${' '.repeat(14)}${line}`
+const indent = (line: string) => `${' '.repeat(verdictWidth + 2)}${line}`

@@ -25,7 +25,7 @@ export async function writeCsv(folder: string, done: RunDoneReport): Promise<str
   return [
     `csv          ${files.length} files in ${folder}: ${names}`,
     ...last.flatMap(({ service, table, more }) =>
-      more === 0 ? [] : [`             ${service}.${table} had ${pluralize(more, 'row')} more`],
+      more === 0 ? [] : [`             omitted ${pluralize(more, 'row')} of ${service}.${table}`],
     ),
     ...(replaced.length === 0 ? [] : [`             replaced ${replaced.join(', ')}`]),
   ]

@@ -32,8 +32,8 @@ export function comparison(terminal: Terminal, compared: Compared): string[] {
     ...formatCosts(terminal, compared.costs),
     ...formatChecks(terminal, compared),
     '',
-    `again  A  ${compared.a.again}`,
-    `       B  ${compared.b.again}`,
+    `reproduce  A  ${compared.a.again}`,
+    `           B  ${compared.b.again}`,
   ]
 }
 
@@ -42,7 +42,7 @@ function formatHeader(terminal: Terminal, { title, a, b }: Compared): string[] {
   const side = (letter: string, { name, trace, done }: ComparedRun) => [
     `  ${letter}  ${name}`,
     `${groupDigits(trace.count)} events`,
-    done.result.truncated ? 'cut short' : done.result.fingerprint.slice(0, 16),
+    done.result.truncated ? 'truncated' : done.result.fingerprint.slice(0, 16),
   ]
   return [
     `${terminal.style('bold', title)}${terminal.style('dim', ` · ${scenario} · seed ${seed}`)}`,
@@ -66,11 +66,11 @@ function formatDivergence(terminal: Terminal, { alignment, divergence }: Compare
     lines.push(`  ${letter}  ${rowText(trace, row, width, maxWidth)}`)
   }
   const first = Math.min(...sides.map(({ lineOf }) => lineOf()))
-  lines.push('', terminal.style('bold', 'Around it, both runs aligned'))
+  lines.push('', terminal.style('bold', 'Aligned events around the divergence'))
   lines.push(...formatExcerpt(terminal, alignment, first))
   const request = firstRequestParting(alignment)
   if (request >= first + linesAfter) {
-    lines.push('', terminal.style('bold', 'In the work for a request they part first here:'))
+    lines.push('', terminal.style('bold', 'First divergence in request handling'))
     lines.push(...formatExcerpt(terminal, alignment, request))
   }
   lines.push('', ...wrapText(countsText(alignment, names), terminal.width))
@@ -120,7 +120,7 @@ function formatAlignedLine(terminal: Terminal, alignment: Alignment, line: numbe
 }
 
 function formatReorderNote(mate: number, name: string): string {
-  return mate === 0 ? '' : `  (in ${name} in another order, event ${groupDigits(mate)})`
+  return mate === 0 ? '' : `  (reordered: event ${groupDigits(mate)} in ${name})`
 }
 
 function formatCosts(terminal: Terminal, lines: readonly CostLine[]): string[] {
@@ -160,7 +160,7 @@ function formatChecks(terminal: Terminal, { a, b }: Compared): string[] {
     [...a.done.result.checks, ...b.done.result.checks].map((check) => [check.name, check.kind]),
   )
   if (all.size === 0) return []
-  const lines = ['', terminal.style('bold', 'Checks      A             B')]
+  const lines = ['', terminal.style('bold', `Checks      ${'A'.padEnd(verdictWidth)}  B`)]
   for (const [name, kind] of all) {
     const [left, right] = [a, b].map((side) => formatCheckResult(terminal, side, name))
     lines.push(`            ${left}  ${right}  ${kind.padEnd(10)} ${name}`)

@@ -5,12 +5,12 @@ export function faultText(fault: Fault): string {
   switch (fault.kind) {
     case 'crash': {
       const { when, restartAfterMs, losesDisk } = fault
-      const later = restartAfterMs === undefined ? '' : `, back after ${restartAfterMs} ms`
-      const recovery = `${losesDisk ? ' and loses its disk' : ''}${later}`
+      const later = restartAfterMs === undefined ? '' : ` and restarts after ${restartAfterMs} ms`
+      const recovery = `${losesDisk ? ' with disk loss' : ''}${later}`
       if ('atMs' in when) return `${fault.target} crashes at ${when.atMs} ms${recovery}`
       if ('event' in when)
         return `${fault.target} crashes right after event ${when.event}${recovery}`
-      const point = 'point' in when ? `${when.point} ${when.nth}` : `its call ${when.call}`
+      const point = 'point' in when ? `${when.point} ${when.nth}` : `SDK call ${when.call}`
       return `${fault.target} crashes ${when.side} ${point}${recovery}`
     }
     case 'restart':
@@ -20,28 +20,28 @@ export function faultText(fault: Fault): string {
     case 'stop':
       return `${fault.target} is stopped at ${fault.atMs} ms${describeDrain(fault.drainMs)}`
     case 'pause':
-      return `${fault.target} stands still, ${describeInterval(fault)}`
+      return `${fault.target} is paused ${describeInterval(fault)}`
     case 'slow':
-      return `${fault.target} is ${fault.factor} times slower, ${describeInterval(fault)}`
+      return `${fault.target} is ${fault.factor} times slower ${describeInterval(fault)}`
     case 'partition':
-      return `${fault.a} and ${fault.b} are cut off, ${describeInterval(fault)}`
+      return `${fault.a} and ${fault.b} are partitioned ${describeInterval(fault)}`
     case 'delay':
-      return `message ${fault.nth} from ${fault.from} to ${fault.to} comes ${fault.byMs} ms later`
+      return `message ${fault.nth} from ${fault.from} to ${fault.to} is delayed by ${fault.byMs} ms`
     case 'overtake': {
-      const others = fault.by === 1 ? 'the next one' : `the next ${fault.by}`
+      const others = fault.by === 1 ? 'the next message' : `the next ${fault.by} messages`
       return `message ${fault.nth} to ${fault.to} is overtaken by ${others}`
     }
     default: {
-      const what = { drop: 'is lost', duplicate: 'comes twice', deliver: 'is delivered' }
+      const what = { drop: 'is dropped', duplicate: 'is duplicated', deliver: 'is delivered' }
       return `message ${fault.nth} from ${fault.from} to ${fault.to} ${what[fault.kind]}`
     }
   }
 }
 
-/** Describes a new instance, such as `another shop v2 in eu`. */
+/** Describes a new instance, such as `a new instance of shop v2 in eu`. */
 const describeNewInstance = ({ service, version, place }: Extract<Fault, { kind: 'start' }>) =>
-  ['another', service, version, place && `in ${place}`].filter(Boolean).join(' ')
-const describeDrain = (ms = 0) => (ms === 0 ? '' : ` and has ${ms} ms to finish`)
+  ['a new instance of', service, version, place && `in ${place}`].filter(Boolean).join(' ')
+const describeDrain = (ms = 0) => (ms === 0 ? '' : ` with ${ms} ms to drain`)
 
 const describeInterval = ({ fromMs, untilMs }: { fromMs: number; untilMs: number }) =>
   `from ${fromMs} to ${untilMs} ms`

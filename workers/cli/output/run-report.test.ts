@@ -143,17 +143,17 @@ test('shows the trace around the first failed check', () => {
   expect(`\n${traceSection(plain(), trace, done).join('\n')}\n`).toMatchInlineSnapshot(`
     "
 
-    What happened, around event 11 (10 of 12 events)
-       0.000 001 s  order     ready    code loaded
-       0.001 000 s  shop      send     → order a
-       0.001 400 s  order     receive  ← shop a
-       0.001 500 s  order     query    insert
-       0.001 800 s  order     reply    → shop a
-       0.002 000 s  shop      resume   ← order a answered
-       0.002 100 s  pay       crash    at 2.1 ms
-       0.003 000 s  shop      send     → order a
-       0.003 400 s  order     receive  ← shop a
-       0.003 500 s  order     log      lost it
+    Trace around event 11 (10 of 12 events)
+          0.001 ms  order     ready    code loaded
+          1.000 ms  shop      send     → order a
+          1.400 ms  order     receive  ← shop a
+          1.500 ms  order     query    insert
+          1.800 ms  order     reply    → shop a
+          2.000 ms  shop      resume   ← order a completed
+          2.100 ms  pay       crash    at 2.1 ms
+          3.000 ms  shop      send     → order a
+          3.400 ms  order     receive  ← shop a
+          3.500 ms  order     log      lost it
     "
   `)
 })
@@ -178,12 +178,12 @@ test('shows each check result with a symbol, a label, and its witness', () => {
     "
 
     Checks
-      ✓ held        always     all is well
-      ✗ failed      always     nothing is lost
-                               order 3 was (event 12, 0.003 500 s, the first of 4)
-      ✓ seen        sometimes  a crash
-                               pay fell (event 9, 0.002 100 s)
-      ○ unseen      sometimes  a storm
+      ✓ passed         always     all is well
+      ✗ failed         always     nothing is lost
+                                  order 3 was (event 12, 3.5 ms, first of 4)
+      ✓ observed       sometimes  a crash
+                                  pay fell (event 9, 2.1 ms)
+      ○ not observed   sometimes  a storm
     "
   `)
 })
@@ -210,21 +210,21 @@ test('formats latencies, uncaught errors, warnings, and the footer', () => {
   expect(`\n${lines.join('\n')}\n`).toMatchInlineSnapshot(`
     "
 
-    Latency, ms     count   per s    P50    P95   P99   P99.9     max
-      clients.get   2,000     100   1.23   56.8   910   1,235   2,000
+    Latency (ms)    count   rate/s    P50    P95   P99   P99.9     max
+      clients.get   2,000      100   1.23   56.8   910   1,235   2,000
 
-    An error nobody caught
+    Uncaught error
       order.ts:3: x is not defined
 
-    A fault for which there was no occasion
+    1 fault not triggered
       shop crashes before commit 1
 
-    Good to know
+    Warnings
       order.ts:5: It waits.
 
-    6 s of virtual time in 42 ms, 12,345 events, cut short
+    6 s of virtual time in 42 ms, 12,345 events, truncated
     fingerprint  abc123
-    again        npm run orrery -- run outbox
+    reproduce    npm run orrery -- run outbox
     "
   `)
   expect(

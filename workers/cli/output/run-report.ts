@@ -22,7 +22,7 @@ import { excerpt } from './trace-excerpt.ts'
 /** The maximum number of trace rows in the report. */
 const maxTraceRows = 40
 /** The column at which a check's name starts, after its result and kind. */
-const nameColumn = 27
+const nameColumn = 30
 /** The maximum number of latency rows. The rest are available with `--json`. */
 const maxLatencyRows = 16
 
@@ -62,8 +62,8 @@ export function traceSection(
   const { rows, centre } = excerpt(trace, witness, maxTraceRows)
   if (rows.length === 0) return []
   const width = laneWidthOf(trace)
-  const about = centre > 0 ? `around event ${groupDigits(centre)}` : 'from the first request on'
-  const heading = `What happened, ${about} (${rows.length} of ${groupDigits(trace.count)} events)`
+  const about = centre > 0 ? `around event ${groupDigits(centre)}` : 'from the first request'
+  const heading = `Trace ${about} (${rows.length} of ${groupDigits(trace.count)} events)`
   const lines = ['', terminal.style('bold', heading)]
   for (const row of rows) {
     const maxWidth = Math.max(20, terminal.width - width - 50)
@@ -88,9 +88,9 @@ export function checksSection(
     if (witness === null || (check.held && check.kind !== 'sometimes')) continue
     const at = check.judged && witness.event > 0 && witness.event <= trace.count
     const where = at
-      ? `event ${groupDigits(witness.event)}, ${formatTime(trace.time(witness.event))} s`
+      ? `event ${groupDigits(witness.event)}, ${formatTime(trace.time(witness.event))}`
       : ''
-    const times = count > 1 ? `the first of ${groupDigits(count)}` : ''
+    const times = count > 1 ? `first of ${groupDigits(count)}` : ''
     const known = [where, times].filter((part) => part !== '').join(', ')
     const text = known === '' ? witness.because : `${witness.because} (${known})`
     for (const line of wrapText(text, terminal.width - nameColumn)) {
@@ -101,7 +101,15 @@ export function checksSection(
 }
 
 /** The width of the longest result label. */
-export const verdictWidth = '○ not judged'.length
+export const verdictWidth = '○ not evaluated'.length
+
+const resultLabels = {
+  held: 'passed',
+  failed: 'failed',
+  seen: 'observed',
+  unseen: 'not observed',
+  'not judged': 'not evaluated',
+} as const
 
 /** Formats a check result with its symbol and color, padded to a fixed width. */
 export function verdict(terminal: Terminal, check: CheckResult): string {
@@ -110,7 +118,7 @@ export function verdict(terminal: Terminal, check: CheckResult): string {
     : isViolated(check)
       ? (['✗', 'red'] as const)
       : (['○', 'yellow'] as const)
-  return terminal.style(color, `${sign} ${verdictWord(check)}`.padEnd(verdictWidth))
+  return terminal.style(color, `${sign} ${resultLabels[verdictWord(check)]}`.padEnd(verdictWidth))
 }
 
 /** Formats the percentiles of every latency metric. */
@@ -118,14 +126,14 @@ export function latencySection(terminal: Terminal, done: RunDoneReport): string[
   const timed = Object.entries(done.result.metrics).filter(([, total]) => total.p50 !== undefined)
   if (timed.length === 0) return []
   const shown = timed.slice(0, maxLatencyRows)
-  const heading = ['Latency, ms', 'count', 'per s', 'P50', 'P95', 'P99', 'P99.9', 'max']
+  const heading = ['Latency (ms)', 'count', 'rate/s', 'P50', 'P95', 'P99', 'P99.9', 'max']
   const lines = table([heading, ...shown.map(([name, total]) => latencyCells(name, total))])
   const omitted = timed.length - shown.length
   return [
     '',
     terminal.style('bold', lines[0]!),
     ...lines.slice(1),
-    ...(omitted > 0 ? [terminal.style('dim', `and ${omitted} more, in --json`)] : []),
+    ...(omitted > 0 ? [terminal.style('dim', `and ${omitted} more (use --json to see all)`)] : []),
   ]
 }
 
@@ -140,8 +148,8 @@ function latencyCells(name: string, total: MetricTotal): string[] {
 /** Formats the uncaught errors that did not end the run. */
 export function uncaughtSection(terminal: Terminal, { result }: RunDoneReport): string[] {
   const { uncaught } = result
-  const heading = uncaught.length === 1 ? 'An error' : `${uncaught.length} errors`
-  return formatShortSection(terminal, `${heading} nobody caught`, uncaught.map(problemLine))
+  const heading = uncaught.length === 1 ? 'Uncaught error' : `${uncaught.length} uncaught errors`
+  return formatShortSection(terminal, heading, uncaught.map(problemLine))
 }
 
 /**
@@ -149,18 +157,14 @@ export function uncaughtSection(terminal: Terminal, { result }: RunDoneReport): 
  */
 export function idleSection(terminal: Terminal, { result }: RunDoneReport): string[] {
   const { idleFaults } = result
-  const heading = idleFaults.length === 1 ? 'A fault' : `${idleFaults.length} faults`
-  return formatShortSection(
-    terminal,
-    `${heading} for which there was no occasion`,
-    idleFaults.map(faultText),
-  )
+  const heading = idleFaults.length === 1 ? '1 fault' : `${idleFaults.length} faults`
+  return formatShortSection(terminal, `${heading} not triggered`, idleFaults.map(faultText))
 }
 
 /** Formats the warnings about behavior that would differ on real servers. */
 export function remarksSection(terminal: Terminal, { result }: RunDoneReport): string[] {
   const lines = result.remarks.map(({ file, line, message }) => `${file}:${line}: ${message}`)
-  return formatShortSection(terminal, 'Good to know', lines)
+  return formatShortSection(terminal, 'Warnings', lines)
 }
 
 /** Formats a section with the first three lines, or nothing if there are no lines. */
@@ -182,17 +186,17 @@ function formatShortSection(
 /** Formats the duration, the fingerprint, and the command that reproduces the run. */
 export function footer(terminal: Terminal, done: RunDoneReport, command: string): string[] {
   const { fingerprint, virtualMs, wallMs, events, truncated, host } = done.result
-  const cut = truncated ? ', cut short' : ''
+  const cut = truncated ? ', truncated' : ''
   const isMeasured = host === 'threads'
   const time = isMeasured
-    ? `${span(virtualMs)} measured on this machine, not to be repeated exactly`
+    ? `${span(virtualMs)} measured on this machine (not deterministic)`
     : `${span(virtualMs)} of virtual time in ${span(wallMs)}`
   const size = `${time}, ${groupDigits(events)} events${cut}`
   return [
     '',
     terminal.style('dim', size),
     ...(fingerprint === '' ? [] : [`fingerprint  ${fingerprint}`]),
-    `again        ${command}`,
+    `reproduce    ${command}`,
   ]
 }
 

@@ -16,6 +16,6 @@ export async function saveReplay(
   const isWhole = trace.count === result.events
   const rows = isWhole ? await packedRows(trace) : []
   const replaced = await writeWhole(file, [writeReplay({ ...replay, rows })])
-  const what = rows.length > 0 ? 'with its events' : 'without its events, which are too many'
-  return `saved        ${file}, ${what}${replaced ? ', in place of the one before' : ''}`
+  const what = rows.length > 0 ? 'events included' : 'events omitted because the trace is too large'
+  return `saved        ${file} (${what}${replaced ? '; replaced the existing file' : ''})`
 }

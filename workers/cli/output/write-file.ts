@@ -21,9 +21,10 @@ import { UsageError } from '../args/parse.ts'
  */
 export function checkFile(file: string, flag = '-o'): void {
   const folder = path.dirname(path.resolve(file))
-  if (!existsSync(folder)) throw new UsageError(`There is no folder ${folder} to write to.`)
+  if (!existsSync(folder))
+    throw new UsageError(`Cannot write the file because the folder ${folder} does not exist.`)
   if (existsSync(file) && statSync(file).isDirectory()) {
-    throw new UsageError(`${file} is a folder; ${flag} takes a file.`)
+    throw new UsageError(`${file} is a folder, but ${flag} requires a file.`)
   }
   withWriteAccess(folder, () => accessSync(folder, constants.W_OK))
 }
@@ -32,14 +33,14 @@ export function checkFile(file: string, flag = '-o'): void {
 export function makeFolder(folder: string): void {
   if (existsSync(folder)) {
     if (!statSync(folder).isDirectory()) {
-      throw new UsageError(`${folder} is a file; --csv takes a folder.`)
+      throw new UsageError(`${folder} is a file, but --csv requires a folder.`)
     }
     withWriteAccess(folder, () => accessSync(folder, constants.W_OK))
     return
   }
   const parent = path.dirname(path.resolve(folder))
   if (!existsSync(parent))
-    throw new UsageError(`There is no folder ${parent} to make ${folder} in.`)
+    throw new UsageError(`Cannot create ${folder} because the folder ${parent} does not exist.`)
   withWriteAccess(parent, () => mkdirSync(folder))
 }
 
@@ -49,7 +50,7 @@ function withWriteAccess(folder: string, operation: () => void): void {
     operation()
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException
-    throw new UsageError(`Nothing can be written in ${folder} (${code}): choose another folder.`)
+    throw new UsageError(`Cannot write to ${folder} (${code}). Choose another folder.`)
   }
 }
 
