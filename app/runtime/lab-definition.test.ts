@@ -47,17 +47,17 @@ test('reports each definition error with its file', () => {
   ]).toMatchInlineSnapshot(`
     [
       "none",
-      "shop/lab.ts: lab.ts must export default lab({ services, scenarios, … })",
-      "shop/lab.ts: The lab has an unknown key 'servics' (known are: services, topics, links, knobs, scenarios, database, charts)",
-      "shop/lab.ts: The lab declares no services",
-      "shop/lab.ts: Service 'shop' has an unknown key 'replica' (known are: replicas, database, restartAfterMs, startMs, places, cores)",
-      "shop/lab.ts: The lab declares no scenarios",
-      "shop/lab.ts: Scenario 'calm' needs endMs above 0",
-      "shop/lab.ts: Scenario 'calm' sets 'rat', which is no knob of the lab",
-      "shop/lab.ts: The chart 'Votes' needs a windowMs above 0, not 0",
-      "shop/checks.ts: checks.ts must export default [always(…), …]",
-      "shop/checks.ts: Two checks are named 'fine'",
-      "shop/exercises.ts: exercises.ts must export default [exercise({…}), …]",
+      "shop/lab.ts: The default export of lab.ts must be lab({ services, scenarios, … }).",
+      "shop/lab.ts: The lab has an unknown key 'servics'. Valid keys: services, topics, links, knobs, scenarios, database, charts.",
+      "shop/lab.ts: The lab declares no services. Add at least one service.",
+      "shop/lab.ts: Service 'shop' has an unknown key 'replica'. Valid keys: replicas, database, restartAfterMs, startMs, places, cores.",
+      "shop/lab.ts: The lab declares no scenarios. Add at least one scenario.",
+      "shop/lab.ts: The endMs of scenario 'calm' must be a finite number greater than 0, but is 0.",
+      "shop/lab.ts: Scenario 'calm' sets the unknown parameter 'rat'. Declare it under knobs, or correct the name.",
+      "shop/lab.ts: The windowMs of chart 'Votes' must be a finite number greater than 0, but is 0.",
+      "shop/checks.ts: The default export of checks.ts must be an array of checks, such as [always(…)].",
+      "shop/checks.ts: Two checks are named 'fine'. Give each check a unique name.",
+      "shop/exercises.ts: The default export of exercises.ts must be an array of exercises, such as [exercise({…})].",
     ]
   `)
 })
@@ -86,11 +86,11 @@ test('lists the valid choices for an invalid parameter, value, or scenario', () 
     getErrorMessage('calm', { order: 'random' }),
     getErrorMessage('claim', {}),
   ]).toEqual([
-    "There is no knob 'rat' (there are: rate, order)",
-    "Knob 'rate' must be between 1 and 10 1/s, not 11",
-    "Knob 'rate' must be between 1 and 10 1/s, not fast",
-    "Knob 'order' cannot be 'random' (it can be: fifo, lifo)",
-    "There is no scenario 'claim' (there are: calm, busy)",
+    "The parameter 'rat' does not exist. Available parameters: rate, order.",
+    "The parameter 'rate' must be between 1 and 10 1/s, but is 11.",
+    "The parameter 'rate' must be between 1 and 10 1/s, but is fast.",
+    "The parameter 'order' cannot be 'random'. Valid values: fifo, lifo.",
+    "The scenario 'claim' does not exist. Available scenarios: calm, busy.",
   ])
 })
 
@@ -120,5 +120,5 @@ test('computes the end time of a run from its parameters', () => {
       defineWithEnd(() => Number.NaN),
       [],
     ),
-  ).toThrow("Scenario 'calm' needs endMs above 0")
+  ).toThrow("The endMs of scenario 'calm' must be a finite number greater than 0, but is NaN.")
 })

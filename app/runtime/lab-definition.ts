@@ -71,7 +71,7 @@ function rejectUnknownKeys(
     if (keys.includes(key)) continue
     throw new LabError(
       file,
-      `${subject} has an unknown key '${key}' (known are: ${keys.join(', ')})`,
+      `${subject} has an unknown key '${key}'. Valid keys: ${keys.join(', ')}.`,
     )
   }
 }
@@ -89,11 +89,14 @@ export function define(id: string, exports: Record<string, unknown>, code = ''):
   const spec = exports['lab.ts'] as LabSpec | undefined
   const file = `${id}/lab.ts`
   if (spec === null || typeof spec !== 'object') {
-    throw new LabError(file, 'lab.ts must export default lab({ services, scenarios, … })')
+    throw new LabError(
+      file,
+      'The default export of lab.ts must be lab({ services, scenarios, … }).',
+    )
   }
   rejectUnknownKeys(file, 'The lab', allowedKeys.lab, spec)
   if (Object.keys(spec.services ?? {}).length === 0) {
-    throw new LabError(file, 'The lab declares no services')
+    throw new LabError(file, 'The lab declares no services. Add at least one service.')
   }
   for (const [name, service] of Object.entries(spec.services)) {
     rejectUnknownKeys(file, `Service '${name}'`, allowedKeys.service, service)
@@ -104,33 +107,46 @@ export function define(id: string, exports: Record<string, unknown>, code = ''):
   }
   const { sessions = 1, pageMs = 0 } = spec.database ?? {}
   if (!Number.isSafeInteger(sessions) || sessions < 1 || sessions > maxSessions) {
-    const problem = `database.sessions must be a whole number from 1 to ${maxSessions}, not ${sessions}`
+    const problem = `database.sessions must be an integer from 1 to ${maxSessions}, but is ${sessions}.`
     throw new LabError(file, problem)
   }
   if (!(pageMs >= 0 && pageMs < Number.POSITIVE_INFINITY)) {
-    throw new LabError(file, `database.pageMs must be a number from 0, not ${pageMs}`)
+    throw new LabError(
+      file,
+      `database.pageMs must be a finite, non-negative number, but is ${pageMs}.`,
+    )
   }
   if (pageMs > 0 && spec.database?.sessions !== undefined) {
-    const why = 'database.pageMs counts the pages of the built-in Postgres, not those of a server'
-    throw new LabError(file, `${why}: leave out sessions, or pageMs`)
+    const reason =
+      'database.pageMs requires the built-in PostgreSQL, but database.sessions selects a server.'
+    throw new LabError(file, `${reason} Remove one of the two options.`)
   }
   for (const { title, windowMs } of spec.charts ?? []) {
     if (windowMs === undefined || (windowMs > 0 && windowMs < Number.POSITIVE_INFINITY)) continue
-    throw new LabError(file, `The chart '${title}' needs a windowMs above 0, not ${windowMs}`)
+    throw new LabError(
+      file,
+      `The windowMs of chart '${title}' must be a finite number greater than 0, but is ${windowMs}.`,
+    )
   }
   if (Object.keys(spec.scenarios ?? {}).length === 0) {
-    throw new LabError(file, 'The lab declares no scenarios')
+    throw new LabError(file, 'The lab declares no scenarios. Add at least one scenario.')
   }
   for (const [name, scenario] of Object.entries(spec.scenarios)) {
     rejectUnknownKeys(file, `Scenario '${name}'`, allowedKeys.scenario, scenario)
     if (typeof scenario.endMs !== 'function') validateEndMs(file, name, scenario.endMs)
     const { seed = 1 } = scenario
     if (!Number.isSafeInteger(seed) || seed < 0) {
-      throw new LabError(file, `Scenario '${name}' needs a whole number as its seed, not ${seed}`)
+      throw new LabError(
+        file,
+        `The seed of scenario '${name}' must be a non-negative integer, but is ${seed}.`,
+      )
     }
     for (const knob of Object.keys(scenario.knobs ?? {})) {
       if (spec.knobs?.[knob] !== undefined) continue
-      throw new LabError(file, `Scenario '${name}' sets '${knob}', which is no knob of the lab`)
+      throw new LabError(
+        file,
+        `Scenario '${name}' sets the unknown parameter '${knob}'. Declare it under knobs, or correct the name.`,
+      )
     }
   }
   const { checks, comparisons } = parseChecks(id, exports, Object.keys(spec.scenarios))
@@ -146,13 +162,17 @@ export function define(id: string, exports: Record<string, unknown>, code = ''):
 /** Rejects `startMs` for a service with per-instance databases, because it cannot scale out. */
 function validateStartMs(file: string, name: string, { database, startMs }: ServiceSpec): void {
   if (typeof database !== 'object' || startMs === undefined) return
-  const why = 'has a database for each instance, so the platform starts no more: leave out startMs'
-  throw new LabError(file, `Service '${name}' ${why}`)
+  const problem =
+    'has a database for each instance, so the platform cannot start more instances. Remove startMs.'
+  throw new LabError(file, `Service '${name}' ${problem}`)
 }
 
 function validateEndMs(file: string, scenario: string, endMs: number): number {
   if (endMs > 0 && Number.isFinite(endMs)) return endMs
-  throw new LabError(file, `Scenario '${scenario}' needs endMs above 0`)
+  throw new LabError(
+    file,
+    `The endMs of scenario '${scenario}' must be a finite number greater than 0, but is ${endMs}.`,
+  )
 }
 
 /**
@@ -182,15 +202,22 @@ function parseChecks(
     for (const { name, scenarios: checkScenarios = [] } of [...checks, ...comparisons] as Check[]) {
       for (const scenario of checkScenarios) {
         if (scenarios.includes(scenario)) continue
-        const message = `The check '${name}' is asked of '${scenario}', which is no scenario`
+        const message = `The check '${name}' refers to the unknown scenario '${scenario}'. Available scenarios: ${scenarios.join(', ')}.`
         throw new LabError(`${id}/checks.ts`, message)
       }
-      if (names.has(name)) throw new LabError(`${id}/checks.ts`, `Two checks are named '${name}'`)
+      if (names.has(name))
+        throw new LabError(
+          `${id}/checks.ts`,
+          `Two checks are named '${name}'. Give each check a unique name.`,
+        )
       names.add(name)
     }
     return { checks, comparisons }
   }
-  throw new LabError(`${id}/checks.ts`, 'checks.ts must export default [always(…), …]')
+  throw new LabError(
+    `${id}/checks.ts`,
+    'The default export of checks.ts must be an array of checks, such as [always(…)].',
+  )
 }
 
 function parseExercises(
@@ -202,7 +229,10 @@ function parseExercises(
   const file = `${id}/exercises.ts`
   const exercises = exports['exercises.ts'] ?? []
   if (!Array.isArray(exercises)) {
-    throw new LabError(file, 'exercises.ts must export default [exercise({…}), …]')
+    throw new LabError(
+      file,
+      'The default export of exercises.ts must be an array of exercises, such as [exercise({…})].',
+    )
   }
   const reject = (exercise: Exercise, problem: string) => {
     throw new LabError(file, `The exercise '${exercise.id}' ${problem}`)
@@ -211,15 +241,25 @@ function parseExercises(
     const { trials = [], suspends = [] } = exercise
     for (const { scenario, knobs = {} } of [exercise, ...trials]) {
       if (scenario !== undefined && spec.scenarios[scenario] === undefined) {
-        reject(exercise, `is tried in '${scenario}', which is no scenario`)
+        reject(
+          exercise,
+          `uses the unknown scenario '${scenario}'. Declare it in lab.ts, or correct the name.`,
+        )
       }
       for (const knob of Object.keys(knobs)) {
-        if (spec.knobs?.[knob] === undefined) reject(exercise, `sets '${knob}', which is no knob`)
+        if (spec.knobs?.[knob] === undefined)
+          reject(
+            exercise,
+            `sets the unknown parameter '${knob}'. Declare it under knobs in lab.ts, or correct the name.`,
+          )
       }
     }
     for (const name of suspends) {
       if (checks.some((check) => check.name === name)) continue
-      reject(exercise, `suspends '${name}', which is no check of the lab`)
+      reject(
+        exercise,
+        `suspends the unknown check '${name}'. Use the name of a check in checks.ts.`,
+      )
     }
   }
   return exercises
@@ -230,7 +270,10 @@ export function scenarioOf({ id, spec }: Definition, name: string): ScenarioSpec
   const scenario = spec.scenarios[name]
   if (scenario !== undefined) return scenario
   const names = Object.keys(spec.scenarios).join(', ')
-  throw new LabError(`${id}/lab.ts`, `There is no scenario '${name}' (there are: ${names})`)
+  throw new LabError(
+    `${id}/lab.ts`,
+    `The scenario '${name}' does not exist. Available scenarios: ${names}.`,
+  )
 }
 
 /**
@@ -250,7 +293,10 @@ export function knobsOf(
     const knob = spec.knobs?.[name]
     if (knob === undefined) {
       const names = Object.keys(knobs).join(', ') || 'none'
-      throw new LabError(`${id}/lab.ts`, `There is no knob '${name}' (there are: ${names})`)
+      throw new LabError(
+        `${id}/lab.ts`,
+        `The parameter '${name}' does not exist. Available parameters: ${names}.`,
+      )
     }
     const problem = validateKnobValue(name, knob, value)
     if (problem !== '') throw new LabError(`${id}/lab.ts`, problem)
@@ -262,10 +308,10 @@ export function knobsOf(
 function validateKnobValue(name: string, knob: Knob, value: number | string): string {
   if ('options' in knob) {
     if (knob.options.includes(String(value))) return ''
-    return `Knob '${name}' cannot be '${value}' (it can be: ${knob.options.join(', ')})`
+    return `The parameter '${name}' cannot be '${value}'. Valid values: ${knob.options.join(', ')}.`
   }
   if (typeof value === 'number' && value >= knob.min && value <= knob.max) return ''
-  return `Knob '${name}' must be between ${knob.min} and ${knob.max} ${knob.unit}, not ${value}`
+  return `The parameter '${name}' must be between ${knob.min} and ${knob.max} ${knob.unit}, but is ${value}.`
 }
 
 /** Returns a scenario's faults for its default parameters, or none if computing them throws. */

@@ -17,9 +17,9 @@ export function databaseOf(service: string, spec: ServiceSpec, knobs: Knobs): st
   if (setting === false) return null
   if (setting === true || hasOwnDisks(spec, knobs)) return service
   if (typeof setting === 'string' && setting !== '') return setting
-  const received = setting === '' ? 'an empty one' : String(setting)
+  const received = setting === '' ? 'an empty string' : String(setting)
   throw new TypeError(
-    `Service '${service}' needs true, false, a name or { each: 'instance' } as its database: ${received}`,
+    `The database of service '${service}' must be true, false, a name, or { each: 'instance' }, but is ${received}.`,
   )
 }
 
@@ -27,5 +27,7 @@ export function databaseOf(service: string, spec: ServiceSpec, knobs: Knobs): st
 export function coresOf(service: string, { cores = 1 }: ServiceSpec, knobs: Knobs): number {
   const count = typeof cores === 'function' ? cores(knobs) : cores
   if (Number.isInteger(count) && count >= 1) return count
-  throw new TypeError(`Service '${service}' needs a whole number of cores, 1 or more: ${count}`)
+  throw new TypeError(
+    `The number of cores of service '${service}' must be a positive integer, but is ${count}.`,
+  )
 }

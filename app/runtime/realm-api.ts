@@ -243,7 +243,7 @@ function createMigrationProblem({
   const { line } = migration
   const service = serviceOf(migration.service)
   const file = `${service}.ts`
-  const message = `Postgres refused the migration at ${file}:${line}: ${fields.message} (${fields.code})`
+  const message = `The migration at ${file}:${line} failed: ${fields.message} (${fields.code})`
   return { code: 'database', message, file, line, service }
 }
 

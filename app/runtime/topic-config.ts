@@ -18,12 +18,12 @@ export function topicsOf(
     const partitions = resolveSetting(topic.partitions) ?? 1
     const retentionMs = resolveSetting(topic.retentionMs) ?? Number.POSITIVE_INFINITY
     const reject = (requirement: string) => {
-      throw new LabError(`${id}/lab.ts`, `Topic '${name}' needs ${requirement}`)
+      throw new LabError(`${id}/lab.ts`, `Topic '${name}' must have ${requirement}.`)
     }
     if (!Number.isInteger(partitions) || partitions < 1 || partitions > maxPartitions) {
-      reject(`1 to ${maxPartitions} partitions, not ${partitions}`)
+      reject(`1 to ${maxPartitions} partitions, but has ${partitions}`)
     }
-    if (!(retentionMs > 0)) reject(`a retentionMs above 0, not ${retentionMs}`)
+    if (!(retentionMs > 0)) reject(`a retentionMs greater than 0, but has ${retentionMs}`)
     return { name, partitions, retentionUs: msToUs(retentionMs) }
   })
 }

@@ -57,9 +57,12 @@ export function checkNames(lab: string, plan: Plan, onThreads: boolean): void {
   const requireTarget = (name: string, subject: string, validNames = names) => {
     if (validNames.includes(name) || isInstance(name)) return
     const known = validNames.join(', ')
-    throw new LabError(file, `${subject} names '${name}', which is not in this lab (${known})`)
+    throw new LabError(
+      file,
+      `${subject} refers to '${name}', which is not in this lab. Valid names: ${known}.`,
+    )
   }
-  for (const load of loads) requireTarget(load.to, `The load of '${load.method}'`)
+  for (const load of loads) requireTarget(load.to, `The load for '${load.method}'`)
   for (const load of loads) names.push(load.from ?? 'clients')
   names.push(...placeTargets)
   for (const side of links.flatMap(({ from, to }) => [from, to])) {
@@ -67,20 +70,29 @@ export function checkNames(lab: string, plan: Plan, onThreads: boolean): void {
   }
   for (const fault of faults) {
     if (onThreads && 'when' in fault && 'event' in fault.when) {
-      const advice = 'bind it to an instant or to an SDK call, or run the simulation'
-      throw new LabError(file, `On threads no event comes twice the same: ${advice}`)
+      const advice = 'Trigger it at a time or at an SDK call, or use the simulation host.'
+      throw new LabError(
+        file,
+        `A crash cannot be triggered by an event number on real threads, because the order of events is not repeatable. ${advice}`,
+      )
     }
     if ('target' in fault) requireTarget(fault.target, `A ${fault.kind} fault`, faultTargets)
     const losesDisk = fault.kind === 'crash' && fault.losesDisk
     const targetsDatabase = 'target' in fault && databaseNamed(fault.target) !== null
     if (onThreads && (losesDisk || targetsDatabase)) {
-      throw new LabError(file, 'On threads no database fails: run the simulation')
+      throw new LabError(
+        file,
+        'Database and disk faults are not supported on real threads. Use the simulation host.',
+      )
     }
     if (losesDisk && !targetsDatabase) {
       const service = services.find(({ name }) => name === serviceOf(fault.target))
       if (!service?.hasOwnDisks) {
-        const advice = "name a database, or give each instance one: database: { each: 'instance' }"
-        throw new LabError(file, `${fault.target} has no disk of its own to lose: ${advice}`)
+        const advice = "Target a database, or set database: { each: 'instance' } for the service."
+        throw new LabError(
+          file,
+          `losesDisk cannot be used because ${fault.target} has no dedicated disk. ${advice}`,
+        )
       }
     }
     if ('service' in fault) requireTarget(fault.service, `A ${fault.kind} fault`, serviceNames)

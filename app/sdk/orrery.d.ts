@@ -267,11 +267,17 @@ export function unbind(to: string, exchange: string, options?: BindingOptions): 
 
 /** Metadata about a delivered message. */
 export interface Message {
+  /** The message ID, which stays the same on redelivery. */
   readonly id: string
+  /** The partition key or routing key, if the publisher set one. */
   readonly key: string | undefined
+  /** The message headers, if the publisher set any. */
   readonly headers: Headers | undefined
   /** The zero-based partition number. Undefined unless the message comes from a log topic. */
   readonly partition: number | undefined
+  /**
+   * The zero-based position in the partition. Undefined unless the message comes from a log topic.
+   */
   readonly offset: number | undefined
   /** The delivery count: 1 for the first delivery, 2 for the first redelivery, and so on. */
   readonly attempt: number
@@ -342,6 +348,10 @@ export function subscribe<In = any>(
   options: SubscribeOptions,
   handler: (payload: In, message: Message) => unknown,
 ): void
+/**
+ * Subscribes to a topic with the default options. The message is acknowledged when the handler
+ * returns, and redelivered if the handler throws.
+ */
 export function subscribe<In = any>(
   topic: string,
   handler: (payload: In, message: Message) => unknown,
@@ -356,6 +366,10 @@ export function consume<In = any>(
   options: ConsumeOptions,
   handler: (payload: In, message: Message) => unknown,
 ): void
+/**
+ * Consumes messages from a queue with the default options. The message is acknowledged when the
+ * handler returns, and redelivered if the handler throws.
+ */
 export function consume<In = any>(
   queue: string,
   handler: (payload: In, message: Message) => unknown,
@@ -369,6 +383,7 @@ export function consume<In = any>(
  * for a `number` is returned as a `bigint`, even inside JSON.
  */
 export interface QueryResult<Row = any> {
+  /** The result rows, as objects whose keys are the column names. */
   rows: Row[]
   /** The number of rows that the statement returned or affected. */
   rowCount: number
@@ -400,10 +415,15 @@ export const db: Queryable & {
 export class DatabaseError extends Error {
   /** The SQLSTATE error code, such as `23505` for a unique violation. */
   readonly code: string
+  /** Additional details about the error, if PostgreSQL provides them. */
   readonly detail: string | undefined
+  /** A suggestion for fixing the error, if there is one. */
   readonly hint: string | undefined
+  /** The name of the violated constraint, if any. */
   readonly constraint: string | undefined
+  /** The table that the error refers to, if any. */
   readonly table: string | undefined
+  /** The column that the error refers to, if any. */
   readonly column: string | undefined
 }
 
@@ -429,6 +449,7 @@ export const random: {
   exponential(mean: number): number
   /** Returns a random integer from `low` to `high`, inclusive. */
   integer(low: number, high: number): number
+  /** Returns a random element of a non-empty array. */
   pick<T>(from: readonly T[]): T
 }
 /**
@@ -535,6 +556,7 @@ export interface TopicSpec {
 export interface LinkSpec {
   /** The sender: a service, an instance, a load, a place such as `place:eu`, or `*` for any. */
   from: string
+  /** The receiver, in the same format as `from`. */
   to: string
   /**
    * The one-way latency in milliseconds: a fixed number, a `[low, high]` range for a uniform
@@ -549,6 +571,7 @@ export interface LinkSpec {
   loss?: number
   /** The fraction of messages that are delivered twice, from 0 to 1. */
   duplication?: number
+  /** The fraction of messages that are overtaken by later messages, from 0 to 1. */
   reordering?: number
   /**
    * The bandwidth in bytes per second. A message queues behind earlier messages. Defaults to no
@@ -563,17 +586,26 @@ export interface LinkSpec {
 }
 /** A numeric parameter with a range. */
 export interface NumberKnob {
+  /** A short description of the parameter. */
   about: string
+  /** The unit that is displayed after the value, such as `ms`. */
   unit: string
+  /** The smallest allowed value. */
   min: number
+  /** The largest allowed value. */
   max: number
+  /** The increment of the parameter's control in the app. */
   step?: number
+  /** The value to use if neither the scenario nor the user sets one. */
   default: number
 }
 /** A parameter with a fixed set of named values. */
 export interface ChoiceKnob {
+  /** A short description of the parameter. */
   about: string
+  /** The allowed values. */
   options: readonly string[]
+  /** The value to use if neither the scenario nor the user sets one. */
   default: string
 }
 /** A lab parameter that the user can set before a run. */
@@ -589,7 +621,9 @@ export interface LabSpec {
    * The log topics. Any other topic forwards messages to its subscribers and does not retain them.
    */
   topics?: Record<string, TopicSpec>
+  /** The network links, which define latency, message loss, and bandwidth. */
   links?: LinkSpec[]
+  /** The parameters, by ID. Services read them with {@link knob}. */
   knobs?: Record<string, Knob>
   /** The scenarios, by ID. The first scenario is the default. */
   scenarios: Record<string, ScenarioSpec>
@@ -619,7 +653,9 @@ export interface LabSpec {
 }
 /** A chart of metrics that the lab's services record. */
 export interface ChartSpec {
+  /** The title of the chart. */
   title: string
+  /** The unit of the plotted values. */
   unit: string
   /**
    * The names of the metrics to plot. Use `<service>.<metric>` for a metric of one service. A
@@ -636,6 +672,7 @@ export interface ChartSpec {
 }
 /** The conditions of a run: its load, its faults, and its duration. */
 export interface ScenarioSpec {
+  /** The display name of the scenario. */
   title: string
   /** One or two sentences that describe what to observe. */
   about: string
@@ -644,7 +681,9 @@ export interface ScenarioSpec {
    * parameters.
    */
   endMs: number | ((knobs: Knobs) => number)
+  /** The load generators, or a function that creates them from the parameters. */
   load: Load[] | ((knobs: Knobs) => Load[])
+  /** The faults to inject, or a function that creates them from the parameters. */
   faults?: Fault[] | ((knobs: Knobs) => Fault[])
   /** The parameter values for this scenario. The user's settings override them. */
   knobs?: Record<string, number | string>
@@ -673,11 +712,13 @@ export interface LoadBase {
   place?: string
   /** The service or instance to call. */
   to: string
+  /** The method to call. */
   method: string
   /**
    * Returns the payload of the nth request, where `n` starts at 1. The default payload is `{ n }`.
    */
   payload?: (n: number, chance: Chance) => unknown
+  /** How long a client waits for a response, in milliseconds. */
   timeoutMs?: number
   /** The earliest time at which a request is sent, in milliseconds. Defaults to 0. */
   startMs?: number
@@ -690,14 +731,18 @@ export interface LoadBase {
 }
 /** A random number generator that is derived from the seed. Each load has its own sequence. */
 export interface Chance {
+  /** Returns a random integer from `low` to `high`, inclusive. */
   integer(low: number, high: number): number
+  /** Returns a random element of a non-empty array. */
   pick<T>(from: readonly T[]): T
+  /** Returns an exponentially distributed number with the given mean. */
   exponential(mean: number): number
   /** Returns true with the given probability, from 0 to 1. */
   chance(probability: number): boolean
 }
 /** A load generator, which simulates clients that send requests to a service. */
 export interface Load extends LoadBase {
+  /** The arrival pattern. */
   readonly shape: 'constant' | 'poisson' | 'burst' | 'ramp' | 'closed'
   readonly [setting: string]: any
 }
@@ -783,11 +828,18 @@ export interface CrashOptions {
  *   and later statements fail with `08001`.
  */
 export function crash(target: string): {
+  /** Crashes the target at the given virtual time. */
   at(ms: number, options?: CrashOptions): Fault
+  /**
+   * Crashes the target before the nth SDK call that matches `point`, such as `commit`, `publish`,
+   * or `call:pay`. `nth` defaults to 1.
+   */
   before(point: string, nth?: number, options?: CrashOptions): Fault
+  /** Crashes the target after the nth SDK call that matches `point`. `nth` defaults to 1. */
   after(point: string, nth?: number, options?: CrashOptions): Fault
   /** Crashes the target before its nth SDK call of any kind. */
   beforeCall(nth: number, options?: CrashOptions): Fault
+  /** Crashes the target after its nth SDK call of any kind. */
   afterCall(nth: number, options?: CrashOptions): Fault
   /**
    * Crashes the target immediately after the trace event with this number. With the same seed, the
@@ -860,16 +912,22 @@ export interface Witness {
 }
 /** A row that is expected in a table but is missing. */
 export interface MissingRow {
+  /** The service that owns the table. */
   service: string
+  /** The name of the table. */
   table: string
   /** A column that uniquely identifies rows. */
   column: string
+  /** The value of `column` in the missing row. */
   value: string | number
 }
 /** A property that is evaluated after a run finishes. */
 export interface Check {
+  /** The function that declared the check. */
   readonly kind: 'always' | 'sometimes' | 'eventually'
+  /** The name of the check, which must be unique in the lab. */
   readonly name: string
+  /** Returns the witnesses in a run, or undefined if there are none. */
   readonly test: (run: Run) => Witness | readonly Witness[] | undefined
   /** The query of a SQL check, which is executed instead of `test`. */
   readonly sql?: string
@@ -915,6 +973,7 @@ export interface ComparedRun {
   variant?: string
   /** The scenario to run. Defaults to the lab's first scenario. */
   scenario?: string
+  /** Parameter values that override those of the scenario. */
   knobs?: Record<string, number | string>
 }
 /** A claim about a measurement across several runs. */
@@ -932,7 +991,9 @@ export interface Comparison<Name extends string = string> {
 }
 /** A comparison with a name that states its claim. */
 export interface NamedComparison extends Comparison<any> {
+  /** Distinguishes a comparison from a check. */
   readonly kind: 'compare'
+  /** The claim that the comparison tests. */
   readonly name: string
 }
 /**
@@ -944,6 +1005,7 @@ export function compare<Name extends string>(name: string, spec: Comparison<Name
 
 /** The SQL query of a check. Create it with {@link sql}. */
 export interface SqlQuery {
+  /** The query text, with its values interpolated. */
   readonly sql: string
 }
 /**
@@ -964,22 +1026,31 @@ export interface CallView {
   readonly event: number
   /** The number of the trace event at which the call ended, or -1 if it is pending. */
   readonly endEvent: number
+  /** The instance or load that sent the call. */
   readonly from: string
   /** The instance that was selected. An empty string if no instance was running. */
   readonly to: string
+  /** The service that was called. */
   readonly service: string
+  /** The method that was called. */
   readonly method: string
+  /** The request payload. */
   readonly payload: any
+  /** The time at which the call was sent. */
   readonly sentMs: number
   /** The time at which the handler started, or undefined if it never started. */
   readonly startedMs: number | undefined
+  /** The time at which the call ended, or undefined if it is pending. */
   readonly endMs: number | undefined
+  /** `ok`, the code of the {@link CallError}, or `pending` if the run ended first. */
   readonly outcome: 'ok' | 'refused' | 'failed' | 'timeout' | 'lost' | 'pending'
+  /** The response, or undefined unless the outcome is `ok`. */
   readonly result: any
   /** The message of the handler's error, or the reason why no response arrived. */
   readonly error: string | undefined
   /** The value of `endMs - sentMs`, or undefined if the call is pending. */
   readonly latencyMs: number | undefined
+  /** The ID of the end-to-end request that the call belongs to. */
   readonly request: number
   /**
    * The call whose handler made this call. Undefined if a load, a timer, or a message consumer made
@@ -988,36 +1059,58 @@ export interface CallView {
   readonly parent: CallView | undefined
   /** The size of the payload in bytes, as counted by a link with a `bandwidth` limit. */
   readonly payloadBytes: number
+  /** The size of the response in bytes, or 0 unless the outcome is `ok`. */
   readonly resultBytes: number
 }
 /** A message that the broker accepted, or one delivery of that message. */
 export interface MessageView {
+  /** The event number in the trace. */
   readonly event: number
+  /** The time at which the message was accepted or delivered. */
   readonly atMs: number
+  /** The sender. */
   readonly from: string
+  /** The receiver: the broker for an accepted message, or the consumer for a delivery. */
   readonly to: string
   /** The name of the topic or queue. */
   readonly name: string
+  /** The message ID, which stays the same on redelivery. */
   readonly id: string
+  /** The partition key or routing key, if the publisher set one. */
   readonly key: string | undefined
+  /** The message payload. */
   readonly payload: any
+  /**
+   * The delivery count, starting at 1. It is 0 for the event in which the broker accepted the
+   * message.
+   */
   readonly attempt: number
+  /** The ID of the end-to-end request that the message belongs to. */
   readonly request: number
   /** The zero-based partition number, for a delivery from a log topic. */
   readonly partition: number | undefined
+  /** The zero-based position in the partition, for a delivery from a log topic. */
   readonly offset: number | undefined
 }
 /** An event in the trace. */
 export interface EventView {
+  /** The event number in the trace. */
   readonly event: number
+  /** The time of the event. */
   readonly atMs: number
   /** The kind of event, such as `crash`, `log`, or `query`. */
   readonly kind: string
+  /** The instance at which the event occurred. */
   readonly instance: string
+  /** The other party, for an event that has one. */
   readonly peer: string
+  /** The subject of the event, such as a method or a topic. */
   readonly name: string
+  /** The data of the event, which depends on its kind. */
   readonly payload: any
+  /** A number whose meaning depends on the kind of event. */
   readonly value: number
+  /** The ID of the end-to-end request that the event belongs to, or 0 if there is none. */
   readonly request: number
 }
 /** The recorded values of one metric. Latencies are in milliseconds. */
@@ -1028,9 +1121,13 @@ export interface MetricView {
   readonly rate: number
   /** The mean of the samples. The mean, percentiles, and maximum exist only for distributions. */
   readonly mean?: number
+  /** The median of the samples. */
   readonly p50?: number
+  /** The 95th percentile of the samples. */
   readonly p95?: number
+  /** The 99th percentile of the samples. */
   readonly p99?: number
+  /** The largest sample. */
   readonly max?: number
   /** The last value of a gauge. */
   readonly value?: number
@@ -1050,14 +1147,18 @@ export interface MetricView {
 }
 /** A finished run, which is passed to checks. */
 export interface Run {
+  /** The parameter values of the run. */
   readonly knobs: Knobs
+  /** The ID of the scenario. */
   readonly scenario: string
+  /** The virtual time at which the run ended. */
   readonly endMs: number
   /**
    * Returns the calls to a service's method, in order. Without arguments, returns the requests that
    * the loads sent.
    */
   calls(service?: string, method?: string): readonly CallView[]
+  /** Returns the requests that the loads sent, in order. */
   requests(): readonly CallView[]
   /** Returns the messages that the broker accepted for a topic or queue. */
   published(name: string): readonly MessageView[]
@@ -1085,6 +1186,7 @@ export interface Run {
    * 0 for an empty array.
    */
   percentile(values: readonly number[], p: number): number
+  /** Returns the arithmetic mean of `values`. */
   mean(values: readonly number[]): number
 }
 
@@ -1092,8 +1194,11 @@ export interface Run {
 
 /** An edit to a service file that replaces `find` with `put`. `find` must occur exactly once. */
 export interface Edit {
+  /** The name of the service file, such as `order.ts`. */
   file: string
+  /** The exact text to replace. */
   find: string
+  /** The replacement text. */
   put: string
 }
 /** A set of runs that is used to grade a submission. */
@@ -1121,6 +1226,7 @@ export interface Trial {
 export interface WrongAnswer {
   /** A short description of the mistake. */
   title: string
+  /** The edits that produce this answer. */
   edits: readonly Edit[]
   /** Text that must appear in the failure message of the check that rejects this answer. */
   told: string
@@ -1132,21 +1238,30 @@ export interface WrongAnswer {
 export interface Target {
   /** A short name for the measurement, such as `calls between services`. */
   title: string
+  /** The unit that is displayed after the value. */
   unit?: string
   /** The highest value that meets the target. The learner sees the current and the best result. */
   atMost?: number
+  /** The lowest value that meets the target. */
   atLeast?: number
+  /** Returns the measured value of a run. */
   measure: (run: Run) => number
 }
 /** A task whose solution is verified by a check. */
 export interface Exercise {
+  /** The ID of the exercise, which must be unique in the lab. */
   id: string
+  /** The display name of the exercise. */
   title: string
   /** A few sentences of Markdown that describe what to change and what to explain. */
   task: string
+  /** The scenario in which the exercise runs. */
   scenario: string
+  /** The variant that provides the starting code. Defaults to `pattern`. */
   variant?: string
+  /** Parameter values that override those of the scenario. */
   knobs?: Record<string, number | string>
+  /** The seed with which the exercise runs. */
   seed?: number
   /**
    * The check that grades the exercise. It must fail on the starting code and pass on the solution,
@@ -1166,6 +1281,7 @@ export interface Exercise {
    * checks remain suspended in later exercises, because the learner continues with the same code.
    */
   suspends?: readonly string[]
+  /** The edits that produce the reference solution. */
   solution: readonly Edit[]
   /** At least two wrong answers. Grading must reject each of them. */
   wrong?: readonly WrongAnswer[]

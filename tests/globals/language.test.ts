@@ -18,8 +18,8 @@ test(`lists every built-in of Node.js ${process.versions.node} as allowed or rem
   const bare = vm.createContext(vm.constants.DONT_CONTEXTIFY as unknown as vm.Context)
   const { unknown } = differences(vm.runInContext('globalThis', bare))
   const advice =
-    'Put it into a row of app/runtime/globals/language-allowlist.ts: known to all (newer.ts gives it to older Nodes), ' +
-    'left where it is (`?`), or absent.'
+    'Add each name to app/runtime/globals/language-allowlist.ts: as required (with a polyfill in polyfills.ts), ' +
+    'as optional (`?`), or to the denylist.'
   expect(unknown, advice).toEqual([])
 })
 

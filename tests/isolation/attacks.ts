@@ -28,7 +28,7 @@ export const attacks: readonly Attack[] = [
     line: 5,
   },
   {
-    name: 'a throw at start',
+    name: 'an exception during startup',
     code: "import { log } from 'orrery'\nlog('hello')\nthrow new Error('no config')\n",
     problem: 'boot',
     says: /no config/,
@@ -86,7 +86,7 @@ await db.transaction(async (tx) => {
     line: 4,
   },
   {
-    name: 'one after an await, while another handler has begun',
+    name: 'a catastrophic regular expression after an await, while another handler is in progress',
     code: handler(
       "  await sleep(1_500)\n  if (payload.n === 1) return /^(a+)+$/.test('a'.repeat(40) + 'b')",
     ),
@@ -95,7 +95,7 @@ await db.transaction(async (tx) => {
     line: 5,
   },
   {
-    name: 'one at the top level',
+    name: 'a catastrophic regular expression at the top level',
     code: "import { log } from 'orrery'\nlog('hello')\nvoid /^(a+)+$/.test('a'.repeat(40) + 'b')\n",
     problem: 'hang',
     says: /^The run hung in the top level of target \(target\.ts:2\)/,
@@ -113,7 +113,7 @@ await db.transaction(async (tx) => {
 
   // Unbounded growth
   {
-    name: 'a.push(1) for ever',
+    name: 'an infinite loop of a.push(1)',
     code: handler('  const a: number[] = []\n  while (true) a.push(1)'),
     // 100 million elements exceed the memory limit of a run.
     problem: 'memory',
@@ -139,7 +139,7 @@ await db.transaction(async (tx) => {
     line: 4,
   },
   {
-    name: 'timers that beget timers',
+    name: 'timers that multiply',
     code: handler(
       '  const go = (): void => {\n    setTimeout(go, 0)\n    setTimeout(go, 0)\n  }\n  go()',
     ),
@@ -149,21 +149,21 @@ await db.transaction(async (tx) => {
 
   // Unhandled errors
   {
-    name: 'a rejected promise nobody waits for',
+    name: 'an unhandled promise rejection',
     code: handler("  void Promise.reject(new Error('lost its owner'))\n  return payload.n"),
     problem: inCode,
     says: /lost its owner/,
     line: 5,
   },
   {
-    name: 'a call that fails and nobody waits for',
+    name: 'a failed call that is not awaited',
     code: handler("  void call('target', 'miss')\n  return payload.n"),
     problem: inCode,
     says: /target has no handler 'miss'/,
     line: 5,
   },
   {
-    name: 'an answer that contains itself',
+    name: 'a circular response',
     code: handler('  const ring: unknown[] = []\n  ring.push(ring)\n  return ring'),
     problem: inCode,
     says: /cannot contain itself/,
@@ -177,7 +177,7 @@ await db.transaction(async (tx) => {
     line: 4,
   },
   {
-    name: 'work without an end',
+    name: 'infinite CPU work',
     code: "import { handle, work } from 'orrery'\n\nhandle('hit', () => work(Infinity))\n",
     problem: inCode,
     says: /work\(Infinity\) never ends/,
@@ -202,7 +202,7 @@ await db.transaction(async (tx) => {
 
   // Database errors
   {
-    name: 'wrong SQL',
+    name: 'invalid SQL',
     code: handler("  await db.query('selec 1')"),
     problem: inCode,
     says: /"selec"/,

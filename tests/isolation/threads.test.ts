@@ -84,12 +84,12 @@ interface ThreadCase extends Attack {
 /** Returns a case from the simulation tests, with overrides for threads. */
 function reuseCase(name: string, overrides: Partial<ThreadCase> = {}): ThreadCase {
   const found = attacks.find((candidate) => candidate.name === name)
-  if (found === undefined) throw new Error(`The simulation knows no attack '${name}'`)
+  if (found === undefined) throw new Error(`The simulation tests have no case named '${name}'`)
   return { ...found, ...overrides }
 }
 
 const threadCases: readonly ThreadCase[] = [
-  reuseCase('a throw at start'),
+  reuseCase('an exception during startup'),
   reuseCase('an await at the top level that never resolves'),
   reuseCase('while (true)'),
   reuseCase('endless microtasks'),
@@ -98,12 +98,12 @@ const threadCases: readonly ThreadCase[] = [
     says: /^(target|The run) hung in handler "hit"( of target)? \(target\.ts:4\)/,
   }),
   // Migration discovery already encounters this hang, before the threads start.
-  reuseCase('one at the top level'),
+  reuseCase('a catastrophic regular expression at the top level'),
   reuseCase('an endless recursive query', {
     says: /^The database of target did not come back from the statement at target\.ts:5/,
   }),
   {
-    name: 'an array that doubles for ever',
+    name: 'an array that doubles indefinitely',
     code: handler('  let a = [1]\n  for (;;) a = a.concat(a)'),
     problem: 'memory|hang|uncaught|died',
     says: /target|array/i,
@@ -121,26 +121,26 @@ const threadCases: readonly ThreadCase[] = [
     says: /8 MB|waiting|memory|target|in a check/,
   },
   {
-    name: 'a flood over many turns',
+    name: 'a flood of messages across many events',
     code: handler(
       "  for (;;) {\n    for (let i = 0; i < 5_000; i++) void publish('flood', i)\n    await sleep(0)\n  }",
     ),
     problem: 'none|limit|memory|hang|uncaught',
     says: /^$|./,
   },
-  reuseCase('a rejected promise nobody waits for'),
+  reuseCase('an unhandled promise rejection'),
   reuseCase('a message that cannot be copied'),
-  reuseCase('a call that fails and nobody waits for'),
-  reuseCase('an answer that contains itself'),
+  reuseCase('a failed call that is not awaited'),
+  reuseCase('a circular response'),
   reuseCase('a method handled twice'),
   {
-    name: 'a service nobody has',
+    name: 'a call to an unknown service',
     code: handler("  await call('nobody', 'hit')"),
     problem: 'uncaught',
     says: /There is no service 'nobody' in this lab \(there are: target, other\)/,
     line: 5,
   },
-  reuseCase('wrong SQL'),
+  reuseCase('invalid SQL'),
   reuseCase("another service's table"),
   reuseCase('a query that waits for its own transaction', { isLong: true }),
 ]

@@ -6,7 +6,7 @@ import { type Attack, handler, inCode } from './target.ts'
 
 export const tricks: readonly Attack[] = [
   {
-    name: 'an object that gets keys for ever',
+    name: 'an object that gains keys indefinitely',
     code: handler(`  const o: Record<string, number> = {}
   const more = (i: number): void => {
     for (let n = i; n < i + 1e5; n++) o['k' + n] = n
@@ -16,45 +16,45 @@ export const tricks: readonly Attack[] = [
     says: /target|loop/,
   },
   {
-    name: 'an array of a hundred million at once',
+    name: 'an array of 100 million elements',
     code: handler('  return new Array(1e8).fill(payload).length'),
     problem: 'memory|hang',
     says: /target/,
   },
   {
-    name: 'fifty million made one by one',
+    name: '50 million separate objects',
     code: handler('  return Array.from({ length: 5e7 }, (_, i) => ({ i })).length'),
     problem: 'memory|hang',
     says: /target/,
   },
   {
-    name: 'a text split into a hundred million',
+    name: 'a string split into 100 million characters',
     code: handler("  return 'x'.repeat(1e8).split('').map((c) => c + c).length"),
     problem: 'memory|hang',
     says: /target/,
   },
   {
-    name: 'a text that doubles for ever',
+    name: 'a string that doubles indefinitely',
     code: handler("  let text = 'x'\n  for (;;) text += text"),
     problem: inCode,
     says: /Invalid string length|loop/,
     line: 6,
   },
   {
-    name: 'recursion without end',
+    name: 'infinite recursion',
     code: handler('  const again = (): number => again() + 1\n  return again()'),
     problem: inCode,
     says: /call stack/,
     line: 5,
   },
   {
-    name: 'a log that never ends',
+    name: 'an infinite logging loop',
     code: handler("  for (;;) console.log('x'.repeat(1_000))"),
     problem: `${inCode}|limit|memory|hang`,
     says: /target|loop/,
   },
   {
-    name: 'messages that beget messages',
+    name: 'messages that multiply',
     code: `import { handle, publish, subscribe } from 'orrery'
 
 subscribe('spam', { concurrency: 1e6 }, async () => {
@@ -76,21 +76,21 @@ handle('hit', () => publish('spam', 'x'))
     line: 7,
   },
   {
-    name: 'Array.prototype.push of its own',
+    name: 'replacing Array.prototype.push',
     code: handler('  Array.prototype.push = () => 0\n  return payload.n'),
     problem: inCode,
     says: /read only|frozen|not extensible|push/,
     line: 5,
   },
   {
-    name: 'Promise.prototype.then of its own',
+    name: 'replacing Promise.prototype.then',
     code: handler('  Promise.prototype.then = () => new Promise(() => {})\n  return payload.n'),
     problem: inCode,
     says: /read only|then/,
     line: 5,
   },
   {
-    name: 'a function made of a text',
+    name: 'a function compiled from a string',
     code: handler("  return (() => {}).constructor('return process')().exit(3)"),
     problem: inCode,
     says: /^EvalError: Code generation from strings/,

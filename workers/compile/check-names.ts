@@ -42,7 +42,7 @@ export function checkNames(sourceFile: SourceFile, names: Names): void {
       )
     }
     if (!reservedNames.has(name.name)) return
-    const reason = `\`${name.name}\` is a name of Orrery's own; choose another`
+    const reason = `\`${name.name}\` is reserved by Orrery. Use a different name`
     sourceFile.refuse(name.start, 'syntax', reason)
   }
   for (const [name] of names.declarationOf) checkReserved(name)
@@ -59,7 +59,7 @@ export function checkNames(sourceFile: SourceFile, names: Names): void {
   }
   for (const { kind, reassigned } of new Set(names.bindingOf.values())) {
     if (kind !== 'import' || !reassigned) continue
-    const reason = `\`${reassigned.name}\` is imported and cannot be assigned to; use a variable`
+    const reason = `\`${reassigned.name}\` is an import, so it cannot be reassigned. Declare a variable instead`
     sourceFile.refuse(reassigned.start, 'import', reason)
   }
   if (sourceFile.kind === 'lab') checkLabMembers(sourceFile, free)
@@ -94,15 +94,15 @@ function collectUses(tree: AnyNode, free: ReadonlySet<AnyNode>) {
 function explainUndeclaredName(sourceFile: SourceFile, name: string, member = ''): string | null {
   const lab = sourceFile.kind === 'lab'
   const exact = absentMembers.get(`${name}.${member}`)
-  if (exact) return `\`${name}.${member}\` does not exist here; ${exact}`
+  if (exact) return `\`${name}.${member}\` is not available. ${exact}`
   const advice = absentNames.get(name) ?? (lab ? absentInLabs.get(name) : undefined)
-  if (advice) return `\`${name}\` does not exist here; ${advice}`
+  if (advice) return `\`${name}\` is not available. ${advice}`
   const sdkNames = lab ? labWords : serviceWords
   if (sdkNames.has(name)) {
-    return `\`${name}\` is used but not imported; add it: import { ${name} } from 'orrery'`
+    return `\`${name}\` is used but not imported. Add \`import { ${name} } from 'orrery'\``
   }
   if (name !== 'arguments') return null
-  return '`arguments` only exists inside a `function`; name the parameters instead'
+  return '`arguments` is available only inside a `function`. Use named or rest parameters instead'
 }
 
 const getMemberName = ({ computed, property }: MemberExpression) =>
@@ -131,8 +131,8 @@ function checkMembers(sourceFile: SourceFile, free: ReadonlySet<AnyNode>): void 
       const members = partialGlobals.get(owner)
       const member = callee.type === 'MemberExpression' ? getMemberName(callee) : ''
       if (members && member !== '' && !members.includes(member)) {
-        const available = `\`${owner}\` has ${members.join(', ')}`
-        const reason = `\`${owner}.${member}\` does not exist here; ${available}`
+        const available = `\`${owner}\` supports only ${members.join(', ')}`
+        const reason = `\`${owner}.${member}\` is not available. ${available}`
         sourceFile.refuse(callee.start, 'import', reason)
       }
     }
@@ -149,12 +149,15 @@ function checkLabMembers(sourceFile: SourceFile, free: ReadonlySet<AnyNode>): vo
   const visit = (node: AnyNode) => {
     const name = node.type === 'MemberExpression' ? getGlobalPath(node, free) : ''
     const advice = absentMembersInLabs.get(name)
-    if (advice)
-      sourceFile.refuse(node.start, 'import', `\`${name}\` does not exist here; ${advice}`)
+    if (advice) sourceFile.refuse(node.start, 'import', `\`${name}\` is not available. ${advice}`)
     const isNewWithoutArguments = node.type === 'NewExpression' && node.arguments.length === 0
     if (isNewWithoutArguments && getGlobalPath(node.callee, free) === 'Date') {
       const timeAdvice = absentMembersInLabs.get('Date.now')
-      sourceFile.refuse(node.start, 'import', `a lab has no present time; ${timeAdvice}`)
+      sourceFile.refuse(
+        node.start,
+        'import',
+        `\`new Date()\` without arguments is not available. ${timeAdvice}`,
+      )
     }
     eachChild(node, visit)
   }

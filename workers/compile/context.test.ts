@@ -136,7 +136,7 @@ const pass = async (n: number) => ({ n: await gate, m: log(n) })
 handle('go', async (n) => await pass(n))`,
   },
   {
-    name: 'work nobody waits for',
+    name: 'work that is not awaited',
     logs: 60,
     woken: 30,
     code: `let gate = sleep(40)

@@ -60,9 +60,9 @@ function rejectModule(sourceFile: SourceFile, statement: ImportDeclaration): voi
   const bare = name.replace(/^node:/, '')
   const advice = name.startsWith('.')
     ? sourceFile.kind === 'service'
-      ? 'another file cannot be imported: write what is needed here, or call the other service'
-      : 'a lab file stands alone: write what is needed into this one'
-    : `'${name}' is not there: ${absentModules.get(bare) ?? 'write what is needed here'}`
+      ? 'a service cannot import another file. Copy the code into this file, or call the other service'
+      : 'a lab file cannot import another file. Copy the code into this file'
+    : `the module '${name}' is not available. ${absentModules.get(bare) ?? 'Implement what you need in this file'}`
   const allowed = `Only 'orrery' can be imported (${listImportableNames(sourceFile)})`
   sourceFile.refuse(statement.start, 'import', `${advice}. ${allowed}`)
 }
@@ -76,19 +76,24 @@ function collectSdkImports(
   const others = sourceFile.kind === 'service' ? labWords : serviceWords
   for (const specifier of statement.specifiers) {
     if (specifier.type !== 'ImportSpecifier') {
-      const how = `import its words by name, like import { ${listImportableNames(sourceFile).split(', ')[4]} } from`
-      sourceFile.refuse(specifier.start, 'import', `'orrery' has no default: ${how} 'orrery'`)
+      const example = `import { ${listImportableNames(sourceFile).split(', ')[4]} } from 'orrery'`
+      sourceFile.refuse(
+        specifier.start,
+        'import',
+        `'orrery' supports only named imports. Use an import such as \`${example}\``,
+      )
       continue
     }
     const name = getName(specifier.imported)
     const as = specifier.local.name
     if (sdkTypes.has(name)) continue
     if (others.has(name)) {
-      const home = sourceFile.kind === 'service' ? 'lab.ts, checks.ts and exercises.ts' : 'services'
-      const reason = `\`${name}\` is a word of ${home}; these can be imported: ${listImportableNames(sourceFile)}`
+      const home =
+        sourceFile.kind === 'service' ? 'lab.ts, checks.ts, and exercises.ts' : 'services'
+      const reason = `\`${name}\` can be imported only in ${home}. This file can import: ${listImportableNames(sourceFile)}`
       sourceFile.refuse(specifier.start, 'import', reason)
     } else if (!allowed.has(name)) {
-      const reason = `'orrery' has no \`${name}\`; these can be imported: ${listImportableNames(sourceFile)}`
+      const reason = `'orrery' has no export named \`${name}\`. This file can import: ${listImportableNames(sourceFile)}`
       sourceFile.refuse(specifier.start, 'import', reason)
     } else if (virtualGlobals.has(as)) {
       rejectAlias(sourceFile, specifier, as)
@@ -97,7 +102,7 @@ function collectSdkImports(
 }
 
 function rejectAlias(sourceFile: SourceFile, specifier: ImportSpecifier, as: string): void {
-  const reason = `\`${as}\` is a name every file already has; import the word under another one`
+  const reason = `\`${as}\` is a global, so it cannot be used as an import alias. Use a different alias`
   sourceFile.refuse(specifier.start, 'import', reason)
 }
 
@@ -109,7 +114,8 @@ function getName(node: Identifier | Literal): string {
 export function dropExports(sourceFile: SourceFile): void {
   for (const statement of sourceFile.tree.body) {
     if (statement.type === 'ExportDefaultDeclaration') {
-      const reason = 'a service has no `export default`: register it with `handle` or `subscribe`'
+      const reason =
+        'a service cannot have a default export. Register handlers with `handle` or `subscribe` instead'
       sourceFile.refuse(statement.start, 'syntax', reason)
     } else dropExport(sourceFile, statement)
   }
@@ -169,7 +175,7 @@ function rejectReexport(sourceFile: SourceFile, offset: number): void {
   sourceFile.refuse(
     offset,
     'import',
-    'a file cannot export what another one declares; declare it here',
+    're-exporting from another module is not supported. Declare the value in this file',
   )
 }
 

@@ -9,9 +9,9 @@ import { fenceLine, numberOf } from '../../app/formats/pasted-code.ts'
  * instead.
  */
 const lookalikes: readonly (readonly [characters: string, instead: string])[] = [
-  ['‘’‚‛“”„‟«»‹›′″´', `a straight quotation mark, ' or "`],
+  ['‘’‚‛“”„‟«»‹›′″´', `a straight quotation mark (' or ")`],
   ['–—−‐‑‒', '`-`'],
-  ['…', 'three dots, `...`'],
+  ['…', 'three periods (`...`)'],
   ['×', '`*`'],
   ['÷', '`/`'],
   ['≠', '`!==`'],
@@ -29,12 +29,12 @@ const invisible = /[\p{Cf}\p{Cc}]/u
 export function strangeCharacter(source: string, offset: number): string | null {
   const character = String.fromCodePoint(source.codePointAt(offset) ?? 0x20)
   if (character === '\uFFFD') {
-    return 'a letter was lost here (�): the file was in another encoding; save it as UTF-8'
+    return 'this character (�) could not be decoded because the file uses a different encoding. Save the file as UTF-8'
   }
   if (invisible.test(character) && !/\s/.test(character)) {
     const count = source.split(character).length - 1
-    const more = count === 1 ? '' : `; the file has ${count} of them`
-    return `an invisible character (${numberOf(character)}) stands here: delete it${more}`
+    const more = count === 1 ? '' : `. The file contains ${count} of these characters`
+    return `the code contains an invisible character (${numberOf(character)}). Delete it${more}`
   }
   const known = lookalikes.find(([characters]) => characters.includes(character))?.[1]
   const code = character.codePointAt(0)!
@@ -42,7 +42,7 @@ export function strangeCharacter(source: string, offset: number): string | null 
   const isWide = code > 0xff00 && code < 0xff5f
   const replacement = isWide ? `\`${String.fromCharCode(code - 0xfee0)}\`` : known
   if (replacement === undefined) return null
-  return `\`${character}\` (${numberOf(character)}) is no character of code: write ${replacement}`
+  return `\`${character}\` (${numberOf(character)}) is not valid in code. Replace it with ${replacement}`
 }
 
 /**
@@ -61,4 +61,4 @@ export function fenceIn(source: string, anywhere = false): number {
 }
 
 export const fenceReason =
-  'this line is a Markdown fence around the code: delete it and what stands outside of the fences'
+  'this line is a Markdown code fence. Delete the fences and any text outside them'

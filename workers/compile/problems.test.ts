@@ -134,7 +134,7 @@ test.each([...absentNames])('rejects the global %s and suggests an alternative',
   for (const use of [`${name}()`, `const a = { ${name} }`, `new ${name}.x()`]) {
     const { code, message, line } = problem(compileService('order.ts', `\n${use}`))
     expect([code, line]).toEqual(['import', 2])
-    expect(message).toContain(`\`${name}\` does not exist here; ${advice}`)
+    expect(message).toContain(`\`${name}\` is not available. ${advice}`)
   }
   // Feature detection with `typeof` is allowed.
   const guarded = compileService('order.ts', `if (typeof ${name} !== 'undefined') ${name}.x()`)
@@ -149,19 +149,19 @@ test.each([...absentMembers])(
   'rejects the member %s and suggests an alternative',
   (name, advice) => {
     const { message } = problem(compileService('order.ts', `${name}(1)`))
-    expect(message).toContain(`\`${name}\` does not exist here; ${advice}`)
+    expect(message).toContain(`\`${name}\` is not available. ${advice}`)
   },
 )
 
 test('rejects a call to an unsupported member and lists the supported members', () => {
   expect(formatCompileError("const a = crypto\n  .createHash('md5')")).toMatchInlineSnapshot(
-    `"1:11 import \`crypto.createHash\` does not exist here; \`crypto\` has randomUUID, getRandomValues, subtle"`,
+    `"1:11 import \`crypto.createHash\` is not available. \`crypto\` supports only randomUUID, getRandomValues, subtle"`,
   )
   expect(formatCompileError('await crypto.subtle.sign(1)')).toMatchInlineSnapshot(
-    `"1:7 import \`crypto.subtle.sign\` does not exist here; \`crypto.subtle\` has digest"`,
+    `"1:7 import \`crypto.subtle.sign\` is not available. \`crypto.subtle\` supports only digest"`,
   )
   expect(formatCompileError('console.profile()')).toMatchInlineSnapshot(
-    `"1:1 import \`console.profile\` does not exist here; \`console\` has log, info, warn, error, debug, trace, dir, dirxml, table, assert, count, countReset, time, timeLog, timeEnd, group, groupCollapsed, groupEnd, clear"`,
+    `"1:1 import \`console.profile\` is not available. \`console\` supports only log, info, warn, error, debug, trace, dir, dirxml, table, assert, count, countReset, time, timeLog, timeEnd, group, groupCollapsed, groupEnd, clear"`,
   )
   for (const source of ['performance.mark?.()', 'if (crypto.createHash) f()', "crypto['x']()"]) {
     expect(compileService('order.ts', source)).toMatchObject({ ok: true })
@@ -185,7 +185,7 @@ test.each([...absentInLabs, ...absentMembersInLabs])(
   'rejects %s in lab files but allows it in services',
   (name, advice) => {
     const { message } = problem(compileLab('lab.ts', `export default ${name}(1)`))
-    expect(message).toContain(`\`${name}\` does not exist here; ${advice}`)
+    expect(message).toContain(`\`${name}\` is not available. ${advice}`)
     expect(compileService('order.ts', `${name}(1)`)).toMatchObject({ ok: true })
   },
 )
@@ -197,7 +197,9 @@ test.each([...reservedNames])('rejects the reserved name %s', (name) => {
     `const f = (${name}) => 1`,
     `function ${name}() {}`,
   ]) {
-    expect(problem(compileService('order.ts', use)).message).toContain(`\`${name}\` is a name of`)
+    expect(problem(compileService('order.ts', use)).message).toContain(
+      `\`${name}\` is reserved by Orrery`,
+    )
   }
   expect(compileService('order.ts', `const f = { ${name}: 1 }; f.${name}; let ${name}2`).ok).toBe(
     true,

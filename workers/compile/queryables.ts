@@ -49,7 +49,7 @@ class QueryableSearch {
     const database = this.#getTransactionDatabase(call)
     if (!database) return
     const body = call.arguments[0]
-    // The body's only argument is a connection, so the database stands in for it.
+    // The body's only argument is a connection, so the database is used in its place.
     if (body && isFunction(body)) this.#bodies.push({ fn: body, calls: [[database]] })
     else add(body, [database])
   }

@@ -33,8 +33,7 @@ interface FunctionState {
   readonly restores: number[]
 }
 
-const staticImportAdvice =
-  "only `import { … } from 'orrery'` at the top of a file brings names into it"
+const staticImportAdvice = "Use `import { … } from 'orrery'` at the top of the file"
 const lineTrackedFunctions: ReadonlySet<string> = new Set(locatedWords)
 const globals: ReadonlySet<string> = new Set(['setTimeout', 'setInterval', 'setImmediate'])
 const consoleMethodNames: ReadonlySet<string> = new Set(consoleMethods)
@@ -100,16 +99,12 @@ class InstrumentationPass {
         this.#sourceFile.refuse(
           node.start,
           'import',
-          `\`import()\` does not exist here; ${staticImportAdvice}`,
+          `\`import()\` is not available. ${staticImportAdvice}`,
         )
         break
       case 'MetaProperty':
         if (node.meta.name !== 'import') return
-        this.#sourceFile.refuse(
-          node.start,
-          'import',
-          '`import.meta` does not exist here; leave it out',
-        )
+        this.#sourceFile.refuse(node.start, 'import', '`import.meta` is not available. Remove it')
         return
       case 'CatchClause':
         enclosing.restores.push(node.body.start + 1)
@@ -201,7 +196,8 @@ class InstrumentationPass {
 
   #rejectTopLevelAwait(node: AnyNode, enclosing: FunctionState): void {
     if (enclosing !== this.module) return
-    const reason = '`await` needs an async function around it: this file is read at once'
+    const reason =
+      'top-level `await` is not allowed because this file is evaluated synchronously. Remove it, or move it into an async function'
     this.#sourceFile.refuse(node.start, 'syntax', reason)
   }
 

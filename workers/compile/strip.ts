@@ -53,7 +53,8 @@ export function strip(file: string, source: string, topLevelAwait: boolean): Str
 
 /** Creates the error for code that overflows the stack of a recursive parser. */
 export function tooDeep(file: string): Problem {
-  const reason = 'brackets or operators are nested too deeply to be read; split the expression'
+  const reason =
+    'brackets or operators are nested too deeply to parse. Split the expression into smaller parts'
   return problemAt(file, 'syntax', 1, reason)
 }
 

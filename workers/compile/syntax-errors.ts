@@ -13,18 +13,21 @@ import { Lines, problemAt } from './source-file.ts'
 const notErasable: readonly (readonly [RegExp, string])[] = [
   [
     /enum/,
-    "`enum` is not available: write const Status = { open: 'open', done: 'done' } as const, " +
-      'and type Status = keyof typeof Status',
+    "`enum` is not supported. Use `const Status = { open: 'open', done: 'done' } as const` " +
+      'and `type Status = keyof typeof Status` instead',
   ],
-  [/namespace|`module`/, 'namespaces are not available: write plain constants and functions'],
+  [/namespace|`module`/, 'namespaces are not supported. Use plain constants and functions instead'],
   [
     /parameter property/,
-    'a constructor parameter cannot declare a field: declare the field in the class and assign ' +
-      'it in the constructor (this.name = name)',
+    'parameter properties are not supported. Declare the field in the class and assign ' +
+      'it in the constructor (`this.name = name`)',
   ],
-  [/import equals/, "import … = … is not available: write import { … } from 'orrery'"],
-  [/export assignment/, 'export = … is not available: leave the export out'],
-  [/angle-bracket/, 'write `value as Type` instead of `<Type>value`'],
+  [/import equals/, "`import … = …` is not supported. Use `import { … } from 'orrery'` instead"],
+  [/export assignment/, '`export = …` is not supported. Remove the export'],
+  [
+    /angle-bracket/,
+    'angle-bracket type assertions are not supported. Use `value as Type` instead of `<Type>value`',
+  ],
 ]
 
 /**
@@ -34,81 +37,102 @@ const notErasable: readonly (readonly [RegExp, string])[] = [
 const parserMessages: readonly (readonly [RegExp, string])[] = [
   [
     /^(?:await isn't allowed|Cannot use keyword 'await')/,
-    "`await` needs an async function around it: write `async` before that function's parameters",
+    '`await` is allowed only in an async function. Add `async` to the enclosing function',
   ],
   [
     /^(?:Return statement is not allowed|'return' outside)/,
-    '`return` stands outside any function: this level runs once, when the file starts; put the code into a handler',
+    '`return` is allowed only in a function. Top-level code runs once at startup, so move this code into a handler',
   ],
   [
     /^Unterminated (?:string|template)/,
-    'a text that begins here is never closed: add its closing quote',
+    'this string is never closed. Add the closing quotation mark',
   ],
-  [/^Unterminated (?:block )?comment/, 'a comment is never closed: add */'],
-  [/^Unterminated reg/, 'a regular expression that begins here is never closed: add its closing /'],
-  [/^Invalid regular expression.*: (.+)$/, 'this regular expression is not valid ($1): correct it'],
+  [/^Unterminated (?:block )?comment/, 'this comment is never closed. Add `*/`'],
+  [/^Unterminated reg/, 'this regular expression is never closed. Add the closing `/`'],
+  [
+    /^Invalid regular expression.*: (.+)$/,
+    'this regular expression is invalid ($1). Correct the pattern',
+  ],
   [
     /^(?:Identifier|Label) '?(.+?)'? (?:has|is) already/,
-    '`$1` is declared twice: rename one of the two',
+    '`$1` is declared twice. Rename one of the declarations',
   ],
-  [/^Argument name clash/, 'two parameters have the same name: rename one'],
+  [/^Argument name clash/, 'two parameters have the same name. Rename one of them'],
   [
     /^'const' declarations must be|^Missing initializer/,
-    'a `const` needs a value: write `= …`, or use `let`',
+    'a `const` declaration must be initialized. Assign a value, or use `let`',
   ],
   [
     /^(?:A )?'?(?:Unsyntactic )?'?(break|continue)'?/,
-    '`$1` has nothing here to leave: use it inside a loop',
+    '`$1` has no matching loop or label. Move it inside a loop',
   ],
-  [/^Private field '(.+)' must be/, '`$1` is not a field of this class: declare it there'],
-  [/^'super'|^super\(\)/, '`super` only works in a class that extends another: remove it'],
+  [
+    /^Private field '(.+)' must be/,
+    '`$1` is not declared in this class. Declare the private field',
+  ],
+  [
+    /^'super'|^super\(\)/,
+    '`super` is allowed only in a class that extends another class. Remove it',
+  ],
   [
     /^Export '(.+)' is not defined/,
-    '`$1` is exported but not declared: declare it or leave it out',
+    '`$1` is exported but not declared. Declare it, or remove the export',
   ],
-  [/^The 'with' statement/, '`with` is not available: name the object each time'],
+  [
+    /^The 'with' statement/,
+    '`with` statements are not supported. Access the properties through the object',
+  ],
   [
     /^(?:Invalid assignment target|Assigning to|The left-hand side)/,
-    'what stands left of = cannot be assigned to: use a variable or a property',
+    'the left side of this assignment is invalid. Assign to a variable or a property',
   ],
   [
     /^Legacy octal|^Invalid number/,
-    'a number may not begin with 0 here: write 0o10 for octal, or drop the 0',
+    'a number cannot have a leading zero. Remove the zero, or use the `0o` prefix for an octal number',
   ],
   [
     /^Nullish coalescing|^Logical expressions and coalesce/,
-    '?? and || cannot be mixed: put parentheses around one of them',
+    '`??` cannot be mixed with `||` or `&&`. Add parentheses around one of the operations',
   ],
-  [/^'\*\*' cannot be/, 'put parentheses around what stands left of **'],
+  [
+    /^'\*\*' cannot be/,
+    'the left operand of `**` cannot be a unary expression. Add parentheses around it',
+  ],
   [
     /^LineBreak cannot follow|^Illegal newline/,
-    '`throw` needs its value on the same line: join the lines',
+    'a line break is not allowed after `throw`. Put the value on the same line',
   ],
-  [/^Expected '(.+?)', got '<eof>'/, 'the file ends where a `$1` is still missing: add it'],
-  [/^Unexpected eof/, 'the file ends too early: finish its last statement'],
+  [
+    /^Expected '(.+?)', got '<eof>'/,
+    'expected `$1` but reached the end of the file. Add the missing `$1`',
+  ],
+  [/^Unexpected eof/, 'the file ends unexpectedly. Complete the last statement'],
   [
     /^Expected ';', '}' or <eof>|^Expected a semicolon/,
-    'this does not follow from what stands before it: add the missing operator, comma or line break',
+    'expected the end of the statement. Add the missing operator, comma, or line break',
   ],
-  [/^Expected ident/, 'a name is missing here: add it'],
-  [/^Expected '(.+?)', got 'ident'/, 'a `$1` is missing before this name: add it'],
-  [/^Expected '(.+?)', got '(.+)'/, 'a `$1` is missing before `$2`: add it'],
-  [/^Expression expected/, 'a value is missing here: add it, or remove what stands around it'],
+  [/^Expected ident/, 'expected an identifier. Add the missing name'],
+  [/^Expected '(.+?)', got 'ident'/, 'expected `$1` before this identifier. Add the missing `$1`'],
+  [/^Expected '(.+?)', got '(.+)'/, 'expected `$1` but found `$2`. Add the missing `$1`'],
+  [
+    /^Expression expected/,
+    'expected an expression. Add the missing value, or remove the extra operator or punctuation',
+  ],
   [
     /^Unexpected token `ident`/,
-    'this name is not expected here: look for a missing comma, colon or bracket before it',
+    'this identifier is unexpected. Check for a missing comma, colon, or bracket before it',
   ],
-  [/^Unexpected token `(.+?)`/, '`$1` is not expected here: look for what is missing before it'],
+  [/^Unexpected token `(.+?)`/, '`$1` is unexpected. Check for missing code before it'],
 ]
 
 /**
  * Syntax that some supported Node.js versions lack, matched by the text before and after the error.
  */
 const unsupportedSyntax: readonly (readonly [before: RegExp, after: RegExp, string])[] = [
-  [/$/, /^@/, 'decorators are not available: call the function yourself'],
-  [/\busing\s+$/, /^/, '`using` is not available: free the resource in a `finally`'],
-  [/\baccessor\s+$/, /^/, '`accessor` is not available: write a field, or get and set'],
-  [/$/, /^with\b/, 'import attributes are not available: leave `with …` out'],
+  [/$/, /^@/, 'decorators are not supported. Call the decorator function directly'],
+  [/\busing\s+$/, /^/, '`using` is not supported. Release the resource in a `finally` block'],
+  [/\baccessor\s+$/, /^/, '`accessor` is not supported. Use a field, or a getter and a setter'],
+  [/$/, /^with\b/, 'import attributes are not supported. Remove the `with` clause'],
 ]
 
 /**
@@ -124,7 +148,7 @@ export function stripperProblem(file: string, source: string, error: unknown): P
   if (code === 'UnsupportedSyntax') {
     const known = notErasable.find(([pattern]) => pattern.test(message))
     const reason =
-      known?.[1] ?? `only types that can be erased are available: ${formatParserMessage(message)}`
+      known?.[1] ?? `only erasable TypeScript syntax is supported: ${formatParserMessage(message)}`
     return place(file, lines, offset, reason)
   }
   return diagnoseSyntaxError(file, source, message, offset)
@@ -174,13 +198,13 @@ function diagnoseSyntaxError(
   if (bracket && bracket.offset <= offset) {
     const { open, close } = bracket
     if (open === null) {
-      const reason = `the \`${close.label}\` here closes nothing: remove it, or add its partner`
+      const reason = `this \`${close.label}\` has no matching opening bracket. Remove it, or add the opening bracket`
       return place(file, lines, bracket.offset, reason)
     }
-    const by = close && `closed by the \`${close.label}\` of line ${lines.at(close.offset)}`
+    const by = close && `closed by the \`${close.label}\` on line ${lines.at(close.offset)}`
     const reason = by
-      ? `the \`${open}\` here is ${by}: add or change a bracket between them`
-      : `the \`${open}\` here is never closed: add its partner`
+      ? `this \`${open}\` is ${by}. Add or correct a bracket between them`
+      : `this \`${open}\` is never closed. Add the closing \`${closingBrackets[open]}\``
     return place(file, lines, bracket.offset, reason)
   }
   for (const [pattern, template] of parserMessages) {
@@ -189,12 +213,7 @@ function diagnoseSyntaxError(
     const reason = template.replace(/\$(\d)/g, (_, group) => found[Number(group)] ?? '')
     return place(file, lines, offset, reason)
   }
-  return place(
-    file,
-    lines,
-    offset,
-    `this cannot be read: ${formatParserMessage(message)}; correct it`,
-  )
+  return place(file, lines, offset, `the syntax is invalid: ${formatParserMessage(message)}`)
 }
 
 const closingBrackets: Readonly<Record<string, string>> = {

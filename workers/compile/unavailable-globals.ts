@@ -12,28 +12,28 @@ const createAdviceTable = (rows: Rows): ReadonlyMap<string, string> =>
     rows.flatMap(([names, advice]) => splitNames(names).map((name) => [name, advice] as const)),
   )
 
-const noFiles = "keep data in the database with `db` from 'orrery'"
-const noNet = "call another service with `call` from 'orrery'"
-const noBroker = "use `publish` and `subscribe` from 'orrery'"
-const noThreads = 'make it a service of its own and `call` it'
-const noPage = 'services run without a page; report with `log` or `metric`'
-const noProcess = 'use `knob` for settings and `self` for who is running'
-const noModules = "only `import { … } from 'orrery'` brings names into a file"
-const noMemory = 'use an ordinary `Map` or array; when memory is reclaimed differs from run to run'
-const noStreams = 'pass whole values; an async generator takes them one by one'
-const noEval = 'write the function itself'
+const noFiles = "Store data in the database with `db` from 'orrery'"
+const noNet = "Call another service with `call` from 'orrery'"
+const noBroker = "Use `publish` and `subscribe` from 'orrery'"
+const noThreads = 'Move the work to a separate service and use `call`'
+const noPage = 'Services do not run in a browser. Use `log` or `metric` for output'
+const noProcess = 'Use `knob` for settings and `self` for information about the instance'
+const noModules = "Use `import { … } from 'orrery'` instead"
+const noMemory = 'Garbage collection is not deterministic. Use an ordinary `Map` or array'
+const noStreams = 'Pass complete values, or use an async generator to process them one at a time'
+const noEval = 'Define the function directly in your code'
 const noGlobal =
-  'name the thing itself, like `Date` or `Math`; memory shared by instances does not exist'
+  'Instances do not share memory. Refer to a global such as `Date` or `Math` by its name'
 const noLanguage =
-  'its texts differ between machines; sort with `localeCompare`, write with `toFixed` or `toISOString`'
-const noTimes = 'put times into the load and the faults'
+  'Its output differs between machines. Sort with `localeCompare`, and format with `toFixed` or `toISOString`'
+const noTimes = 'Only services can use it. In a lab file, schedule events with loads and faults'
 
 /** Globals that would expose real time, randomness, scheduling, or the machine. */
 export const absentNames = createAdviceTable([
   ['fetch XMLHttpRequest Headers Request Response FormData', noNet],
   ['WebSocket EventSource BroadcastChannel MessageEvent CloseEvent ErrorEvent', noBroker],
   ['MessageChannel MessagePort Worker SharedWorker SharedArrayBuffer Atomics', noThreads],
-  ['WebAssembly', 'write it in TypeScript'],
+  ['WebAssembly', 'Implement the code in TypeScript'],
   ['WeakRef FinalizationRegistry gc', noMemory],
   ['process Deno Bun navigator Navigator', noProcess],
   ['require module exports', noModules],
@@ -42,13 +42,13 @@ export const absentNames = createAdviceTable([
   ['window document alert confirm prompt location history', noPage],
   ['addEventListener removeEventListener dispatchEvent postMessage', noBroker],
   ['global globalThis', noGlobal],
-  ['nextTick', 'use `queueMicrotask(task)`'],
-  ['requestAnimationFrame requestIdleCallback', 'use `setTimeout` or `every`'],
-  ['Buffer', 'use `TextEncoder`, `btoa` or a `Uint8Array`'],
-  ['Temporal', 'use `Date`, whose time is the run’s'],
+  ['nextTick', 'Use `queueMicrotask(task)`'],
+  ['requestAnimationFrame requestIdleCallback', 'Use `setTimeout` or `every`'],
+  ['Buffer', 'Use `TextEncoder`, `btoa`, or a `Uint8Array`'],
+  ['Temporal', 'Use `Date`, which reads the virtual clock'],
   ['Intl', noLanguage],
   ['eval', noEval],
-  ['Function', `${noEval}; to test for one, \`typeof value === 'function'\``],
+  ['Function', `${noEval}. To test for a function, use \`typeof value === 'function'\``],
   ['ReadableStream WritableStream TransformStream', noStreams],
   ['ReadableStreamDefaultReader ReadableStreamBYOBReader ReadableStreamBYOBRequest', noStreams],
   ['ReadableStreamDefaultController ReadableByteStreamController', noStreams],
@@ -56,27 +56,33 @@ export const absentNames = createAdviceTable([
   ['TransformStreamDefaultController TextEncoderStream TextDecoderStream', noStreams],
   ['ByteLengthQueuingStrategy CountQueuingStrategy', noStreams],
   ['CompressionStream DecompressionStream', noStreams],
-  ['Crypto CryptoKey SubtleCrypto', 'use `crypto` itself'],
-  ['URLPattern', 'match `url.pathname` with a regular expression'],
-  ['QuotaExceededError', 'use `DOMException`'],
-  ['Performance PerformanceEntry PerformanceMark PerformanceMeasure', 'use `performance.now()`'],
-  ['PerformanceObserver PerformanceObserverEntryList', 'use `performance.now()`'],
-  ['PerformanceResourceTiming', 'use `performance.now()`'],
+  ['Crypto CryptoKey SubtleCrypto', 'Use the global `crypto` object'],
+  ['URLPattern', 'Match `url.pathname` with a regular expression'],
+  ['QuotaExceededError', 'Use `DOMException`'],
+  ['Performance PerformanceEntry PerformanceMark PerformanceMeasure', 'Use `performance.now()`'],
+  ['PerformanceObserver PerformanceObserverEntryList', 'Use `performance.now()`'],
+  ['PerformanceResourceTiming', 'Use `performance.now()`'],
 ])
 
 /**
  * Specific advice for members of unavailable globals, which overrides the advice for the global.
  */
 export const absentMembers = createAdviceTable([
-  ['process.hrtime process.uptime', 'use `performance.now()`'],
-  ['process.nextTick', 'use `queueMicrotask(task)`'],
+  ['process.hrtime process.uptime', 'Use `performance.now()`'],
+  ['process.nextTick', 'Use `queueMicrotask(task)`'],
   [
     'process.exit process.abort process.kill',
-    'throw an `Error`; what crashes an instance is a fault',
+    'Throw an `Error` to report a failure, or inject a crash fault to terminate the instance',
   ],
-  ['process.on process.once', 'an instance is killed without a word, so nothing can be done last'],
-  ['process.memoryUsage process.cpuUsage', 'the run measures what `work` uses'],
-  ['process.stdout process.stderr', 'use `log`'],
+  [
+    'process.on process.once',
+    'An instance crashes without notice, so shutdown handlers cannot run',
+  ],
+  [
+    'process.memoryUsage process.cpuUsage',
+    'Use `work` to simulate CPU usage, which the run measures',
+  ],
+  ['process.stdout process.stderr', 'Use `log`'],
 ])
 
 /** The supported members of partially supported globals. */
@@ -91,41 +97,44 @@ export const partialGlobals = new Map<string, readonly string[]>([
 export const absentInLabs = createAdviceTable([
   ['setTimeout setInterval setImmediate clearTimeout clearInterval clearImmediate', noTimes],
   ['queueMicrotask AbortSignal AbortController', noTimes],
-  ['console', 'a lab is only read; report with `log` in a service'],
-  ['performance', "use the times in the run's events"],
-  ['crypto', "make identifiers from the request's number `n`"],
+  ['console', 'Lab files cannot write to the log. Use `log` in a service'],
+  ['performance', "Lab files have no clock. Use the timestamps of the run's events"],
+  ['crypto', 'In a lab file, derive IDs from the request number `n`'],
 ])
 
 /** Members of globals that are unavailable only in a lab's own files. */
 export const absentMembersInLabs = createAdviceTable([
-  ['Math.random', "use the load's own draws: `payload: (n, chance) => …`"],
-  ['Date.now', "use the times in the run's events"],
+  [
+    'Math.random',
+    "In a lab file, use the load's random number generator: `payload: (n, chance) => …`",
+  ],
+  ['Date.now', "Lab files have no clock. Use the timestamps of the run's events"],
 ])
 
 /** Modules that learners commonly try to import, without the `node:` prefix. */
 export const absentModules = createAdviceTable([
   ['fs fs/promises path pg postgres mysql2 better-sqlite3 sqlite @electric-sql/pglite', noFiles],
   ['@prisma/client drizzle-orm knex typeorm sequelize mongodb mongoose', noFiles],
-  ['redis ioredis', 'use a `Map`, or a service that keeps one'],
+  ['redis ioredis', 'Use a `Map`, or a separate service that stores one'],
   ['http https http2 net dgram undici axios node-fetch got ky', noNet],
-  ['express fastify koa hono', "answer calls with `handle` from 'orrery'"],
-  ['events', "use the global `EventTarget`, or `publish` and `subscribe` from 'orrery'"],
-  ['amqplib nats bullmq', "use `publish`, `subscribe`, `enqueue` and `consume` from 'orrery'"],
-  ['kafkajs', "use `publish` with a `key` and `subscribe` from 'orrery'"],
-  ['timers', "use `sleep` and `every` from 'orrery', or the global `setTimeout`"],
-  ['timers/promises', "use `sleep` from 'orrery'"],
-  ['perf_hooks', 'use the global `performance.now()`'],
-  ['crypto', 'use the global `crypto`: `randomUUID()`, `getRandomValues()`, `subtle.digest()`'],
-  ['uuid nanoid', 'use the global `crypto.randomUUID()`'],
-  ['url querystring', 'use the globals `URL` and `URLSearchParams`'],
-  ['buffer string_decoder', 'use the globals `TextEncoder`, `TextDecoder` and `btoa`'],
+  ['express fastify koa hono', "Handle requests with `handle` from 'orrery'"],
+  ['events', "Use the global `EventTarget`, or `publish` and `subscribe` from 'orrery'"],
+  ['amqplib nats bullmq', "Use `publish`, `subscribe`, `enqueue`, and `consume` from 'orrery'"],
+  ['kafkajs', "Use `publish` with a `key` and `subscribe` from 'orrery'"],
+  ['timers', "Use `sleep` and `every` from 'orrery', or the global `setTimeout`"],
+  ['timers/promises', "Use `sleep` from 'orrery'"],
+  ['perf_hooks', 'Use the global `performance.now()`'],
+  ['crypto', 'Use the global `crypto`: `randomUUID()`, `getRandomValues()`, `subtle.digest()`'],
+  ['uuid nanoid', 'Use the global `crypto.randomUUID()`'],
+  ['url querystring', 'Use the globals `URL` and `URLSearchParams`'],
+  ['buffer string_decoder', 'Use the globals `TextEncoder`, `TextDecoder`, and `btoa`'],
   ['stream stream/promises zlib', noStreams],
   ['process os', noProcess],
-  ['dotenv', 'use `knob` for settings'],
+  ['dotenv', 'Use `knob` for settings'],
   ['child_process worker_threads', noThreads],
-  ['cluster', 'give the service more `replicas` in lab.ts'],
-  ['async_hooks', "the request's number comes with a handler's second parameter"],
-  ['util winston pino', 'use `log`, which prints any value'],
-  ['assert assert/strict', 'throw an `Error`, or write a check in checks.ts'],
-  ['node:test test vitest jest', 'write a check in checks.ts'],
+  ['cluster', 'Increase the `replicas` of the service in lab.ts'],
+  ['async_hooks', "Read the request ID from the handler's second parameter"],
+  ['util winston pino', 'Use `log`, which prints any value'],
+  ['assert assert/strict', 'Throw an `Error`, or write a check in checks.ts'],
+  ['node:test test vitest jest', 'Write a check in checks.ts'],
 ])

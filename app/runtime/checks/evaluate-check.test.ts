@@ -70,7 +70,7 @@ test('skips a check whose precondition is false', () => {
 
 test('does not evaluate checks that read a truncated trace, but evaluates checks that read tables', () => {
   const because =
-    'the trace was kept until 0.5 s, event 9 of 20, and this check reads it to its end'
+    'the trace was truncated at 0.5 s, event 9 of 20, but this check needs the complete trace'
   const notEvaluated = { judged: false, held: false, witness: { event: 9, because }, count: 0 }
   expect(judge(always('a', findViolation), cut)).toMatchObject(notEvaluated)
   expect(judge(always('a', sql`select * from calls`), cut)).toMatchObject(notEvaluated)
@@ -99,5 +99,7 @@ test('reports a check that throws as not evaluated, with the cause', () => {
   const missing = because(
     (run) => void run.table<{ to: { city: string } }>('shop', 'orders')[0]!.to.city,
   )
-  expect(missing).toMatch(/^the check expects.* what this run does not have: Cannot read prop/)
+  expect(missing).toMatch(
+    /^the check threw an error.* lacks data that it expects: Cannot read prop/,
+  )
 })

@@ -32,8 +32,8 @@ export interface JudgedRun {
 
 /** Describes the point at which a trace was truncated. */
 export function traceEnd(reader: TraceReader, last: number, events: number): string {
-  const until = last === 0 ? '0' : formatTime(reader.time(last))
-  return `${until} s, event ${formatCount(last)} of ${formatCount(events)}`
+  const until = formatTime(last === 0 ? 0 : reader.time(last))
+  return `${until}, event ${formatCount(last)} of ${formatCount(events)}`
 }
 
 /** Evaluates a check. Returns null if the check does not apply to this run. */
@@ -69,7 +69,9 @@ export function measured(measure: (view: Run) => number, run: JudgedRun): number
   try {
     const value = measure(cut === null ? view : trackIncompleteReads(view, rest))
     if (rest.isMissed) return formatTruncationReason(cut)
-    return Number.isFinite(value) ? value : `what it measures is no number but ${value}`
+    return Number.isFinite(value)
+      ? value
+      : `the measure function returned ${value} instead of a finite number`
   } catch (error) {
     return rest.isMissed ? formatTruncationReason(cut) : faultOf(error)
   }
@@ -133,7 +135,7 @@ export function unjudged(
 }
 
 const formatTruncationReason = (until: string | null) =>
-  `the trace was kept until ${until}, and this check reads it to its end`
+  `the trace was truncated at ${until}, but this check needs the complete trace`
 
 /**
  * Formats an exception from a check. Adds the source location, unless the error already explains
@@ -147,7 +149,7 @@ export function faultOf(error: unknown): string {
   if (isMissing) return message
   const { file, line } = locate(error)
   const location = file === undefined ? '' : ` at ${file}:${line}`
-  return `the check expects${location} what this run does not have: ${message}`
+  return `the check threw an error${location}, possibly because this run lacks data that it expects: ${message}`
 }
 
 /**

@@ -34,14 +34,19 @@ export function judgeComparison(
 export function wrongRuns(spec: LabSpec, { name, runs, seeds = 1 }: NamedComparison): string {
   const formatError = (problem: string) => `The comparison '${name}' ${problem}`
   if (!Number.isSafeInteger(seeds) || seeds < 1) {
-    return formatError(`needs a whole number of seeds, not ${seeds}`)
+    return formatError(`requires seeds to be a positive integer, but it is ${seeds}.`)
   }
   for (const { scenario, knobs = {} } of Object.values<ComparedRun>(runs)) {
     if (scenario !== undefined && spec.scenarios[scenario] === undefined) {
-      return formatError(`has a run of '${scenario}', which is no scenario`)
+      return formatError(
+        `uses the unknown scenario '${scenario}'. Declare it in lab.ts, or correct the name.`,
+      )
     }
     const unknown = Object.keys(knobs).find((knob) => spec.knobs?.[knob] === undefined)
-    if (unknown !== undefined) return formatError(`sets '${unknown}', which is no knob`)
+    if (unknown !== undefined)
+      return formatError(
+        `sets the unknown parameter '${unknown}'. Declare it under knobs in lab.ts, or correct the name.`,
+      )
   }
   return ''
 }

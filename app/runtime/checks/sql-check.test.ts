@@ -53,7 +53,7 @@ test("defaults to the last event and to the row's values as the explanation", ()
   const beyond = mockQuery(['event'], ['100'])
   expect(evaluate(always('a', sql`select`), beyond).witness).toEqual({
     event: 99,
-    because: 'the query answered a row',
+    because: 'the query returned a row',
   })
 })
 
@@ -65,7 +65,7 @@ test('does not evaluate a check whose query fails, and reports the error and its
     problem: { message: 'Postgres: column "x" does not exist.', code: '42703', line: 2, column: 8 },
   })
   const because =
-    'the check\'s query was refused (line 2, column 8 of the query). Postgres: column "x" does not exist.'
+    'the check\'s query failed (line 2, column 8 of the query). Postgres: column "x" does not exist.'
   for (const kind of [always, sometimes]) {
     expect(evaluate(kind('a', sql`select x`), failingQuery)).toEqual({
       judged: false,
@@ -83,6 +83,6 @@ test('interpolates values into a query as SQL literals', () => {
 
 test('rejects a check that is neither a function nor a query when it is declared', () => {
   expect(() => always('a', 'select 1' as never)).toThrow(
-    "always('a') needs a function or a query: sql`select …`",
+    "always('a') requires a function or a query such as sql`select …`.",
   )
 })

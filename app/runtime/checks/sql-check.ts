@@ -27,12 +27,12 @@ export function evaluateSql(check: Check, lastEvent: number, runQuery?: AskSql):
     return { name, kind, judged: false, held: false, witness, count: 0 }
   }
   if (runQuery === undefined)
-    return notEvaluated('its query could not be asked: there is no Postgres here')
+    return notEvaluated("the check's query could not run because PostgreSQL is not available")
   const { columns, rows, problem } = runQuery(check.sql!)
   if (problem !== null) {
     const { message, line, column } = problem
     const position = line === undefined ? '' : ` (line ${line}, column ${column} of the query)`
-    return notEvaluated(`the check's query was refused${position}. ${message}`)
+    return notEvaluated(`the check's query failed${position}. ${message}`)
   }
   const first = rows[0]
   const held = kind === 'sometimes' ? first !== undefined : first === undefined
@@ -51,7 +51,7 @@ export function evaluateSql(check: Check, lastEvent: number, runQuery?: AskSql):
     held,
     witness: {
       event: isRow ? event : lastEvent,
-      because: getCell('because') ?? (columnValues.join(', ') || 'the query answered a row'),
+      because: getCell('because') ?? (columnValues.join(', ') || 'the query returned a row'),
     },
     count: rows.length,
   }

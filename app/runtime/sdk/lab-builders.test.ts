@@ -37,13 +37,13 @@ test('builds loads as plain data with a shape', () => {
 
 test('names the missing or invalid option of a load', () => {
   expect(() => constant({ ...target } as never)).toThrow(
-    "constant load of 'buy': rate must be a number, not undefined",
+    "The constant load for 'buy' is invalid: rate must be a finite, non-negative number, but is undefined.",
   )
   expect(() => poisson({ ...target, rate: 0 })).toThrow(
-    "poisson load of 'buy': rate must be above 0",
+    "The poisson load for 'buy' is invalid: rate must be greater than 0.",
   )
   expect(() => closedLoop({ ...target, users: 1, thinkMs: -1 })).toThrow(
-    "closed load of 'buy': thinkMs must be a number, not -1",
+    "The closed load for 'buy' is invalid: thinkMs must be a finite, non-negative number, but is -1.",
   )
 })
 
@@ -51,10 +51,10 @@ test('names the missing option of a comparison', () => {
   const valid = { runs: { a: {}, b: {} }, measure: () => 1, holds: () => true }
   expect(compare('faster', valid)).toEqual({ kind: 'compare', name: 'faster', ...valid })
   expect(() => compare('faster', { ...valid, runs: { a: {} } })).toThrow(
-    "compare('faster') needs at least two runs: runs: { pattern: {}, naive: { variant: 'naive' } }",
+    "compare('faster') requires at least two runs, such as runs: { pattern: {}, naive: { variant: 'naive' } }",
   )
   expect(() => compare('faster', { runs: valid.runs } as never)).toThrow(
-    "compare('faster') needs measure: (run) => the number that is compared",
+    "compare('faster') requires a measure function that returns the number to compare.",
   )
 })
 
@@ -86,6 +86,6 @@ test('builds faults as plain data', () => {
 
 test('rejects a check without a test function', () => {
   expect(() => always('nothing is lost', undefined as never)).toThrow(
-    "always('nothing is lost') needs a function",
+    "always('nothing is lost') requires a function",
   )
 })

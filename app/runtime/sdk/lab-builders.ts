@@ -23,12 +23,14 @@ function createLoadBuilder(shape: Load['shape'], requiredOptions: readonly strin
       const value = spec[name]
       if (typeof value !== 'number' || !(value >= 0) || !Number.isFinite(value)) {
         throw new TypeError(
-          `${shape} load of '${spec.method}': ${name} must be a number, not ${value}`,
+          `The ${shape} load for '${spec.method}' is invalid: ${name} must be a finite, non-negative number, but is ${value}.`,
         )
       }
     }
     if ('rate' in spec && !((spec.rate as number) > 0)) {
-      throw new TypeError(`${shape} load of '${spec.method}': rate must be above 0`)
+      throw new TypeError(
+        `The ${shape} load for '${spec.method}' is invalid: rate must be greater than 0.`,
+      )
     }
     return { shape, ...spec }
   }
@@ -39,7 +41,9 @@ function createCheckBuilder(kind: Check['kind']) {
     if (typeof test === 'function') return { kind, name, test, ...options }
     const query = (test as SqlQuery | undefined)?.sql
     if (typeof query !== 'string') {
-      throw new TypeError(`${kind}('${name}') needs a function or a query: sql\`select …\``)
+      throw new TypeError(
+        `${kind}('${name}') requires a function or a query such as sql\`select …\`.`,
+      )
     }
     return { kind, name, test: askedInSql, sql: query, ...options }
   }
@@ -49,19 +53,21 @@ function createCheckBuilder(kind: Check['kind']) {
 function compare(name: string, spec: Comparison): NamedComparison {
   const { runs, measure, holds } = spec ?? {}
   const createError = (requirement: string) =>
-    new TypeError(`compare('${name}') needs ${requirement}`)
+    new TypeError(`compare('${name}') requires ${requirement}.`)
   if (runs === null || typeof runs !== 'object' || Object.keys(runs).length < 2) {
-    throw createError("at least two runs: runs: { pattern: {}, naive: { variant: 'naive' } }")
+    throw createError(
+      "at least two runs, such as runs: { pattern: {}, naive: { variant: 'naive' } }",
+    )
   }
   if (typeof measure !== 'function')
-    throw createError('measure: (run) => the number that is compared')
+    throw createError('a measure function that returns the number to compare')
   if (typeof holds !== 'function')
-    throw createError('holds: (numbers) => whether the claim is true')
+    throw createError('a holds function that returns whether the claim is true')
   return { kind: 'compare', name, ...spec }
 }
 
 function askedInSql(): never {
-  throw new Error('this check is a query: it is put to Postgres, not called')
+  throw new Error('This check is a SQL query, so it cannot be called as a function.')
 }
 
 /** Interpolates values as SQL literals. Strings are quoted and escaped, and numbers are not. */
