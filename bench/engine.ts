@@ -1,11 +1,11 @@
-/** Rows about the engine: a queue as simjs models it, and as services over the SDK. */
+/** Engine benchmarks: the same queue modeled in simjs and as services that use the SDK. */
 import { defaultLimits } from '../app/protocol/limits.ts'
 import type { LabFiles } from '../app/protocol/run.ts'
 import { sha256 } from '../workers/simulation/simulation-runner.ts'
 import { cpuMs, type Figure, hostOf, interleaved, runOf } from './measure.ts'
 import { arrivalMs, customers, facility, loadSimjs, messages, serviceMs } from './simjs.ts'
 
-const labText = (to: string) => `import { lab, poisson, scenario } from 'orrery'
+const buildLabSource = (to: string) => `import { lab, poisson, scenario } from 'orrery'
 export default lab({
   services: { client: {}, server: {} },
   scenarios: {
@@ -15,8 +15,8 @@ export default lab({
   },
 })
 `
-/** The queue as a lab: straight to the server, or through a client that calls it. */
-function queueLab(to: 'server' | 'client'): LabFiles {
+/** Creates the queue as a lab. Load goes directly to the server, or to a client that calls it. */
+function createQueueLab(to: 'server' | 'client'): LabFiles {
   const server = `import { handle, random, sleep } from 'orrery'
 handle('work', async () => {
   await sleep(random.exponential(${serviceMs}))
@@ -29,38 +29,40 @@ handle('work', async (n: number) => {
 `
   const checks = 'export default []\n'
   const services = { 'services/server.ts': server, 'services/client.ts': client }
-  return { id: `queue-${to}`, files: { 'lab.ts': labText(to), 'checks.ts': checks, ...services } }
+  return {
+    id: `queue-${to}`,
+    files: { 'lab.ts': buildLabSource(to), 'checks.ts': checks, ...services },
+  }
 }
 
 type Variant = 'facility' | 'messages' | 'direct' | 'directFull' | 'called' | 'calledFull'
 
-/** Rows of the budget about the engine alone. */
 export async function engineFigures(): Promise<Figure[]> {
   const simjs = loadSimjs()
-  const used = facility(simjs)
-  const sent = messages(simjs)
+  const runFacility = facility(simjs)
+  const runMessages = messages(simjs)
   const host = await hostOf()
   const limits = { ...defaultLimits, traceRows: 4_000_000, payloadBytes: 1 << 29 }
   const run = (to: 'server' | 'client', rows: number) => () =>
-    runOf(host, queueLab(to), 'queue', { rows, hash: sha256(), limits })
+    runOf(host, createQueueLab(to), 'queue', { rows, hash: sha256(), limits })
   const rate = await interleaved<Variant>({
-    facility: () => cpuMs(async () => used()),
-    messages: () => cpuMs(async () => sent()),
+    facility: () => cpuMs(async () => runFacility()),
+    messages: () => cpuMs(async () => runMessages()),
     direct: run('server', 0),
     directFull: run('server', limits.traceRows),
     called: run('client', 0),
     calledFull: run('client', limits.traceRows),
   })
-  const against = (what: string, ours: Variant, base: Variant, least: number) => {
-    const ratio = rate.ratio(base, ours)
-    const value = `${Math.round(customers / rate.median(ours))} k customers/s`
+  const compare = (what: string, variant: Variant, base: Variant, minRatio: number) => {
+    const ratio = rate.ratio(base, variant)
+    const value = `${Math.round(customers / rate.median(variant))} k customers/s`
     const baseline = `${Math.round(customers / rate.median(base))} k/s`
-    return { what, value, baseline, ratio, budget: `≥ ${least}×`, met: ratio >= least }
+    return { what, value, baseline, ratio, budget: `≥ ${minRatio}×`, met: ratio >= minRatio }
   }
   return [
-    against('M/M/1, metrics and fingerprint, against simjs Facility', 'direct', 'facility', 1.3),
-    against('the same with full trace, lines, context, guards', 'directFull', 'facility', 0.9),
-    against('request/response, against simjs messages', 'called', 'messages', 0.85),
-    against('the same with full trace', 'calledFull', 'messages', 0.75),
+    compare('M/M/1, metrics and fingerprint, against simjs Facility', 'direct', 'facility', 1.3),
+    compare('the same with full trace, lines, context, guards', 'directFull', 'facility', 0.9),
+    compare('request/response, against simjs messages', 'called', 'messages', 0.85),
+    compare('the same with full trace', 'calledFull', 'messages', 0.75),
   ]
 }

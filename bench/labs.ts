@@ -1,4 +1,4 @@
-/** Rows about whole labs: SQL in simulation, virtual speed, sweeps. */
+/** Benchmarks of whole labs: SQL in simulation, simulation speed, and sweeps. */
 import type { LabFiles } from '../app/protocol/run.ts'
 import type { SweepResult } from '../app/protocol/sweep.ts'
 import { isProblem } from '../workers/simulation/compile-lab.ts'
@@ -13,30 +13,30 @@ import {
 import { cpuMs, type Figure, hostOf, interleaved, patternFiles, runOf, timed } from './measure.ts'
 import { statementsAlone } from './statements.ts'
 
-const rowsKept = 1_000_000
+const maxTraceRows = 1_000_000
 
-/** A lab's files with one text replaced; it must be there. */
-function edited(lab: LabFiles, file: string, from: string, to: string): LabFiles {
+/** Replaces text in one of a lab's files. Throws if the text is absent. */
+function replaceInLab(lab: LabFiles, file: string, from: string, to: string): LabFiles {
   const text = lab.files[file] ?? ''
   if (!text.includes(from)) throw new Error(`${lab.id}/${file} has no '${from}' any more`)
   return { ...lab, files: { ...lab.files, [file]: text.replace(from, to) } }
 }
 
-const balancer = () =>
+const readBalancerLab = () =>
   patternFiles('load-balancer', [
     'lab.ts',
     'checks.ts',
     'services/balancer.ts',
     'services/server.ts',
   ])
-const breaker = () =>
+const readBreakerLab = () =>
   patternFiles('circuit-breaker', [
     'lab.ts',
     'checks.ts',
     'services/checkout.ts',
     'services/payments.ts',
   ])
-const outbox = () =>
+const readOutboxLab = () =>
   patternFiles('transactional-outbox', [
     'lab.ts',
     'checks.ts',
@@ -44,11 +44,21 @@ const outbox = () =>
     'services/shipping.ts',
   ])
 
-async function speedUp(host: SimulationRunner): Promise<Figure> {
-  const busy = edited(balancer(), 'lab.ts', 'max: 180, default: 100', 'max: 1000, default: 1000')
-  const lab = edited(busy, 'lab.ts', 'min: 5, max: 40, default: 20', 'min: 1, max: 40, default: 3')
+async function measureSpeedup(host: SimulationRunner): Promise<Figure> {
+  const busy = replaceInLab(
+    readBalancerLab(),
+    'lab.ts',
+    'max: 180, default: 100',
+    'max: 1000, default: 1000',
+  )
+  const lab = replaceInLab(
+    busy,
+    'lab.ts',
+    'min: 5, max: 40, default: 20',
+    'min: 1, max: 40, default: 3',
+  )
   const virtualMs = 20_000
-  const run = () => runOf(host, lab, 'server-dies', { rows: rowsKept, hash: sha256() })
+  const run = () => runOf(host, lab, 'server-dies', { rows: maxTraceRows, hash: sha256() })
   const ms = await interleaved({ run, reference: timeReferenceJob })
   return createCostFigure(
     'load-balancer at 1,000 requests/s, with trace',
@@ -85,7 +95,7 @@ handle('buy', async ({ n }: { n: number }) => {
   },
 }
 
-const spec = (lab: LabFiles, scenario: string) => ({
+const createSpec = (lab: LabFiles, scenario: string) => ({
   lab,
   variant: 'pattern',
   scenario,
@@ -93,14 +103,14 @@ const spec = (lab: LabFiles, scenario: string) => ({
   knobs: {},
 })
 
-async function sqlFigures(host: SimulationRunner): Promise<Figure[]> {
-  const prepared = await host.prepare(spec(sqlLab, 'steady'))
+async function measureSql(host: SimulationRunner): Promise<Figure[]> {
+  const prepared = await host.prepare(createSpec(sqlLab, 'steady'))
   if (isProblem(prepared)) throw new Error(prepared.message)
   const straight = await statementsAlone(host, prepared, () =>
     runOf(host, sqlLab, 'steady', { rows: 0, hash: null }),
   )
   const rate = await interleaved({
-    simulated: () => runOf(host, sqlLab, 'steady', { rows: rowsKept, hash: sha256() }),
+    simulated: () => runOf(host, sqlLab, 'steady', { rows: maxTraceRows, hash: sha256() }),
     straight,
   })
   const ratio = rate.ratio('straight', 'simulated')
@@ -116,7 +126,7 @@ async function sqlFigures(host: SimulationRunner): Promise<Figure[]> {
     },
     copy: () => cpuMs(async () => void source.copy(target)),
   })
-  const timeOf = (name: 'restore' | 'copy', suffix = '') => {
+  const getTiming = (name: 'restore' | 'copy', suffix = '') => {
     const amount = restoring.median(name)
     return { amount, text: `${amount.toFixed(2)} ms${suffix}` }
   }
@@ -131,15 +141,15 @@ async function sqlFigures(host: SimulationRunner): Promise<Figure[]> {
     },
     createCostFigure(
       'restoring a database between schedules',
-      timeOf('restore'),
-      timeOf('copy', ' to copy 24 MB'),
+      getTiming('restore'),
+      getTiming('copy', ' to copy 24 MB'),
       1.5,
     ),
   ]
 }
 
-/** Schedules per second of processor time of a sweep over seeds. */
-async function swept(
+/** Sweeps over seeds and returns the schedules per second of CPU time. */
+async function measureSweepRate(
   host: SimulationRunner,
   lab: LabFiles,
   scenario: string,
@@ -147,7 +157,7 @@ async function swept(
 ): Promise<number> {
   const results: SweepResult[] = []
   const ms = await cpuMs(async () => {
-    await sweep(host, 1, { base: spec(lab, scenario), mode: 'seeds', seeds }, (message) => {
+    await sweep(host, 1, { base: createSpec(lab, scenario), mode: 'seeds', seeds }, (message) => {
       if (message.type === 'report' && message.report.type === 'sweep-done')
         results.push(message.report.result)
     })
@@ -163,15 +173,17 @@ async function swept(
  */
 export async function outboxFigures(): Promise<Figure[]> {
   const host = await hostOf()
-  const [lab, seeds, limit] = [outbox(), 40, 0.3]
-  const scenario = firstScenario(lab)
-  const prepared = await host.prepare(spec(lab, scenario))
+  const [lab, seeds, limit] = [readOutboxLab(), 40, 0.3]
+  const scenario = findFirstScenario(lab)
+  const prepared = await host.prepare(createSpec(lab, scenario))
   if (isProblem(prepared)) throw new Error(prepared.message)
-  const straight = await statementsAlone(host, prepared, () => swept(host, lab, scenario, 1))
-  // V8 goes on compiling for some hundred schedules.
-  await swept(host, lab, scenario, 400)
+  const straight = await statementsAlone(host, prepared, () =>
+    measureSweepRate(host, lab, scenario, 1),
+  )
+  // V8 keeps optimizing for the first few hundred schedules.
+  await measureSweepRate(host, lab, scenario, 400)
   const ms = await interleaved({
-    swept: async () => 1_000 / (await swept(host, lab, scenario, seeds)),
+    swept: async () => 1_000 / (await measureSweepRate(host, lab, scenario, seeds)),
     straight: async () => {
       let sum = 0
       for (let i = 0; i < seeds; i++) sum += await straight()
@@ -193,12 +205,17 @@ export async function outboxFigures(): Promise<Figure[]> {
 }
 
 /**
- * What a schedule without SQL costs: so much an event, and so much whatever happens in it. Found
- * from two sizes of one lab, warm.
+ * Measures the fixed cost and the per-event cost of a schedule without SQL, using two sizes of one
+ * lab after warm-up.
  */
-async function costFigures(host: SimulationRunner): Promise<Figure[]> {
+async function measureScheduleCosts(host: SimulationRunner): Promise<Figure[]> {
   const sizes = [10, 100].map((count) =>
-    edited(breaker(), 'lab.ts', 'rate: knobs.rate,', `rate: knobs.rate, count: ${count},`),
+    replaceInLab(
+      readBreakerLab(),
+      'lab.ts',
+      'rate: knobs.rate,',
+      `rate: knobs.rate, count: ${count},`,
+    ),
   )
   const [smallLab, largeLab] = sizes as [LabFiles, LabFiles]
   const countEvents = async (lab: LabFiles) =>
@@ -206,8 +223,8 @@ async function costFigures(host: SimulationRunner): Promise<Figure[]> {
   const smallEvents = await countEvents(smallLab)
   const largeEvents = await countEvents(largeLab)
   const us = await interleaved({
-    small: async () => 1e6 / (await swept(host, smallLab, 'outage', 400)),
-    large: async () => 1e6 / (await swept(host, largeLab, 'outage', 400)),
+    small: async () => 1e6 / (await measureSweepRate(host, smallLab, 'outage', 400)),
+    large: async () => 1e6 / (await measureSweepRate(host, largeLab, 'outage', 400)),
     simjsEvent: async () => (1_000 * (await timeReferenceJob())) / referenceEvents,
   })
   const eventUs = (us.median('large') - us.median('small')) / (largeEvents - smallEvents)
@@ -236,15 +253,18 @@ async function costFigures(host: SimulationRunner): Promise<Figure[]> {
   ]
 }
 
-/** Rows of the budget about labs. */
 export async function labFigures(): Promise<Figure[]> {
   const host = await hostOf()
-  return [await speedUp(host), ...(await sqlFigures(host)), ...(await costFigures(host))]
+  return [
+    await measureSpeedup(host),
+    ...(await measureSql(host)),
+    ...(await measureScheduleCosts(host)),
+  ]
 }
 
-/** The scenario a new reader sees. */
-function firstScenario({ files }: LabFiles): string {
-  const found = /scenarios: \{\s+'?([\w-]+)'?: scenario\(/.exec(files['lab.ts'] ?? '')
-  if (found === null) throw new Error('the lab has no scenario')
-  return found[1]!
+/** Returns the lab's default scenario. */
+function findFirstScenario({ files }: LabFiles): string {
+  const match = /scenarios: \{\s+'?([\w-]+)'?: scenario\(/.exec(files['lab.ts'] ?? '')
+  if (match === null) throw new Error('the lab has no scenario')
+  return match[1]!
 }

@@ -1,6 +1,6 @@
 /**
- * Rows about a large run: 300,000 requests a second for two virtual seconds, each over six
- * services, on 2,000 machines.
+ * Benchmarks a large run: 300,000 requests per second for two virtual seconds, each passing through
+ * six services, on 2,000 machines.
  */
 import path from 'node:path'
 import type { Report } from '../app/protocol/messages.ts'
@@ -9,14 +9,14 @@ import { nodeFork } from '../workers/fork-lab-process.ts'
 import { createCostFigure, measureEmptyProcess, measureReferenceJob } from './baselines.ts'
 import { type Figure, root } from './measure.ts'
 
-const allRequests = 600_000
+const totalRequests = 600_000
 const virtualMs = 2_000
 const hops = ['gate', 'shop', 'cart', 'stock', 'price', 'store']
 const machines = 2_000
-/** Work of a machine for one request: it is busy nearly half of its time. */
+/** The CPU time per request on each machine, which gives a utilization of nearly 50%. */
 const workMs = 0.5
 
-/** A lab of six services that call one another in a row, with so many requests in all. */
+/** Creates a lab with a chain of six services and the given total number of requests. */
 export function largeLab(requests: number): LabFiles {
   const services = hops.map((name, hop) => {
     const replicas = Math.floor((machines + hop) / hops.length)
@@ -28,27 +28,29 @@ export default lab({
   links: [{ from: '*', to: '*', latencyMs: 0.5 }],
   scenarios: {
     large: scenario({ title: 'Large', about: 'Six hops.', endMs: ${virtualMs + 1_000}, load: [
-      poisson({ to: 'gate', method: 'buy', rate: ${(allRequests * 1_000) / virtualMs}, count: ${requests} }),
+      poisson({ to: 'gate', method: 'buy', rate: ${(totalRequests * 1_000) / virtualMs}, count: ${requests} }),
     ] }),
   },
 })
 `
-  const codeOf = (next: string | undefined) => `import { call, handle, work } from 'orrery'
+  const buildServiceSource = (
+    next: string | undefined,
+  ) => `import { call, handle, work } from 'orrery'
 handle('buy', async (order: { n: number }) => {
   await work(${workMs})
   ${next === undefined ? 'return order.n' : `return call('${next}', 'buy', order)`}
 })
 `
-  const files = hops.map((name, hop) => [`services/${name}.ts`, codeOf(hops[hop + 1])])
+  const files = hops.map((name, hop) => [`services/${name}.ts`, buildServiceSource(hops[hop + 1])])
   const checks = { 'checks.ts': 'export default []\n' }
   return { id: 'large', files: { 'lab.ts': lab, ...checks, ...Object.fromEntries(files) } }
 }
 
-/** Processor time of the run, s, and the most memory its process held, MB. */
-function measured(): Promise<{ seconds: number; memoryMb: number }> {
+/** Returns the CPU time of the run and the peak memory of its process. */
+function measureLargeRun(): Promise<{ seconds: number; memoryMb: number }> {
   const child = nodeFork(path.join(root, 'out', 'workers', 'lab.process.js'), 'cold')()
   const spec = {
-    lab: largeLab(allRequests),
+    lab: largeLab(totalRequests),
     variant: 'pattern',
     scenario: 'large',
     seed: 1,
@@ -57,8 +59,8 @@ function measured(): Promise<{ seconds: number; memoryMb: number }> {
   return new Promise((resolve, reject) => {
     let isDone = false
     let memoryMb = 0
-    let beganMs = 0
-    child.onExit(({ said }) => reject(new Error(`The lab process ended: ${said}`)))
+    let initialCpuMs = 0
+    child.onExit(({ said: output }) => reject(new Error(`The lab process ended: ${output}`)))
     child.onReport((report: Report) => {
       if (report.type === 'ready') child.send({ type: 'run', run: 1, spec })
       if (report.type === 'done') {
@@ -68,18 +70,17 @@ function measured(): Promise<{ seconds: number; memoryMb: number }> {
       }
       if (report.type !== 'alive') return
       const { cpuMs = 0 } = report
-      beganMs ||= cpuMs
+      initialCpuMs ||= cpuMs
       memoryMb = Math.max(memoryMb, report.memoryMb)
       if (!isDone) return
-      resolve({ seconds: (cpuMs - beganMs) / 1_000, memoryMb })
+      resolve({ seconds: (cpuMs - initialCpuMs) / 1_000, memoryMb })
       child.kill()
     })
   })
 }
 
-/** Rows of the budget about large runs. */
 export async function largeFigures(): Promise<Figure[]> {
-  const { seconds, memoryMb } = await measured()
+  const { seconds, memoryMb } = await measureLargeRun()
   return [
     createCostFigure(
       '300,000 requests/s for 2 s, six hops, 2,000 machines',

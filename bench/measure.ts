@@ -1,4 +1,6 @@
-/** How the bench measures: processor time, variants interleaved, medians of rounds. */
+/**
+ * Measurement helpers. The benchmarks use CPU time, interleave their variants, and report medians.
+ */
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Hash } from '../app/engine/recording/recorder-types.ts'
@@ -7,7 +9,7 @@ import type { LabFiles } from '../app/protocol/run.ts'
 import { isProblem } from '../workers/simulation/compile-lab.ts'
 import { SimulationRunner } from '../workers/simulation/simulation-runner.ts'
 
-/** One row of what the bench prints. */
+/** One row of the benchmark report. */
 export interface Figure {
   readonly what: string
   readonly value: string
@@ -18,15 +20,15 @@ export interface Figure {
   readonly met: boolean
 }
 
-/** Rounds that count, after those in which code is still being compiled. */
+/** The number of measured rounds, which follow the JIT warm-up rounds. */
 export const rounds = 5
-const warmingRounds = 3
+const warmUpRounds = 3
 
-/** The repository's root: where the bench is started. */
+/** The repository root, from which the benchmark is started. */
 export const root = process.cwd()
 const out = (...parts: string[]) => path.join(root, 'out', ...parts)
 
-/** A host over the built realm and image. */
+/** Creates a runner that uses the built realm and database image. */
 export async function hostOf(): Promise<SimulationRunner> {
   return new SimulationRunner({
     realm: out('workers', 'realm.js'),
@@ -34,13 +36,13 @@ export async function hostOf(): Promise<SimulationRunner> {
   })
 }
 
-/** The files of a shipped lab. */
+/** Reads the files of a built-in lab. */
 export function patternFiles(id: string, files: readonly string[]): LabFiles {
   const read = (file: string) => readFileSync(path.join(root, 'patterns', id, file), 'utf8')
   return { id, files: Object.fromEntries(files.map((file) => [file, read(file)])) }
 }
 
-/** Processor time a task takes, ms: a busy machine changes it less than the time on the wall. */
+/** Returns the CPU time of a task, which depends less on machine load than wall-clock time does. */
 export async function cpuMs(task: () => Promise<void>): Promise<number> {
   const before = process.cpuUsage()
   await task()
@@ -48,7 +50,7 @@ export async function cpuMs(task: () => Promise<void>): Promise<number> {
   return (user + system) / 1_000
 }
 
-/** What a run keeps. */
+/** The recording options of a measured run. */
 export interface RunSettings {
   readonly rows: number
   readonly hash: Hash | null
@@ -56,7 +58,7 @@ export interface RunSettings {
   readonly seed?: number
 }
 
-/** Processor time of one run from its first event to its fingerprint, ms. */
+/** Returns the CPU time of one run, from its first event to its fingerprint. */
 export async function runOf(
   host: SimulationRunner,
   lab: LabFiles,
@@ -66,7 +68,7 @@ export async function runOf(
   return (await timed(host, lab, scenario, settings)).ms
 }
 
-/** The same, and how many events the engine executed. */
+/** Returns the CPU time of one run and the number of events that it executed. */
 export async function timed(
   host: SimulationRunner,
   lab: LabFiles,
@@ -102,18 +104,17 @@ export async function timed(
   return { ms, events: sim.events }
 }
 
-/** The middle of some values. */
 export function median(values: readonly number[]): number {
   return [...values].sort((a, b) => a - b)[values.length >> 1]!
 }
 
-/** Measures variants in turn, so that what slows the machine slows all of them. */
+/** Measures the variants in rotation, so that machine load affects all of them equally. */
 export async function interleaved<Name extends string>(
   variants: Readonly<Record<Name, () => Promise<number>>>,
 ) {
   const samples = new Map<Name, number[]>()
   const names = Object.keys(variants) as Name[]
-  for (let round = -warmingRounds; round < rounds; round++) {
+  for (let round = -warmUpRounds; round < rounds; round++) {
     for (const name of names) {
       const ms = await variants[name]()
       if (round >= 0) samples.set(name, [...(samples.get(name) ?? []), ms])
@@ -121,8 +122,8 @@ export async function interleaved<Name extends string>(
   }
   return {
     median: (name: Name) => median(samples.get(name)!),
-    /** Median over rounds of how many times faster `ours` is than `base`. */
-    ratio: (base: Name, ours: Name) =>
-      median(samples.get(base)!.map((ms, round) => ms / samples.get(ours)![round]!)),
+    /** Returns the median over all rounds of how many times faster `variant` is than `base`. */
+    ratio: (base: Name, variant: Name) =>
+      median(samples.get(base)!.map((ms, round) => ms / samples.get(variant)![round]!)),
   }
 }

@@ -1,4 +1,4 @@
-/** Rows about memory: what a lab process holds with one database, and with each further one. */
+/** Measures the memory of a lab process with one database, and of each additional database. */
 import path from 'node:path'
 import type { Report } from '../app/protocol/messages.ts'
 import type { LabFiles } from '../app/protocol/run.ts'
@@ -6,8 +6,8 @@ import { nodeFork } from '../workers/fork-lab-process.ts'
 import { createCostFigure, measureEmptyProcess } from './baselines.ts'
 import { type Figure, median, root } from './measure.ts'
 
-/** Services that each have a database and write a row a request. */
-function labWith(databases: number): LabFiles {
+/** Creates a lab whose services each have a database and write one row per request. */
+function createLab(databases: number): LabFiles {
   const names = Array.from({ length: databases }, (_, index) => `shop${index}`)
   const services = names.map((name) => `${name}: { database: true }`).join(', ')
   const loads = names.map((name) => `constant({ to: '${name}', method: 'buy', rate: 100 })`)
@@ -29,11 +29,11 @@ export default lab({
   }
 }
 
-/** Resident memory of a new lab process after a run, MB. */
-function memoryMbWith(databases: number): Promise<number> {
+/** Returns the resident memory of a new lab process after one run. */
+function measureMemoryMb(databases: number): Promise<number> {
   const child = nodeFork(path.join(root, 'out', 'workers', 'lab.process.js'), 'cold')()
   const spec = {
-    lab: labWith(databases),
+    lab: createLab(databases),
     variant: 'pattern',
     scenario: 'busy',
     seed: 1,
@@ -41,7 +41,7 @@ function memoryMbWith(databases: number): Promise<number> {
   }
   return new Promise((resolve, reject) => {
     let isDone = false
-    child.onExit(({ said }) => reject(new Error(`The lab process ended: ${said}`)))
+    child.onExit(({ said: output }) => reject(new Error(`The lab process ended: ${output}`)))
     child.onReport((report: Report) => {
       if (report.type === 'ready') child.send({ type: 'run', run: 1, spec })
       if (report.type === 'done') {
@@ -56,21 +56,20 @@ function memoryMbWith(databases: number): Promise<number> {
   })
 }
 
-/** Rows of the budget about memory. */
 export async function memoryFigures(): Promise<Figure[]> {
-  const ones: number[] = []
-  const fours: number[] = []
+  const singleSamples: number[] = []
+  const quadrupleSamples: number[] = []
   for (let i = 0; i < 3; i++) {
-    ones.push(await memoryMbWith(1))
-    fours.push(await memoryMbWith(4))
+    singleSamples.push(await measureMemoryMb(1))
+    quadrupleSamples.push(await measureMemoryMb(4))
   }
-  const one = median(ones)
-  const further = (median(fours) - one) / 3
+  const singleMb = median(singleSamples)
+  const additionalMb = (median(quadrupleSamples) - singleMb) / 3
   const empty = measureEmptyProcess()
   const figure = (what: string, mb: number, limit: number): Figure =>
     createCostFigure(what, { amount: mb, text: `${mb.toFixed(0)} MB` }, empty, limit)
   return [
-    figure('a lab process with one database, after a run', one, 9),
-    figure('each further database', further, 1.5),
+    figure('a lab process with one database, after a run', singleMb, 9),
+    figure('each further database', additionalMb, 1.5),
   ]
 }

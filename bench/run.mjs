@@ -1,6 +1,6 @@
 /**
- * `npm run bench [engine|large|labs|outbox|first|memory|trace|threads]` prints every figure beside
- * its baseline and its budget. Each part runs in its own process. The exit code is 0 even if a
+ * `npm run bench [engine|large|labs|outbox|first|memory|trace|threads]` prints every result with
+ * its baseline and its budget. Each suite runs in its own process. The exit code is 0 even if a
  * budget is missed.
  */
 import { spawn } from 'node:child_process'
@@ -11,11 +11,11 @@ import { build } from 'vite'
 
 const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)))
 const out = path.join(root, 'out', 'bench')
-const parts = ['engine', 'large', 'labs', 'outbox', 'first', 'memory', 'trace', 'threads']
-const wanted = process.argv.slice(2)
-const unknown = wanted.find((name) => !parts.includes(name))
+const suites = ['engine', 'large', 'labs', 'outbox', 'first', 'memory', 'trace', 'threads']
+const requested = process.argv.slice(2)
+const unknown = requested.find((name) => !suites.includes(name))
 if (unknown !== undefined) {
-  process.stderr.write(`There is no part '${unknown}' (there are: ${parts.join(', ')})\n`)
+  process.stderr.write(`There is no part '${unknown}' (there are: ${suites.join(', ')})\n`)
   process.exit(2)
 }
 
@@ -38,42 +38,42 @@ await build({
 })
 mkdirSync(out, { recursive: true })
 
-/** Measures one part; its rows come as JSON on stdout. */
-function measure(part) {
+/** Runs one suite, which writes its results to stdout as JSON. */
+function measure(suite) {
   return new Promise((resolve, reject) => {
-    const words = [path.join(out, 'main.mjs'), part]
-    const child = spawn(process.execPath, words, {
+    const args = [path.join(out, 'main.mjs'), suite]
+    const child = spawn(process.execPath, args, {
       cwd: root,
       stdio: ['ignore', 'pipe', 'inherit'],
     })
-    let said = ''
+    let output = ''
     child.stdout.on('data', (text) => {
-      said += text
+      output += text
     })
     child.on('error', reject)
     child.on('close', (code) => {
-      if (code !== 0) reject(new Error(`The part '${part}' ended with ${code}`))
-      else resolve(JSON.parse(said))
+      if (code !== 0) reject(new Error(`The part '${suite}' ended with ${code}`))
+      else resolve(JSON.parse(output))
     })
   })
 }
 
-function line({ what, value, baseline, ratio, budget, met }) {
+function formatRow({ what, value, baseline, ratio, budget, met }) {
   const times = `${Number(ratio.toPrecision(3))}×`
   const row = [what.padEnd(58), value.padStart(24), times.padStart(9), budget.padStart(10)]
   return `${row.join('  ')}  ${met ? 'met    ' : 'NOT MET'}  baseline: ${baseline}`
 }
 
 process.stdout.write(`Node ${process.version}, ${process.platform} ${process.arch}\n`)
-let all = 0
+let total = 0
 let met = 0
-for (const part of wanted.length > 0 ? wanted : parts) {
-  process.stdout.write(`\n── ${part}\n`)
-  for (const figure of await measure(part)) {
-    process.stdout.write(`${line(figure)}\n`)
-    all++
+for (const suite of requested.length > 0 ? requested : suites) {
+  process.stdout.write(`\n── ${suite}\n`)
+  for (const figure of await measure(suite)) {
+    process.stdout.write(`${formatRow(figure)}\n`)
+    total++
     if (figure.met) met++
   }
 }
-process.stdout.write(`\n${met} of ${all} budgets met\n`)
+process.stdout.write(`\n${met} of ${total} budgets met\n`)
 rmSync(out, { recursive: true, force: true })

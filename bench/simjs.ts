@@ -2,7 +2,7 @@
 import { createRequire } from 'node:module'
 
 export const customers = 120_000
-/** Utilisation 0.8: one arrival a millisecond on average, 0.8 ms of service. */
+/** The utilization is 0.8: on average, one arrival per millisecond and 0.8 ms of service. */
 export const arrivalMs = 1
 export const serviceMs = 0.8
 
@@ -23,11 +23,14 @@ interface Simjs {
 
 const exponential = (mean: number) => -Math.log(1 - Math.random()) * mean
 
-/** Customers use a facility: two events each, no messages. Classes are made once, as JIT likes. */
+/**
+ * Models customers that use a facility, with two events each and no messages. The classes are
+ * created once so that the JIT can optimize them.
+ */
 export function facility({ Sim, Entity, Facility }: Simjs): () => void {
   let server: unknown
   let served = 0
-  let took = 0
+  let totalLatencyMs = 0
   class Arrivals extends Entity {
     left = customers
     start() {
@@ -35,7 +38,7 @@ export function facility({ Sim, Entity, Facility }: Simjs): () => void {
       const began = this.time()
       this.useFacility(server, exponential(serviceMs)).done(() => {
         served++
-        took += this.time() - began
+        totalLatencyMs += this.time() - began
       })
       this.setTimer(exponential(arrivalMs)).done(() => this.start())
     }
@@ -46,16 +49,19 @@ export function facility({ Sim, Entity, Facility }: Simjs): () => void {
     const sim = new Sim()
     sim.addEntity(Arrivals)
     sim.simulate(1e12)
-    if (served !== customers || !(took > 0)) throw new Error(`simjs served ${served}`)
+    if (served !== customers || !(totalLatencyMs > 0)) throw new Error(`simjs served ${served}`)
   }
 }
 
-/** A client sends to a server that uses a facility and sends back: four events each. */
+/**
+ * Models a client that sends requests to a server, which uses a facility and responds. Each request
+ * takes four events.
+ */
 export function messages({ Sim, Entity, Facility }: Simjs): () => void {
   let server: unknown
-  let station: unknown
-  let answered = 0
-  let took = 0
+  let serverEntity: unknown
+  let responses = 0
+  let totalLatencyMs = 0
   interface Order {
     from: unknown
     began: number
@@ -70,26 +76,27 @@ export function messages({ Sim, Entity, Facility }: Simjs): () => void {
     left = customers
     start() {
       if (this.left-- === 0) return
-      this.send({ from: this, began: this.time() }, 0, station)
+      this.send({ from: this, began: this.time() }, 0, serverEntity)
       this.setTimer(exponential(arrivalMs)).done(() => this.start())
     }
     onMessage(_from: unknown, order: Order) {
-      answered++
-      took += this.time() - order.began
+      responses++
+      totalLatencyMs += this.time() - order.began
     }
   }
   return () => {
     server = new Facility('server')
-    answered = 0
+    responses = 0
     const sim = new Sim()
-    station = sim.addEntity(Server)
+    serverEntity = sim.addEntity(Server)
     sim.addEntity(Client)
     sim.simulate(1e12)
-    if (answered !== customers || !(took > 0)) throw new Error(`simjs answered ${answered}`)
+    if (responses !== customers || !(totalLatencyMs > 0))
+      throw new Error(`simjs answered ${responses}`)
   }
 }
 
-/** simjs is made for a page and tells its names only to a window. */
+/** Loads simjs, which is written for browsers and exports only to `window`. */
 export function loadSimjs(): Simjs {
   const page = globalThis as { window?: { Sim?: Simjs } }
   page.window = {}

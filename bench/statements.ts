@@ -1,9 +1,15 @@
-/** The baseline of rows with SQL: what a run sent its databases, sent again by a bare loop. */
+/**
+ * The baseline for SQL benchmarks: the messages that a run sent to its databases, replayed in a
+ * plain loop.
+ */
 import type { PglitePort } from '../workers/postgres/embedded/port.ts'
 import type { PreparedRun, SimulationRunner } from '../workers/simulation/simulation-runner.ts'
 import { cpuMs } from './measure.ts'
 
-/** Listens to one run of seed 1. The answer repeats its messages, and tells what they took, ms. */
+/**
+ * Records one run with seed 1. Returns a function that replays its messages and returns their CPU
+ * time in ms.
+ */
 export async function statementsAlone(
   host: SimulationRunner,
   { databases }: PreparedRun,

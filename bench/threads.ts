@@ -1,4 +1,4 @@
-/** Rows about real threads: what a message costs, and what a second core is worth. */
+/** Benchmarks the threads host: the cost of a message, and the speedup from additional cores. */
 import { availableParallelism } from 'node:os'
 import path from 'node:path'
 import { isMainThread, parentPort, Worker } from 'node:worker_threads'
@@ -14,59 +14,60 @@ const batch = 100
 const batches = 2_000
 const instances = Math.min(4, availableParallelism())
 
-interface Sent {
+interface TestMessage {
   readonly id: number
   readonly name: string
   readonly payload: { readonly order: string; readonly quantity: number }
 }
-const message = (id: number): Sent => ({
+const createMessage = (id: number): TestMessage => ({
   id,
   name: 'order.created',
   payload: { order: `o-${id % 1_000}`, quantity: id % 7 },
 })
 
-/** The other end: looks at every message, so that none is left undecoded. */
+/** The receiving thread. It reads every message so that decoding is included in the measurement. */
 function receive(): void {
   let sum = 0
   let received = 0
-  parentPort!.on('message', (data: Uint8Array | readonly Sent[]) => {
+  parentPort!.on('message', (data: Uint8Array | readonly TestMessage[]) => {
     if (data instanceof Uint8Array) {
-      for (const [, , what] of messagesIn(data)) sum += (what as Sent).payload.quantity
+      for (const [, , body] of messagesIn(data)) sum += (body as TestMessage).payload.quantity
     } else for (const { payload } of data) sum += payload.quantity
     if (++received % batches === 0) parentPort!.postMessage(sum)
   })
 }
 
-async function oneWay(): Promise<Figure> {
+async function measureOneWayMessages(): Promise<Figure> {
   const worker = new Worker(new URL(import.meta.url), { argv: ['threads'] })
-  const answered = () => new Promise((resolve) => worker.once('message', resolve))
+  const waitForReply = () => new Promise((resolve) => worker.once('message', resolve))
   let wallMs = 0
-  const measured = (sendBatch: (first: number) => void) => () =>
+  const createMeasurement = (sendBatch: (first: number) => void) => () =>
     cpuMs(async () => {
       const started = performance.now()
-      const all = answered()
+      const reply = waitForReply()
       for (let n = 0; n < batches; n++) {
         sendBatch(n * batch)
-        // What is on its way must not grow without end, or memory is what is measured.
+        // Yield so that the backlog stays bounded. Otherwise, the benchmark would measure memory
+        // growth.
         if (n % 50 === 0) await new Promise(setImmediate)
       }
-      await all
+      await reply
       wallMs = performance.now() - started
     })
   const outbox = new Outbox((bytes) => worker.postMessage(bytes, [bytes.buffer]))
   const walls: number[] = []
-  const raw = measured((first) =>
-    worker.postMessage(Array.from({ length: batch }, (_, i) => message(first + i))),
+  const raw = createMeasurement((first) =>
+    worker.postMessage(Array.from({ length: batch }, (_, i) => createMessage(first + i))),
   )
-  const ours = measured((first) => {
+  const encoded = createMeasurement((first) => {
     for (let i = 0; i < batch; i++)
-      outbox.push([toHub.send, first + i, message(first + i), first, first])
+      outbox.push([toHub.send, first + i, createMessage(first + i), first, first])
     outbox.flush()
   })
   const result = await interleaved({
     raw,
     ours: async () => {
-      const ms = await ours()
+      const ms = await encoded()
       walls.push(wallMs)
       return ms
     },
@@ -112,7 +113,7 @@ handle('job', (payload: { n: number }) => {
   },
 }
 
-async function jobs(supervisor: Supervisor, replicas: number): Promise<number> {
+async function countCompletedJobs(supervisor: Supervisor, replicas: number): Promise<number> {
   const spec: RunSpec = {
     lab: cpuLab,
     variant: 'pattern',
@@ -126,10 +127,10 @@ async function jobs(supervisor: Supervisor, replicas: number): Promise<number> {
   return result.metrics['cpu.job']!.count
 }
 
-/** How long the shipped job of the MapReduce lab takes with so many workers, ms. */
-async function jobMs(supervisor: Supervisor, workers: number): Promise<number> {
+/** Returns the duration of the MapReduce lab's job with this many workers. */
+async function measureJobMs(supervisor: Supervisor, workers: number): Promise<number> {
   const shipped = readLabFiles(path.join(root, 'patterns'), 'mapreduce')
-  // Longer than a busy machine needs for it.
+  // This leaves enough time on a busy machine.
   const longer = shipped.files['lab.ts']!.replaceAll(/endMs: [\d_]+/g, 'endMs: 5_000')
   const lab: LabFiles = { ...shipped, files: { ...shipped.files, 'lab.ts': longer } }
   const knobs = { workers, patienceMs: 500 }
@@ -142,14 +143,14 @@ async function jobMs(supervisor: Supervisor, workers: number): Promise<number> {
   return job.max
 }
 
-async function mapReduce(): Promise<Figure> {
+async function measureMapReduce(): Promise<Figure> {
   const fork = nodeFork(path.join(root, 'out', 'workers', 'lab.process.js'), 'cold')
   const supervisor = createSupervisor({ fork, clock: realClock, spares: 0, keep: 1 })
   const ratios: number[] = []
   const fastest: number[] = []
   for (let round = 0; round < 5; round++) {
-    const oneMs = await jobMs(supervisor, 1)
-    const allMs = await jobMs(supervisor, instances)
+    const oneMs = await measureJobMs(supervisor, 1)
+    const allMs = await measureJobMs(supervisor, instances)
     fastest.push(allMs)
     ratios.push(oneMs / allMs)
   }
@@ -165,22 +166,22 @@ async function mapReduce(): Promise<Figure> {
   }
 }
 
-async function speedUp(): Promise<Figure> {
+async function measureSpeedup(): Promise<Figure> {
   const fork = nodeFork(path.join(root, 'out', 'workers', 'lab.process.js'), 'cold')
   const supervisor = createSupervisor({ fork, clock: realClock, spares: 0, keep: 1 })
   const ratios: number[] = []
-  let most = 0
+  let maxJobsPerSecond = 0
   for (let round = 0; round < 5; round++) {
-    const one = await jobs(supervisor, 1)
-    const all = await jobs(supervisor, instances)
-    most = Math.max(most, all / 3)
-    ratios.push(all / one)
+    const singleCount = await countCompletedJobs(supervisor, 1)
+    const total = await countCompletedJobs(supervisor, instances)
+    maxJobsPerSecond = Math.max(maxJobsPerSecond, total / 3)
+    ratios.push(total / singleCount)
   }
   supervisor.close()
   const ratio = median(ratios)
   return {
     what: `threads: ${instances} CPU-bound instances on ${availableParallelism()} cores`,
-    value: `${Math.round(most)} jobs/s`,
+    value: `${Math.round(maxJobsPerSecond)} jobs/s`,
     baseline: 'one instance',
     ratio,
     budget: `≥ ${(0.8 * instances).toFixed(1)}×`,
@@ -188,11 +189,11 @@ async function speedUp(): Promise<Figure> {
   }
 }
 
-/** What real threads do. In a thread of its own this is the other end of the messages. */
+/** Runs the thread benchmarks. In a worker thread, it acts as the receiver instead. */
 export async function threadFigures(): Promise<Figure[]> {
   if (!isMainThread) {
     receive()
     return new Promise(() => {})
   }
-  return [await oneWay(), await speedUp(), await mapReduce()]
+  return [await measureOneWayMessages(), await measureSpeedup(), await measureMapReduce()]
 }

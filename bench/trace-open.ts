@@ -1,6 +1,6 @@
 /**
- * Opening and winding a run of 50,000 events, without a window: what the panes wait for. A part of
- * the budget only: drawing is measured in a browser, end to end.
+ * Measures opening and seeking a trace of 50,000 events without a UI. Rendering is measured
+ * separately by the end-to-end tests.
  */
 
 import { IndexedTrace } from '../app/trace/indexes/indexed-trace.ts'
@@ -9,7 +9,7 @@ import { TableHistory } from '../app/trace/indexes/table-history.ts'
 import { describeEventDetail, sentence } from '../app/trace/text/describe-event.ts'
 import { outboxRun } from '../tests/fixtures/outbox-run.ts'
 
-/** One measured figure and what it must stay below. */
+/** One measured time and its budget. */
 export interface TraceFigure {
   readonly what: string
   readonly ms: number
@@ -21,17 +21,21 @@ const orders = 2_500
 const visibleSteps = 12
 const jumps = 400
 
-/** Measures on a run of about 50,000 events. Medians of `rounds`. */
+/** Measures a run of about 50,000 events and returns the medians of `rounds` rounds. */
 export function traceOpen(rounds = 5): { events: number; figures: TraceFigure[] } {
-  const made = outboxRun({ orders, crashEvery: 118 })
-  const samples = Array.from({ length: rounds }, () => measure(made))
-  const figure = (what: string, limit: number, of: (sample: Sample) => number): TraceFigure => ({
+  const fixture = outboxRun({ orders, crashEvery: 118 })
+  const samples = Array.from({ length: rounds }, () => measure(fixture))
+  const figure = (
+    what: string,
+    limit: number,
+    select: (sample: Sample) => number,
+  ): TraceFigure => ({
     what,
-    ms: median(samples.map(of)),
+    ms: median(samples.map(select)),
     limit,
   })
   return {
-    events: made.rows,
+    events: fixture.rows,
     figures: [
       figure('open: rows appended and every index built', 2.9, ({ openMs }) => openMs),
       figure('open: row changes taken in', 2.9, ({ changesMs }) => changesMs),
@@ -60,27 +64,27 @@ interface Sample {
   searchMs: number
 }
 
-function measure(made: ReturnType<typeof outboxRun>): Sample {
-  const readings = new IndexedTrace()
-  const openMs = timed(() => {
-    for (const part of made.parts) readings.trace.append(part)
-    readings.fold(() => false)
+function measure(fixture: ReturnType<typeof outboxRun>): Sample {
+  const indexed = new IndexedTrace()
+  const openMs = measureMs(() => {
+    for (const part of fixture.parts) indexed.trace.append(part)
+    indexed.fold(() => false)
   })
-  const tables = new TableHistory(made.done.shapes, made.done.changes)
-  const changesMs = timed(() => tables.extend(made.done.changes.length))
+  const tables = new TableHistory(fixture.done.shapes, fixture.done.changes)
+  const changesMs = measureMs(() => tables.extend(fixture.done.changes.length))
   const jumpsMs = Array.from({ length: jumps }, (_, i) => {
-    // Golden-section steps: far apart, and never the same place twice.
-    const row = 1 + Math.floor(((i * 0.618_034) % 1) * (made.rows - 1))
-    return timed(() => showAt(readings, tables, row))
+    // Golden-ratio steps are far apart and never repeat a position.
+    const row = 1 + Math.floor(((i * 0.618_034) % 1) * (fixture.rows - 1))
+    return measureMs(() => queryFrame(indexed, tables, row))
   })
-  const filterMs = timed(() => {
-    readings.choose({ show: usualShow, request: readings.trace.request(made.rows >> 1) })
-    readings.fold(() => false)
+  const filterMs = measureMs(() => {
+    indexed.choose({ show: usualShow, request: indexed.trace.request(fixture.rows >> 1) })
+    indexed.fold(() => false)
   })
-  const searchMs = timed(() => {
+  const searchMs = measureMs(() => {
     let found = 0
-    for (let row = 1; row <= made.rows; row++) {
-      if (sentence(readings.trace, row, 400).includes('o-1234')) found++
+    for (let row = 1; row <= fixture.rows; row++) {
+      if (sentence(indexed.trace, row, 400).includes('o-1234')) found++
     }
     if (found === 0) throw new Error('the searched order is not in the trace')
   })
@@ -94,9 +98,9 @@ function measure(made: ReturnType<typeof outboxRun>): Sample {
   }
 }
 
-/** What one frame of scrubbing asks of the indexes. */
-function showAt(readings: IndexedTrace, tables: TableHistory, row: number): void {
-  const { steps, trace, queues, outages, lines, lanes } = readings
+/** Performs the index lookups for one frame of scrubbing. */
+function queryFrame(indexed: IndexedTrace, tables: TableHistory, row: number): void {
+  const { steps, trace, queues, outages, lines, lanes } = indexed
   const first = Math.max(0, steps.indexAt(row) - visibleSteps)
   for (let i = first; i < Math.min(steps.count, first + visibleSteps); i++) {
     describeEventDetail(trace, steps.at(i).row)
@@ -111,7 +115,7 @@ function showAt(readings: IndexedTrace, tables: TableHistory, row: number): void
   outages.at(row)
 }
 
-function timed(work: () => void): number {
+function measureMs(work: () => void): number {
   const from = performance.now()
   work()
   return performance.now() - from

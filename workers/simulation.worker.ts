@@ -1,4 +1,4 @@
-/** The simulation thread of a lab process: one run, sweep or description at a time. */
+/** The simulation thread of a lab process. It handles one command at a time. */
 import { parentPort, workerData } from 'node:worker_threads'
 import { variantsOf } from '../app/lab/lab-files.ts'
 import type { Command, Report } from '../app/protocol/messages.ts'
@@ -12,37 +12,37 @@ import { Readiness } from './simulation/warm-up.ts'
 import { runOnThreads } from './threads/run.ts'
 
 const port = parentPort!
-const tell = (message: ThreadMessage): void => port.postMessage(message)
-const report = (one: Report): void => tell({ type: 'report', report: one })
+const post = (message: ThreadMessage): void => port.postMessage(message)
+const report = (payload: Report): void => post({ type: 'report', report: payload })
 const { isWarm, ...files } = workerData as ThreadData
-const host = new SimulationRunner(files)
+const runner = new SimulationRunner(files)
 
-/** What was last asked to stop: it may not have begun. */
-let stopped = 0
+/** The last run that was asked to stop, which may not have started yet. */
+let stoppedRun = 0
 
-async function obey(command: Exclude<Command, { type: 'stop' }>): Promise<void> {
-  host.stopping = command.run === stopped
+async function handleCommand(command: Exclude<Command, { type: 'stop' }>): Promise<void> {
+  runner.stopping = command.run === stoppedRun
   switch (command.type) {
     case 'run':
       await (command.spec.host === 'threads' ? runOnThreads : simulate)(
-        host,
+        runner,
         command.run,
         command.spec,
-        tell,
+        post,
       )
       break
     case 'sweep':
-      await sweep(host, command.run, command.spec, tell)
+      await sweep(runner, command.run, command.spec, post)
       break
     case 'judge':
-      await judge(host, command.run, command.spec, tell)
+      await judge(runner, command.run, command.spec, post)
       break
     case 'describe': {
       const { run, lab } = command
-      const definition = definitionOf(host.realm, lab)
+      const definition = definitionOf(runner.realm, lab)
       if (isProblem(definition)) report({ type: 'described', run, lab: null, error: definition })
       else {
-        const description = host.realm.api.describeLab(definition, variantsOf(lab.files))
+        const description = runner.realm.api.describeLab(definition, variantsOf(lab.files))
         const solutions = definition.exercises.map(({ id, solution, answer = '' }) => {
           return { exercise: id, edits: solution, answer }
         })
@@ -53,28 +53,29 @@ async function obey(command: Exclude<Command, { type: 'stop' }>): Promise<void> 
   }
 }
 
-let working: Promise<void> = Promise.resolve()
+let queue: Promise<void> = Promise.resolve()
 /**
- * Does this once all before it is done. What fails here is our own mistake and ends the process,
- * which tells of it: while a session is current, it would pass for a learner's lost promise.
+ * Runs a task after all earlier tasks. A failure here is an internal error and must end the
+ * process. The current session is cleared first, or the failure would be reported as an unhandled
+ * rejection in the user's code.
  */
-function inTurn(task: () => Promise<void>): Promise<void> {
-  working = working.then(task).catch((error) => {
-    host.current = null
+function enqueue(task: () => Promise<void>): Promise<void> {
+  queue = queue.then(task).catch((error) => {
+    runner.current = null
     throw error
   })
-  return working
+  return queue
 }
-const readiness = isWarm ? new Readiness(host, inTurn) : null
+const warmUp = isWarm ? new Readiness(runner, enqueue) : null
 port.on('message', (command: Command) => {
   if (command.type === 'stop') {
-    stopped = command.run
-    host.stopping = true
+    stoppedRun = command.run
+    runner.stopping = true
     return
   }
-  void inTurn(() => obey(command))
-  void readiness?.asked()
+  void enqueue(() => handleCommand(command))
+  void warmUp?.asked()
 })
 
 report({ type: 'ready' })
-void readiness?.asked()
+void warmUp?.asked()

@@ -1,6 +1,6 @@
 /**
- * The thread that evaluates a reader's SQL, over copies of finished runs' databases. It is ended,
- * from outside, over a query that does not end; the runs themselves are kept by its process.
+ * The thread that runs a user's SQL on copies of the databases of finished runs. Its process
+ * terminates it if a query does not finish, and therefore also owns the archived runs.
  */
 import { readFileSync } from 'node:fs'
 import { parentPort, workerData } from 'node:worker_threads'
@@ -8,41 +8,41 @@ import type { SqlAnswer, SqlQuestion } from '../app/protocol/sql-query.ts'
 import type { SealedRun } from './sql/archived-run.ts'
 import { Instants } from './sql/query-at-event.ts'
 
-/** To the thread: a run to keep in mind, one to forget, or a question. */
+/** A command to the thread: store a run, forget a run, or run a query. */
 export type SqlCommand =
   | { readonly type: 'keep'; readonly sealed: SealedRun }
   | { readonly type: 'forget'; readonly run: number }
   | { readonly type: 'ask'; readonly of: number; readonly question: SqlQuestion }
 
-/** From the thread: Postgres begins to work on the question, or the answer. */
+/** A message from the thread: PostgreSQL has started the query, or the result is ready. */
 export type SqlWord =
   | { readonly type: 'began' }
   | { readonly type: 'answer'; readonly answer: Omit<SqlAnswer, 'tookMs'> }
 
 const port = parentPort!
-const say = (word: SqlWord): void => port.postMessage(word)
+const post = (message: SqlWord): void => port.postMessage(message)
 const { image } = workerData as { image: string }
-let bytes: Uint8Array | null = null
-const instants = new Instants(
+let imageBytes: Uint8Array | null = null
+const executor = new Instants(
   () => {
-    bytes ??= readFileSync(image)
-    return bytes
+    imageBytes ??= readFileSync(image)
+    return imageBytes
   },
   new URL('./server.worker.js', import.meta.url),
-  () => say({ type: 'began' }),
+  () => post({ type: 'began' }),
 )
 const runs = new Map<number, SealedRun>()
 
-async function obey(command: SqlCommand): Promise<void> {
+async function handleCommand(command: SqlCommand): Promise<void> {
   if (command.type === 'keep') runs.set(command.sealed.run, command.sealed)
   else if (command.type === 'forget') runs.delete(command.run)
   else {
-    const answer = await instants.answer(runs.get(command.of)!, command.question)
-    say({ type: 'answer', answer })
+    const answer = await executor.answer(runs.get(command.of)!, command.question)
+    post({ type: 'answer', answer })
   }
 }
 
-let working: Promise<void> = Promise.resolve()
+let queue: Promise<void> = Promise.resolve()
 port.on('message', (command: SqlCommand) => {
-  working = working.then(() => obey(command))
+  queue = queue.then(() => handleCommand(command))
 })

@@ -1,4 +1,3 @@
-/** The instances of a run as databases know them: connections, and what they wait for. */
 import { databaseOf, keeperOf } from '../engine/database-port.ts'
 import type { Instance } from '../engine/instances/instance.ts'
 import type { SimulationContext } from '../engine/simulation-context.ts'
@@ -6,13 +5,13 @@ import type { Health } from './health.ts'
 import { DbSession } from './job.ts'
 import type { Actor, Ask, Statement } from './pending-statement.ts'
 
-/** A database of the run. */
+/** A database of the run, together with its fault state. */
 export interface Placed {
   readonly actor: Actor
   readonly health: Health
 }
 
-const goodbye: Ask = {
+const disconnectRequest: Ask = {
   control: 'gone',
   sql: '',
   params: null,
@@ -20,14 +19,17 @@ const goodbye: Ask = {
   transaction: null,
   line: 0,
 }
-const nothing = () => {}
+const noop = () => {}
 
-/** A connection for each instance, made when it first asks for something. */
+/**
+ * Tracks each instance's database session and pending statements. A session is created on first
+ * use.
+ */
 export class Clients {
   readonly #sim: SimulationContext
   readonly #databases: ReadonlyMap<string, Placed>
   readonly #sessions = new Map<Instance, DbSession>()
-  readonly #waiting = new Map<Instance, Set<Statement>>()
+  readonly #pending = new Map<Instance, Set<Statement>>()
 
   constructor(sim: SimulationContext, databases: ReadonlyMap<string, Placed>) {
     this.#sim = sim
@@ -44,26 +46,26 @@ export class Clients {
     return session
   }
 
-  /** A statement whose answer will be waited for until it is {@link heard}. */
+  /** Creates a statement, which stays pending until it is passed to {@link markAnswered}. */
   ask(
     instance: Instance,
-    what: Ask,
+    statementRequest: Ask,
     nameId: number,
     row: number,
     resolve: Statement['resolve'],
     reject: Statement['reject'],
   ): Statement {
-    const job = this.#job(instance, what, nameId, row, resolve, reject)
-    let waiting = this.#waiting.get(instance)
+    const job = this.#createStatement(instance, statementRequest, nameId, row, resolve, reject)
+    let waiting = this.#pending.get(instance)
     if (waiting === undefined) {
       waiting = new Set()
-      this.#waiting.set(instance, waiting)
+      this.#pending.set(instance, waiting)
     }
     waiting.add(job)
     return job
   }
 
-  #job(
+  #createStatement(
     instance: Instance,
     { control, sql, params, transaction, line }: Ask,
     nameId: number,
@@ -95,32 +97,36 @@ export class Clients {
   }
 
   heard(job: Statement): void {
-    this.#waiting.get(job.instance)?.delete(job)
+    this.#pending.get(job.instance)?.delete(job)
   }
 
   waiting(instance: Instance): Iterable<Statement> {
-    return this.#waiting.get(instance) ?? []
+    return this.#pending.get(instance) ?? []
   }
 
-  /** The end of an instance that died: it waits for nothing. Answers what its database is sent. */
+  /**
+   * Forgets the pending statements of a crashed instance, and returns the job that disconnects it.
+   */
   leave(instance: Instance, row: number): Statement {
-    this.#waiting.delete(instance)
-    return this.#goodbye(instance, row)
+    this.#pending.delete(instance)
+    return this.#createDisconnect(instance, row)
   }
 
-  /** The end of a connection whose instance may make another. */
+  /**
+   * Returns the job that closes an instance's session. The instance can open a new session later.
+   */
   partFrom(instance: Instance, row: number): Statement {
-    const last = this.#goodbye(instance, row)
+    const disconnect = this.#createDisconnect(instance, row)
     this.#sessions.delete(instance)
-    return last
+    return disconnect
   }
 
-  #goodbye(instance: Instance, row: number): Statement {
+  #createDisconnect(instance: Instance, row: number): Statement {
     const nameId = this.#sim.recorder.nameOf('rollback')
-    return this.#job(instance, goodbye, nameId, row, nothing, nothing)
+    return this.#createStatement(instance, disconnectRequest, nameId, row, noop, noop)
   }
 
-  /** Instances that are connected to a database. */
+  /** Returns the instances that are connected to a database. */
   of(database: Actor): Instance[] {
     return [...this.#sessions].flatMap(([instance, session]) => {
       const { actor } = this.#databases.get(databaseOf(instance)!)!

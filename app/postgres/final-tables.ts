@@ -1,4 +1,3 @@
-/** The tables of all databases of a run, when it is over: for its checks, and for whoever reads. */
 import {
   allOf,
   type FinalTables,
@@ -7,39 +6,42 @@ import {
   tablesOnDemand,
 } from './embedded/tables.ts'
 
-/** A database that can be asked for its tables, unless it has ended. */
+/** A database whose tables can be read unless its backend has terminated. */
 interface Source {
   readonly fatal: string | null
   finalTables(): FinalTables
 }
 
-/** Reads them when they are looked at, each once; good until the databases are restored. */
+/**
+ * Lazily reads the final tables of all databases, once each. The data is valid until the databases
+ * are restored.
+ */
 export class LastTables {
   readonly #sources: { services: readonly string[]; source: Source; found?: FinalTables }[] = []
 
-  /** A database, and whose tables lie in it. */
+  /** Registers a database and the services whose tables it stores. */
   add(services: readonly string[], source: Source): void {
     this.#sources.push({ services, source })
   }
 
-  /** As checks see them. */
+  /** Returns the tables as checks see them. */
   onDemand(): TablesOnDemand {
-    return this.#all('tables')
+    return this.#combine('tables')
   }
 
-  /** As they are shown: all are read. */
+  /** Reads all tables and returns them in display format. */
   shown(): Tables {
-    return allOf(this.#all('shown'))
+    return allOf(this.#combine('shown'))
   }
 
-  #all(how: 'tables' | 'shown'): TablesOnDemand {
-    const living = this.#sources.filter(({ source }) => source.fatal === null)
+  #combine(format: 'tables' | 'shown'): TablesOnDemand {
+    const running = this.#sources.filter(({ source }) => source.fatal === null)
     return tablesOnDemand(
-      living.map((one) => ({
-        services: one.services,
+      running.map((entry) => ({
+        services: entry.services,
         read: () => {
-          one.found ??= one.source.finalTables()
-          return one.found[how]
+          entry.found ??= entry.source.finalTables()
+          return entry.found[format]
         },
       })),
     )

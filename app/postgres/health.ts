@@ -1,22 +1,24 @@
-/** How a database fares: it may be down, stand still, or be slow. */
 import type { Health as EngineHealth } from '../engine/database-port.ts'
 import type { Held, ScheduledEvent } from '../engine/scheduler/event.ts'
 import { createPgError } from './wire/response-parser.ts'
 
-/** What a client learns of a database that died while it was asked. */
+/** The error for a statement that was in flight when the database crashed. */
 export const brokenOff = createPgError(
   '08006',
   'the database died before it answered: what was asked may have been done or not',
 )
-/** What it learns later, in a transaction that was open then. */
+/** The error for a later statement of a transaction that was open when the database crashed. */
 export const undone = createPgError(
   '08006',
   'the database died while this transaction was open: nothing of it was kept',
 )
-/** What it learns of one that is down: nothing was done. */
+/** The error for a statement sent while the database is down. The statement had no effect. */
 export const unreachable = createPgError('08001', 'the database is down: nobody listens there')
 
-/** The state of one database, and what it puts off while it stands still. */
+/**
+ * The fault state of a database (down, paused, or slow), and the events deferred while it is
+ * paused.
+ */
 export class Health implements EngineHealth {
   lane = 0
   isDown = false
@@ -24,7 +26,7 @@ export class Health implements EngineHealth {
   readonly pausedBy = new Set<unknown>()
   readonly held: Held[] = []
 
-  /** True where an event of the database has to wait until it goes on. */
+  /** Defers an event if the database is paused, and returns whether it did. */
   holds({ action, subject, value, span, request }: ScheduledEvent): boolean {
     if (this.pausedBy.size === 0) return false
     this.held.push({ action, subject, value, span, request })

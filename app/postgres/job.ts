@@ -1,15 +1,15 @@
-/** What the engine asks of a database, and what the database asks of the engine. */
+/** The interface between the engine and a database. */
 import { serviceOf } from '../trace/target-names.ts'
 import type { EncodedParams } from './wire/encode-params.ts'
 import type { DatabaseErrorFields, QueryResult } from './wire/response-parser.ts'
 
-/** One instance's connection: a life of its own, ended by {@link Job.control} `gone`. */
+/** The database session of one instance. A `gone` job ends it. */
 export class DbSession {
-  /** Whose tables it works with: a service, or an instance that has a database of its own. */
+  /** The owner of the tables: a service, or an instance that has a dedicated database. */
   readonly service: string
-  /** `order`, `order#2`. */
+  /** The instance name, such as `order` or `order#2`. */
   readonly instance: string
-  /** False once its instance is gone; it gets no answers then. */
+  /** False after the instance has disconnected. A closed session receives no responses. */
   isOpen = true
 
   constructor(service: string, instance: string) {
@@ -17,20 +17,20 @@ export class DbSession {
     this.instance = instance
   }
 
-  /** Where its statements stand. */
+  /** The source file that contains the session's statements. */
   get file(): string {
     return `${serviceOf(this.service)}.ts`
   }
 }
 
-/** A transaction from `db.transaction`. */
+/** A transaction started by `db.transaction`. */
 export class Transaction {
   readonly session: DbSession
-  /** Line of the call in the service's file. */
+  /** The line of the call in the service's file. */
   readonly line: number
-  /** `waiting` until its begin is executed. */
+  /** The state is `waiting` until BEGIN is executed. */
   state: 'waiting' | 'open' | 'over' = 'waiting'
-  /** It changed something, so its commit costs. */
+  /** Whether it has written, in which case its commit has a cost. */
   wrote = false
   /** How long it waited for other transactions before it could begin, in µs. */
   queuedUs = 0
@@ -44,49 +44,60 @@ export class Transaction {
 }
 
 /**
- * What a job is. `none`: a statement. `migrate`: several, as one transaction, once in the
- * database's life. `gone`: the session's instance died; what it had not finished is undone.
+ * The kind of a job.
+ * - `none`: a single statement.
+ * - `migrate`: a script that runs as one transaction, once per database.
+ * - `gone`: the instance has disconnected, so its unfinished work is rolled back.
  */
 export type Control = 'none' | 'begin' | 'commit' | 'rollback' | 'gone' | 'migrate'
 
-/** One thing asked of a database. The engine makes it, with fields of its own besides. */
+/** One request to a database. The engine creates it and adds fields for its own use. */
 export interface Job {
   readonly session: DbSession
-  /** null for a statement of its own. */
+  /** Null for a standalone statement. */
   readonly transaction: Transaction | null
   readonly control: Control
-  /** Empty for all but `none` and `migrate`. */
+  /** Empty unless `control` is `none` or `migrate`. */
   readonly sql: string
   readonly params: EncodedParams | null
   readonly line: number
-  /** Set when executed: one of the two. */
+  /** Execution sets either `result` or `error`. */
   result: QueryResult | null
   error: DatabaseErrorFields | null
   costUs: number
-  /** Pages it touched, where a page costs something. */
+  /** The number of pages accessed. Set only if page accesses have a cost. */
   pages?: number
-  /** Its answer is on the way, whatever becomes of it. */
+  /** Whether a response has already been sent, regardless of what later happens to the job. */
   readonly isAnswered?: boolean
   /** The request that sent it, or 0 for code outside a request. */
   readonly request?: number
 }
 
-/** Lets go of a job whose instance will not hear of it. */
+/** Abandons a job whose instance will receive no response. */
 export function drop({ transaction }: Job): void {
   if (transaction !== null) transaction.state = 'over'
 }
 
-/** The engine, as a database sees it. */
+/** The engine functions that a database actor uses. */
 export interface ActorHost<J extends Job> {
-  /** Virtual µs since the run's start. */
+  /** Returns the virtual time since the start of the run. */
   nowUs(): number
-  /** The statement has just been executed: `result` or `error` and `costUs` are set. */
+  /** Called after execution, when `costUs` and either `result` or `error` are set. */
   executed(job: J): void
-  /** Row changes this statement or commit made visible; only when history is on. */
+  /**
+   * Reports the row changes that a statement or commit made visible. Called only if history is
+   * enabled.
+   */
   changed(rows: readonly HistoryRow[], job: J): void
-  /** Calls the actor's `finished` with the job after so much virtual time; not at once. */
+  /**
+   * Calls the actor's `finished` with the job after this much virtual time, and never
+   * synchronously.
+   */
   finishAfter(costUs: number, job: J): void
-  /** Carries the job's result or error to its instance, unless that is dead. Not for `gone`. */
+  /**
+   * Sends the job's result or error to its instance, unless the instance has crashed. Not used for
+   * `gone`.
+   */
   answer(job: J): void
   /** Absent where no virtual time passes, as while migrations are applied before a run. */
   readonly timers?: TimeoutHost<J>
@@ -102,18 +113,18 @@ export interface TimeoutHost<J extends Job> {
   createRollback(job: J): J
 }
 
-/** What the database's work costs, in virtual µs. */
+/** The cost of database work, in virtual microseconds. */
 export interface Costs {
   readonly statementUs: number
-  /** Each row returned or touched. */
+  /** The cost per row returned or affected. */
   readonly rowUs: number
-  /** Making changes last: at a commit, or at a statement of its own that changes something. */
+  /** The cost of making changes durable, at a commit or after a standalone write. */
   readonly commitUs: number
-  /** Each page of a table or an index that is touched. Absent: pages are not counted. */
+  /** The cost per table or index page accessed. If it is absent, pages are not counted. */
   readonly pageUs?: number | undefined
 }
 
-/** One committed change of a row; `RowChange` of the trace without its event. */
+/** A committed row change. This is the trace's `RowChange` without its event. */
 export interface HistoryRow {
   readonly service: string
   readonly table: string

@@ -1,21 +1,21 @@
-/** A database brought to where runs begin. */
-
 import type { ActorState } from './embedded/actor.ts'
 import type { ServerPort } from './server/port.ts'
 import type { PostgresPort } from './wire/port.ts'
 
-/** One database, ready at its snapshot. */
+/** A database that has been restored to the snapshot from which runs start. */
 export interface PreparedDatabase {
   readonly name: string
   readonly port: PostgresPort
   readonly state: ActorState
   readonly services: readonly string[]
   readonly isShared: boolean
-  /** Its connections, where it is a real server; `port` is the owner's then. */
+  /** Set if the database runs on a real server. In that case, `port` is the owner's connection. */
   readonly server?: ServerPort | undefined
 }
 
-/** Tables and first rows a service asks for at its start, and the line that asks. */
+/**
+ * A script that creates a service's tables and initial rows, and the line of its `db.migrate` call.
+ */
 export interface Migration {
   /** The service that owns the tables. */
   readonly service: string

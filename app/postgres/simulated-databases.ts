@@ -1,7 +1,3 @@
-/**
- * The databases of a run: statements travel to their actor and back, and leave rows in the trace.
- */
-
 import type { Databases } from '../engine/database-port.ts'
 import type { Instance } from '../engine/instances/instance.ts'
 import { ActionCode } from '../engine/scheduler/action-codes.ts'
@@ -26,38 +22,41 @@ import type { PreparedDatabase } from './prepared-database.ts'
 import { ServerActor } from './server/actor.ts'
 import type { DatabaseErrorFields, QueryResult } from './wire/response-parser.ts'
 
-/** What a run gives its databases. */
 export interface SimulatedOptions {
   readonly databases: readonly PreparedDatabase[]
   readonly costs: Costs
-  /** One way to a database and back, µs. */
+  /** The one-way network latency between an instance and its database. */
   readonly linkUs: number
   readonly history: boolean
-  /** Service by table name, over all databases. */
+  /** Maps each table in any database to the service that owns it. */
   readonly owners: ReadonlyMap<string, string>
 }
 
-/** A statement that waited this long for another's transaction is refused, µs. */
+/** A statement fails after it has waited this long for another request's transaction. */
 const lockTimeoutUs = 10_000_000
 /**
- * The same for a transaction of its own request: most often the statement is awaited in that very
- * body, which can never end. But it may also run beside it, and then the body ends soon.
+ * The limit for waiting on a transaction of the same request. Usually the transaction's callback
+ * awaits the statement, which is a deadlock. If the statement merely runs concurrently, the
+ * callback ends soon.
  */
 const ownLockTimeoutUs = 1_000_000
-/** SQLSTATE of a statement that waits for the transaction it is itself part of. */
+/** The SQLSTATE for a statement that waits for its own enclosing transaction. */
 const activeTransaction = '25001'
 /** Marks the expiry of a timeout that the session has set. */
 const sessionTimer = 'session'
-/** Rows of an answer kept in the trace. */
-const shownRows = 1_000
+/** The maximum number of result rows stored in the trace. */
+const maxTracedRows = 1_000
 
-/** All databases of a run: statements arrive, execute and answer as events of the simulation. */
+/**
+ * Connects the databases of a run to the simulation. The arrival, execution, and response of each
+ * statement are events that are recorded in the trace.
+ */
 export class SimulatedDatabases implements Databases, ActorHost<Statement>, TimeoutHost<Statement> {
   readonly timers: TimeoutHost<Statement> = this
   readonly changes: RowChange[] = []
   readonly #sim: SimulationContext
   readonly #databases = new Map<string, Placed>()
-  /** What the tables hold when the run is over. */
+  /** The contents of the tables at the end of the run. */
   readonly last = new LastTables()
   readonly #clients: Clients
   readonly #linkUs: number
@@ -70,30 +69,30 @@ export class SimulatedDatabases implements Databases, ActorHost<Statement>, Time
     this.#clients = new Clients(sim, this.#databases)
     const { costs, history, owners } = options
     for (const { name, port, server, state, services, isShared } of options.databases) {
-      const setUp = { dates: Date, isShared, history, costs, owners, services }
+      const actorOptions = { dates: Date, isShared, history, costs, owners, services }
       const actor =
         server === undefined
-          ? new DatabaseActor<Statement>(port, this, setUp)
-          : new ServerActor<Statement>(server, port, this, state, setUp)
+          ? new DatabaseActor<Statement>(port, this, actorOptions)
+          : new ServerActor<Statement>(server, port, this, state, actorOptions)
       if (actor instanceof DatabaseActor) actor.reset(state)
       this.#databases.set(name, { actor, health: new Health() })
       this.last.add(services, actor)
     }
   }
 
-  /** Sends a statement of an instance to its service's database. */
+  /** Sends a statement from an instance to its service's database. */
   ask(
     instance: Instance,
-    what: Ask,
+    request: Ask,
     resolve: (result: QueryResult) => void,
     reject: (error: DatabaseErrorFields) => void,
   ): void {
     const sim = this.#sim
-    const nameId = sim.recorder.nameOf(what.sql || what.control)
+    const nameId = sim.recorder.nameOf(request.sql || request.control)
     const { lane } = instance
-    const row = sim.record(EventKind.query, lane, 0, nameId, what.line, sim.span, sim.request, 0)
-    if (what.shown !== undefined) sim.payload(what.shown)
-    const job = this.#clients.ask(instance, what, nameId, row, resolve, reject)
+    const row = sim.record(EventKind.query, lane, 0, nameId, request.line, sim.span, sim.request, 0)
+    if (request.shown !== undefined) sim.payload(request.shown)
+    const job = this.#clients.ask(instance, request, nameId, row, resolve, reject)
     sim.agenda.add(sim.now + this.#linkUs, ActionCode.statement, null, job, null, row, job.request)
   }
 
@@ -104,7 +103,7 @@ export class SimulatedDatabases implements Databases, ActorHost<Statement>, Time
       job.database.expire(job)
       return false
     }
-    // The time-out of a wait that has ended, or of one that goes on.
+    // This event is the timeout of a wait, which may already have ended.
     if (event.value !== null) {
       if (job.database instanceof DatabaseActor && job.database.blockedBy(job) !== null) {
         job.database.giveUp(job, event.value === 'own' ? activeTransaction : undefined)
@@ -113,7 +112,7 @@ export class SimulatedDatabases implements Databases, ActorHost<Statement>, Time
     }
     const isCutOff = job.transaction !== null && job.transaction.session !== job.session
     if (job.health.isDown || isCutOff) {
-      this.#refuse(job, isCutOff ? undone : unreachable)
+      this.#reject(job, isCutOff ? undone : unreachable)
       return false
     }
     job.database.arrive(job)
@@ -122,13 +121,13 @@ export class SimulatedDatabases implements Databases, ActorHost<Statement>, Time
     const isOwn = holder.session === job.session && this.#openers.get(holder) === job.request
     const { now, agenda } = this.#sim
     const until = now + (isOwn ? ownLockTimeoutUs : lockTimeoutUs)
-    const whose = isOwn ? 'own' : 'other'
-    agenda.add(until, ActionCode.statement, null, job, whose, job.row, job.request)
+    const timerKind = isOwn ? 'own' : 'other'
+    agenda.add(until, ActionCode.statement, null, job, timerKind, job.row, job.request)
     return false
   }
   readonly #openers = new WeakMap<Transaction, number>()
 
-  /** A transaction of the code that runs now. */
+  /** Creates a transaction for the code that is currently running. */
   begin(instance: Instance, line: number): Transaction {
     const transaction = new Transaction(this.#clients.session(instance), line)
     if (this.#sim.request !== 0) this.#openers.set(transaction, this.#sim.request)
@@ -159,7 +158,8 @@ export class SimulatedDatabases implements Databases, ActorHost<Statement>, Time
         job.request,
         rowCount,
       )
-      if (rows.length > 0) sim.payload(rows.length > shownRows ? rows.slice(0, shownRows) : rows)
+      if (rows.length > 0)
+        sim.payload(rows.length > maxTracedRows ? rows.slice(0, maxTracedRows) : rows)
       job.resolve(job.result!)
     } else {
       sim.span = sim.record(
@@ -187,28 +187,32 @@ export class SimulatedDatabases implements Databases, ActorHost<Statement>, Time
 
   disconnect(instance: Instance, row: number): void {
     const job = this.#clients.leave(instance, row)
-    // Behind everything it has sent: the same way, scheduled later.
+    // The disconnect has the same latency and is scheduled later, so it arrives after all earlier
+    // statements.
     this.#sim.agenda.add(this.#sim.now + this.#linkUs, ActionCode.gone, null, job, null, row, 0)
   }
 
-  /** By its own name, or by that of a service that uses it. */
-  #named(name: string): PreparedDatabase | undefined {
+  /** Finds a database by its name, or by the name of a service that uses it. */
+  #findDatabase(name: string): PreparedDatabase | undefined {
     const all = this.#prepared
-    return all.find((it) => it.name === name) ?? all.find((it) => it.services.includes(name))
+    return (
+      all.find((database) => database.name === name) ??
+      all.find((database) => database.services.includes(name))
+    )
   }
 
   healthOf(name: string): Health | undefined {
-    const found = this.#named(name)
-    return found && this.#databases.get(found.name)!.health
+    const database = this.#findDatabase(name)
+    return database && this.#databases.get(database.name)!.health
   }
 
   breakOff(name: string, row: number): void {
-    const { actor } = this.#databases.get(this.#named(name)!.name)!
+    const { actor } = this.#databases.get(this.#findDatabase(name)!.name)!
     // This includes the statements of instances that have crashed, which no client is waiting for.
     actor.dropWaiting()
     for (const instance of this.#clients.of(actor)) {
       for (const job of this.#clients.waiting(instance)) {
-        if (!job.isAnswered) this.#refuse(job, brokenOff)
+        if (!job.isAnswered) this.#reject(job, brokenOff)
       }
       actor.arrive(this.#clients.partFrom(instance, row))
     }
@@ -216,8 +220,8 @@ export class SimulatedDatabases implements Databases, ActorHost<Statement>, Time
 
   wipe(name: string, row: number): void {
     this.breakOff(name, row)
-    const { port, state, name: own } = this.#named(name)!
-    const { actor } = this.#databases.get(own)!
+    const { port, state, name: databaseName } = this.#findDatabase(name)!
+    const { actor } = this.#databases.get(databaseName)!
     if (!(actor instanceof DatabaseActor) || !port.rewind(this.#sim.now)) {
       const message = `The disk of ${name} cannot be lost here: its database has grown too large, or runs on a server.`
       this.#sim.end({ code: 'database', message })
@@ -226,20 +230,20 @@ export class SimulatedDatabases implements Databases, ActorHost<Statement>, Time
     for (const change of actor.wipe(state)) this.changes.push({ event: row, ...change })
   }
 
-  /** Answers for a database that cannot. */
-  #refuse(job: Statement, error: DatabaseErrorFields): void {
+  /** Fails a statement on behalf of a database that has crashed. */
+  #reject(job: Statement, error: DatabaseErrorFields): void {
     drop(job)
     this.#clients.heard(job)
     this.answer({ ...job, result: null, error })
-    // What a server still does with it is heard by nobody.
+    // Any later response from the server is discarded.
     job.isAnswered = true
   }
 
   blockedBy(instance: Instance): string {
     for (const job of this.#clients.waiting(instance)) {
-      const because = job.database.waitingFor(job)
-      if (because !== null)
-        return `The statement at ${instance.service.name}.ts:${job.line} ${because}.`
+      const reason = job.database.waitingFor(job)
+      if (reason !== null)
+        return `The statement at ${instance.service.name}.ts:${job.line} ${reason}.`
     }
     return ''
   }

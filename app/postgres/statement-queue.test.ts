@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { Queue } from './statement-queue.ts'
 
-test('queue: keeps its order through many takings', () => {
+test('preserves FIFO order across many shifts', () => {
   const queue = new Queue<number>()
   const taken: number[] = []
   for (let i = 0; i < 1_000; i++) {
@@ -15,7 +15,7 @@ test('queue: keeps its order through many takings', () => {
   expect(queue.shift()).toBeUndefined()
 })
 
-test('queue: has exactly what it is given', () => {
+test('replaces its contents', () => {
   const queue = new Queue<string>()
   queue.push('a')
   queue.push('b')

@@ -1,4 +1,4 @@
-/** First come, first served; taking the first costs the same however many wait. */
+/** A FIFO queue whose `shift` takes amortized constant time. */
 export class Queue<T> {
   #items: T[] = []
   #head = 0
@@ -14,7 +14,7 @@ export class Queue<T> {
   shift(): T | undefined {
     if (this.#head === this.#items.length) return undefined
     const item = this.#items[this.#head++]
-    // Half of the array is behind us: move the rest to the front.
+    // Compact the array when more than half of it has been consumed.
     if (2 * this.#head > this.#items.length) {
       this.#items.splice(0, this.#head)
       this.#head = 0
@@ -22,12 +22,10 @@ export class Queue<T> {
     return item
   }
 
-  /** Items in order. */
   list(): T[] {
     return this.#items.slice(this.#head)
   }
 
-  /** Has exactly these from now on. */
   replace(items: T[]): void {
     this.#items = items
     this.#head = 0

@@ -27,7 +27,7 @@ export interface Deadline {
   readonly error: DatabaseErrorFields
 }
 
-const fatal = (code: string, reason: string): DatabaseErrorFields => ({
+const createFatalError = (code: string, reason: string): DatabaseErrorFields => ({
   severity: 'FATAL',
   code,
   message: `terminating connection due to ${reason} timeout`,
@@ -36,8 +36,8 @@ const fatal = (code: string, reason: string): DatabaseErrorFields => ({
 const errors = {
   statement_timeout: createPgError('57014', 'canceling statement due to statement timeout'),
   lock_timeout: createPgError('55P03', 'canceling statement due to lock timeout'),
-  transaction_timeout: fatal('25P04', 'transaction'),
-  idle_in_transaction_session_timeout: fatal('25P03', 'idle-in-transaction'),
+  transaction_timeout: createFatalError('25P04', 'transaction'),
+  idle_in_transaction_session_timeout: createFatalError('25P03', 'idle-in-transaction'),
 } as const
 
 /** Whether the error comes from a timeout that closes the connection. */
@@ -68,18 +68,18 @@ export class Timeouts {
   /** The deadline of a statement that starts at `startUs`. */
   forStatement(startUs: number): Deadline | null {
     const transaction = this.#transactionDeadline ?? this.#after('transaction_timeout', startUs)
-    return earlier(transaction, this.#after('statement_timeout', startUs))
+    return pickEarlier(transaction, this.#after('statement_timeout', startUs))
   }
 
   /** The deadline of a statement that started at `startUs` and now begins to wait for a lock. */
   forLockWait(startUs: number, nowUs: number): Deadline | null {
-    return earlier(this.forStatement(startUs), this.#after('lock_timeout', nowUs))
+    return pickEarlier(this.forStatement(startUs), this.#after('lock_timeout', nowUs))
   }
 
   /** The deadline of an open transaction that now begins to wait for its client. */
   forIdleTransaction(nowUs: number): Deadline | null {
     const idle = this.#after('idle_in_transaction_session_timeout', nowUs)
-    return earlier(this.#transactionDeadline, idle)
+    return pickEarlier(this.#transactionDeadline, idle)
   }
 
   #after(name: keyof typeof errors, fromUs: number): Deadline | null {
@@ -88,7 +88,7 @@ export class Timeouts {
   }
 }
 
-const earlier = (first: Deadline | null, second: Deadline | null): Deadline | null =>
+const pickEarlier = (first: Deadline | null, second: Deadline | null): Deadline | null =>
   first === null || (second !== null && second.atUs < first.atUs) ? second : first
 
 /** Whether a job whose cost starts to elapse at `nowUs` would finish after the deadline. */

@@ -1,11 +1,10 @@
-/** What a realm is given to make a run of. */
 import type { RecorderOptions, RecorderPorts } from '../engine/recording/recorder-types.ts'
 import type { Compiled, MakeFunction } from '../protocol/compiled-module.ts'
 import type { Limits } from '../protocol/limits.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 import type { Definition } from './lab-definition.ts'
 
-/** Everything a run is made of but its databases. */
+/** Everything that the realm needs to create a run, except for its databases. */
 export interface RunInputs {
   readonly definition: Definition
   /** Compiled service files by service name. */
@@ -21,7 +20,7 @@ export interface RunInputs {
   readonly keepsMetrics?: boolean
 }
 
-/** How a run is recorded. */
+/** The options and buffers for recording a run's trace. */
 export interface Recording {
   readonly options: RecorderOptions
   readonly ports: RecorderPorts

@@ -1,5 +1,3 @@
-/** One run inside the realm: from a definition and compiled services to checks and measures. */
-
 import type { Databases } from '../engine/database-port.ts'
 import { watchOrders } from '../engine/faults/reordering.ts'
 import { idleFaults } from '../engine/faults/unmatched-faults.ts'
@@ -32,30 +30,32 @@ import { makeWords } from './sdk/create-sdk.ts'
 import { topicsOf } from './topic-config.ts'
 import { checkNames } from './validate-targets.ts'
 
-/** What a session is made of. */
 export interface SessionInput extends RunInputs {
   readonly recording: RecorderOptions
   readonly ports: RecorderPorts
   readonly header: Float64Array
   readonly databases: ((sim: SimulationContext) => Databases) | null
-  /** Only start the services: no load, no faults. */
+  /** Starts only the services, without load or faults. */
   readonly bootOnly?: boolean
-  /** Makes the run where another host than the simulation executes it. */
+  /** Creates the simulation when another host, such as the threads host, executes the run. */
   readonly make?: (plan: Plan, ports: Omit<SimulationPorts, 'recorder'>) => Simulation
 }
 
 /**
- * Turns of loops, and awaits, that one event may take: about a second of real time. Counted, not
- * measured, so that the same code ends the same way on every machine.
+ * The number of loop iterations and awaits allowed per event, which take about one second of real
+ * time. They are counted instead of timed so that the same code ends the same way on every machine.
  */
 export const budgets = { turns: 100_000_000, awaits: 1_000_000 }
 
-/** One run inside the realm, from its first event to its checks. */
+/**
+ * One run inside the realm, from a lab definition and compiled services to check results and
+ * metrics.
+ */
 export class RunSession {
   readonly sim: Simulation
   readonly knobs: Readonly<Record<string, number | string>>
   readonly lanes: readonly Lane[]
-  /** The scenario's, then those that were added. */
+  /** The scenario's faults, followed by the additional faults. */
   readonly faults: readonly Fault[]
   /** Whether a check asked for metrics that this run did not record. Its verdicts are then void. */
   missedMetrics = false
@@ -70,21 +70,23 @@ export class RunSession {
     const scenario = scenarioOf(definition, input.scenario)
     this.knobs = knobsOf(definition, scenario, input.knobs)
     this.#endMs = endOf(definition, input.scenario, () => this.knobs)
-    const own = input.withoutScenarioFaults ? [] : this.#listOf<Fault>(scenario.faults)
+    const scenarioFaults = input.withoutScenarioFaults
+      ? []
+      : this.#resolveList<Fault>(scenario.faults)
     const plan: Plan = {
       seed,
       endMs: this.#endMs,
-      // A run without a fingerprint is one of many, and nobody looks at its charts.
+      // A run without a fingerprint belongs to a sweep, which shows no charts.
       isCharted:
         input.recording.hash !== null ||
         input.make !== undefined ||
         input.keepsMetrics === true ||
         definition.asksMetrics,
-      services: this.#services(),
+      services: this.#planServices(),
       topics: topicsOf(definition, this.knobs),
       links: definition.spec.links ?? [],
-      loads: input.bootOnly ? [] : this.#listOf<Load>(scenario.load),
-      faults: input.bootOnly ? [] : [...own, ...input.faults],
+      loads: input.bootOnly ? [] : this.#resolveList<Load>(scenario.load),
+      faults: input.bootOnly ? [] : [...scenarioFaults, ...input.faults],
       limits,
       budgets,
     }
@@ -99,12 +101,12 @@ export class RunSession {
     enterRun(this.sim)
   }
 
-  #listOf<T>(list: T[] | ((knobs: Record<string, unknown>) => T[]) | undefined): T[] {
+  #resolveList<T>(list: T[] | ((knobs: Record<string, unknown>) => T[]) | undefined): T[] {
     freshTurns()
     return typeof list === 'function' ? list(this.knobs) : (list ?? [])
   }
 
-  #services(): ServicePlan[] {
+  #planServices(): ServicePlan[] {
     const { definition, services, makeFunction } = this.#input
     return Object.entries(definition.spec.services).map(([name, spec]) => {
       const file = `${definition.id}/services/${name}.ts`
@@ -130,37 +132,37 @@ export class RunSession {
     })
   }
 
-  /** True when every instance's top level has finished. */
+  /** Whether the top-level code of every instance has finished. */
   get ready(): boolean {
     for (const { instance, standing } of this.sim.deployment.replicas.values())
       if (standing === 'deployed' && !instance.ready) return false
     return true
   }
 
-  /** Instances whose top level is still waiting, as a problem; null when there are none. */
-  #neverReady(): Problem | null {
+  /** Returns a problem for the first instance whose top-level code is still waiting, or null. */
+  #findStartupProblem(): Problem | null {
     for (const { instance, name, service } of this.sim.deployment.replicas.values()) {
       if (instance.ready || !instance.alive) continue
       const file = `${instance.program}.ts`
       const { line } = instance
-      // On real threads a new life may have had no time to begin.
+      // On the threads host, a restarted instance may not have had time to start.
       if (line === 0 && instance.replica.lives > 1) continue
       if (this.sim.databases?.standsBy(instance)) continue
       const blocked =
         this.sim.databases?.blockedBy(instance) || explainQueuedCall(this.sim.deployment, instance)
-      const why = blocked === '' ? '' : ` ${blocked}`
-      const message = `${name} never became ready: the await at ${file}:${line} had not finished when the run ended.${why}`
+      const explanation = blocked === '' ? '' : ` ${blocked}`
+      const message = `${name} never became ready: the await at ${file}:${line} had not finished when the run ended.${explanation}`
       return { code: 'boot', message, file, line, service: service.name }
     }
     return null
   }
 
-  /** Keeps a log, in `sim.orders`, of what came due and what set it off. */
+  /** Logs each event that became due, and its cause, in `sim.orders`. */
   watchOrders(): void {
     watchOrders(this.sim)
   }
 
-  /** Reads back the trace this session recorded, or its first `rows`. */
+  /** Returns a reader for the recorded trace, or for its first `rows` rows. */
   reader(rows = this.sim.recorder.kept): TraceReader {
     const reader = new TraceReader()
     const { recorder } = this.sim
@@ -172,7 +174,7 @@ export class RunSession {
     return reader
   }
 
-  /** The checks that are asked of this run; an exercise's own comes first. */
+  /** Returns the checks that apply to this run. An exercise's check comes first. */
   asked(exercise?: string): Check[] {
     const { exercises, checks } = this.#input.definition
     const extra = exercises.filter(({ id }) => id === exercise).map(({ check }) => check)
@@ -186,7 +188,7 @@ export class RunSession {
     this.missedMetrics = !this.sim.metrics.isKept
   }
 
-  /** Totals of every metric, once the last event is over. */
+  /** Returns the totals of every metric. Call this after the last event. */
   totals(): Outcome['metrics'] {
     const { sim } = this
     const endUs = sim.problem === null ? sim.endUs : sim.now
@@ -194,8 +196,8 @@ export class RunSession {
     return sim.metrics.totals(endUs / 1000)
   }
 
-  /** The run as it lies before its checks. */
-  #over(
+  /** Builds the input for evaluating checks. */
+  #prepareEvaluation(
     tables: RunViewInput['tables'],
     measures: Measures,
     ask: Judging['ask'] = undefined,
@@ -221,11 +223,17 @@ export class RunSession {
     return { view, rest, lastEvent: reader.count, cut, cutForSql, ask }
   }
 
-  /** What the lab's comparisons measure of it, by their names; a text where one can't, and why. */
+  /**
+   * Returns the value of each of the lab's comparisons by name, or a string that explains why it
+   * cannot be measured.
+   */
   measured(tables: RunViewInput['tables']): ReadonlyMap<string, number | string> {
     const { definition } = this.#input
     enterLab(definition)
-    const run = this.#over(tables, { totals: this.totals(), series: this.sim.metrics.series() })
+    const run = this.#prepareEvaluation(tables, {
+      totals: this.totals(),
+      series: this.sim.metrics.series(),
+    })
     return new Map(
       definition.comparisons.map(({ name, measure }) => [name, measured(measure, run)]),
     )
@@ -238,9 +246,9 @@ export class RunSession {
     const endUs = sim.problem === null ? sim.endUs : sim.now
     const metrics = this.totals()
     const series = sim.metrics.series()
-    const judged = this.#over(tables, { totals: metrics, series }, ask)
+    const judged = this.#prepareEvaluation(tables, { totals: metrics, series }, ask)
     const checks = sim.problem === null ? this.asked(exercise) : []
-    const error = sim.problem ?? this.#neverReady() ?? this.#mistake()
+    const error = sim.problem ?? this.#findStartupProblem() ?? this.#findUncaughtError()
     return {
       events: sim.recorder.count,
       virtualMs: endUs / 1000,
@@ -253,33 +261,41 @@ export class RunSession {
       truncated: !sim.recorder.isShownWhole || sim.problem?.code === 'limit',
       error,
       uncaught: [...sim.failures.problems.values()],
-      idleFaults: this.#idleFaults(),
+      idleFaults: this.#findUntriggeredFaults(),
       remarks: [
         ...sim.warnings.list(),
         ...sim.messaging.connections.groupRemarks.list(),
         ...(sim.databases?.remarks(endUs) ?? []),
       ],
-      ...this.#measured(exercise, judged.view),
+      ...this.#measureTargets(exercise, judged.view),
     }
   }
 
-  #measured(id: string | undefined, view: ReturnType<typeof viewRun>): Pick<Outcome, 'measured'> {
+  #measureTargets(
+    id: string | undefined,
+    view: ReturnType<typeof viewRun>,
+  ): Pick<Outcome, 'measured'> {
     const { exercises } = this.#input.definition
-    const exercise = exercises.find((one) => one.id === id && one.targets !== undefined)
+    const exercise = exercises.find(
+      (candidate) => candidate.id === id && candidate.targets !== undefined,
+    )
     if (exercise === undefined || this.sim.problem !== null) return {}
     return { measured: measuredIn(exercise, view) }
   }
 
-  /** None of a run that broke off: they may have been to come. Threads count calls elsewhere. */
-  #idleFaults(): Fault[] {
-    const isWhole = this.sim.problem === null && this.#input.make === undefined
-    return isWhole ? idleFaults(this.sim, this.faults) : []
+  /**
+   * Returns the faults that were not triggered. An aborted run reports none, because they might
+   * have triggered later. The threads host reports none, because it counts calls elsewhere.
+   */
+  #findUntriggeredFaults(): Fault[] {
+    const isComplete = this.sim.problem === null && this.#input.make === undefined
+    return isComplete ? idleFaults(this.sim, this.faults) : []
   }
 
   /**
-   * Takes apart a run that nobody asks about any more. A class that a service declares keeps what
-   * the service can reach, all of the simulation, until V8 collects its whole memory: half of a
-   * sweep's time went there.
+   * Clears the references of a run that is no longer needed. A class that a service declares
+   * retains the whole simulation until a major garbage collection, which once took half of a
+   * sweep's time.
    */
   release(): void {
     enterRun(null)
@@ -288,10 +304,10 @@ export class RunSession {
     }
   }
 
-  #mistake(): Problem | null {
+  #findUncaughtError(): Problem | null {
     for (const { count, thrown: _, ...problem } of this.sim.failures.problems.values()) {
-      const often = count > 1 ? ` (${count} times)` : ''
-      return { ...problem, message: problem.message + often }
+      const countSuffix = count > 1 ? ` (${count} times)` : ''
+      return { ...problem, message: problem.message + countSuffix }
     }
     return null
   }

@@ -73,8 +73,12 @@ export default [always('The run ends', () => undefined)]`,
   for (let row = 1; row <= trace.count; row++) {
     if (trace.kind(row) === EventKind.log) logs.push(String(trace.payload(row)))
   }
-  const remarks = result.remarks.map(({ line, message }) => [line, message])
-  return { logs, remarks, values: result.tables.shop?.t?.map((row) => (row as { v: number }).v) }
+  const runWarnings = result.remarks.map(({ line, message }) => [line, message])
+  return {
+    logs,
+    remarks: runWarnings,
+    values: result.tables.shop?.t?.map((row) => (row as { v: number }).v),
+  }
 }
 
 const abandonedTransaction = `
@@ -96,7 +100,11 @@ const backends = [
 
 describe.each(backends)('$backend database', ({ sessions }) => {
   test('statement_timeout cancels a statement in virtual time and rolls it back', async () => {
-    const { logs, values, remarks } = await run(
+    const {
+      logs,
+      values,
+      remarks: runWarnings,
+    } = await run(
       `await db.query("set statement_timeout = '0.1s'")
       log(JSON.stringify((await db.query('show statement_timeout')).rows))
       const start = performance.now()
@@ -125,7 +133,7 @@ describe.each(backends)('$backend database', ({ sessions }) => {
       '22023',
       '22023',
     ])
-    expect([values, remarks]).toEqual([[1, 3], []])
+    expect([values, runWarnings]).toEqual([[1, 3], []])
   })
 
   test('a timeout never expires by the wall clock', async () => {
@@ -156,13 +164,13 @@ describe.each(backends)('$backend database', ({ sessions }) => {
   })
 
   test('each instance gets its own currval from the first call', async () => {
-    const { logs, remarks } = await run(
+    const { logs, remarks: runWarnings } = await run(
       `const id = await value('insert into t default values returning id')
       await sleep(50)
       log(id === await value("select currval('t_id_seq')::int"), id === await value('select lastval()::int'))`,
       { sessions, replicas: 2 },
     )
-    expect([logs, remarks]).toEqual([['true true', 'true true'], []])
+    expect([logs, runWarnings]).toEqual([['true true', 'true true'], []])
   })
 
   test('now() in a migration does not survive a round trip through a Date', async () => {
@@ -248,22 +256,22 @@ describe.skipIf(programs === null)('server database', () => {
   })
 
   test('a timeout whose name is computed is disabled with a warning', async () => {
-    const { logs, remarks } = await run(
+    const { logs, remarks: runWarnings } = await run(
       `await db.query("do $$ begin execute 'set lock_' || 'timeout = 1'; end $$")
       log(await value("select setting from pg_settings where name = 'lock_' || 'timeout'"))`,
       { sessions: 2 },
     )
-    expect([logs, remarks]).toEqual([['0'], [[6, warnings.computedTimeout]]])
+    expect([logs, runWarnings]).toEqual([['0'], [[6, warnings.computedTimeout]]])
   })
 
   test.each([200, 3_000])('nested use of the pool gets one warning after %i ms', async (endMs) => {
-    const { remarks } = await run(
+    const { remarks: runWarnings } = await run(
       `await Promise.all([1, 2, 3].map(() => db.transaction(async () => {
         await db.query('select 1')
       })))`,
       { sessions: 3, endMs },
     )
-    expect(remarks).toEqual([
+    expect(runWarnings).toEqual([
       [7, expect.stringMatching(/connection pool of shop \(size 3\).*tx\.query/)],
     ])
   })

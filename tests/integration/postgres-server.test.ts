@@ -1,6 +1,6 @@
 /**
- * Labs on a real PostgreSQL server, through real lab processes: transactions meet as in production,
- * and meet again the same way.
+ * Runs labs on a real PostgreSQL server in real lab processes. Transactions conflict as they do in
+ * production, and the results are reproducible.
  */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -19,7 +19,7 @@ import { isDeep } from '../support/result-cache.ts'
 import { root } from '../support/source-files.ts'
 
 vi.setConfig({ testTimeout: 300_000 })
-const withServer = describe.skipIf(programs === null)
+const describeWithServer = describe.skipIf(programs === null)
 
 let supervisor: Supervisor
 beforeAll(() => {
@@ -28,12 +28,14 @@ beforeAll(() => {
 })
 afterAll(() => supervisor.close())
 
-const specOf = (lab: LabFiles, more: Partial<RunSpec> = {}): RunSpec => {
-  return { lab, variant: 'pattern', scenario: 'meeting', seed: 1, knobs: {}, ...more }
+const createSpec = (lab: LabFiles, overrides: Partial<RunSpec> = {}): RunSpec => {
+  return { lab, variant: 'pattern', scenario: 'meeting', seed: 1, knobs: {}, ...overrides }
 }
 
-/** A run, and what it logged. */
-async function met(spec: RunSpec): Promise<{ done: RunDoneReport; logged: string[] }> {
+/** Executes a run and returns its report and log lines. */
+async function runAndCollectLogs(
+  spec: RunSpec,
+): Promise<{ done: RunDoneReport; logged: string[] }> {
   const trace = new TraceReader()
   const done = await supervisor.run(spec, (report) => {
     if (report.type === 'trace') trace.append(report)
@@ -46,10 +48,10 @@ async function met(spec: RunSpec): Promise<{ done: RunDoneReport; logged: string
   return { done, logged }
 }
 
-const meet = (meeting: Meeting, more?: Partial<RunSpec>, sessions?: number) =>
-  met(specOf(labOf(meeting, sessions), more))
+const runInterleaving = (interleaving: Meeting, overrides?: Partial<RunSpec>, sessions?: number) =>
+  runAndCollectLogs(createSpec(labOf(interleaving, sessions), overrides))
 
-/** What is said at the end of each meeting, and by whom something was refused. */
+/** The expected errors and final result of each interleaving. */
 const endings: Readonly<Record<string, readonly string[]>> = {
   'lost update': ['in the end [{"seats":4}]'],
   'lost update refused': ['b 40001', 'in the end [{"seats":4}]'],
@@ -62,8 +64,8 @@ const endings: Readonly<Record<string, readonly string[]>> = {
   'ten buyers, one row': ['in the end [{"buyers":"abchdegijf"}]'],
 }
 
-withServer('sessions: what happens in production happens again', () => {
-  // Whoever else wants the processor must not decide who is first.
+describeWithServer('sessions: what happens in production happens again', () => {
+  // Competing CPU load must not affect which backend runs first.
   const busy: ChildProcess[] = []
   beforeAll(() => {
     for (let i = 0; i < 2; i++) busy.push(spawn(process.execPath, ['-e', 'for (;;);']))
@@ -72,31 +74,36 @@ withServer('sessions: what happens in production happens again', () => {
     for (const child of busy) child.kill('SIGKILL')
   })
 
-  test.each(Object.entries(meetings))('%s', async (name, meeting) => {
-    const prints = new Set<string>()
-    const times = isDeep || name.startsWith('ten') ? 20 : 4
-    for (let i = 0; i < times; i++) {
-      const { done, logged } = await meet(meeting, { history: i % 2 === 1 })
-      prints.add(done.result.fingerprint)
-      const told = logged.filter((text) => /^(\w+ 4\d|in the end)/.test(text))
-      expect(told.map((text) => text.replace(/^(\w+ 4\w+).*/s, '$1'))).toEqual(endings[name])
-    }
-    expect([...prints]).toHaveLength(1)
-  })
+  test.each(Object.entries(meetings))(
+    'reproduces the interleaving: %s',
+    async (name, interleaving) => {
+      const fingerprints = new Set<string>()
+      const times = isDeep || name.startsWith('ten') ? 20 : 4
+      for (let i = 0; i < times; i++) {
+        const { done, logged } = await runInterleaving(interleaving, { history: i % 2 === 1 })
+        fingerprints.add(done.result.fingerprint)
+        const expectedLines = logged.filter((text) => /^(\w+ 4\d|in the end)/.test(text))
+        expect(expectedLines.map((text) => text.replace(/^(\w+ 4\w+).*/s, '$1'))).toEqual(
+          endings[name],
+        )
+      }
+      expect([...fingerprints]).toHaveLength(1)
+    },
+  )
 
-  test('another seed, another first', async () => {
+  test('orders blocked transactions differently for each seed', async () => {
     const buyers = new Set<string>()
     for (let seed = 1; seed <= 3; seed++) {
-      const { logged } = await meet(meetings['ten buyers, one row']!, { seed })
+      const { logged } = await runInterleaving(meetings['ten buyers, one row']!, { seed })
       buyers.add(logged.at(-1)!)
     }
     expect(buyers.size).toBe(3)
   })
 })
 
-withServer('sessions: the run’s own time and chance', () => {
-  test('every clock of SQL is the run’s', async () => {
-    const { logged } = await meet({
+describeWithServer('sessions: the run’s own time and chance', () => {
+  test('uses virtual time for every SQL clock', async () => {
+    const { logged } = await runInterleaving({
       setUp: 'create table seen (at timestamptz default current_timestamp);',
       steps: [
         ['a', 'insert into seen default values returning at'],
@@ -120,9 +127,9 @@ withServer('sessions: the run’s own time and chance', () => {
     ])
   })
 
-  test('numbers drawn are the seed’s, on every connection others', async () => {
+  test('derives random values from the seed, with a different sequence per connection', async () => {
     const draw = 'select random() as a, gen_random_uuid() as b'
-    const meeting: Meeting = {
+    const interleaving: Meeting = {
       setUp: '',
       steps: [
         ['a', draw],
@@ -130,15 +137,17 @@ withServer('sessions: the run’s own time and chance', () => {
       ],
       result: draw,
     }
-    const first = await meet(meeting)
-    expect((await meet(meeting)).logged).toEqual(first.logged)
-    expect((await meet(meeting, { seed: 2 })).logged).not.toEqual(first.logged)
-    const drawn = first.logged.filter((text) => text.includes('[')).map((text) => text.slice(2))
-    expect(new Set(drawn).size).toBe(3)
+    const first = await runInterleaving(interleaving)
+    expect((await runInterleaving(interleaving)).logged).toEqual(first.logged)
+    expect((await runInterleaving(interleaving, { seed: 2 })).logged).not.toEqual(first.logged)
+    const randomValues = first.logged
+      .filter((text) => text.includes('['))
+      .map((text) => text.slice(2))
+    expect(new Set(randomValues).size).toBe(3)
   })
 
-  test('a lock is waited for as long as the session says, in the run’s time', async () => {
-    const { logged } = await meet({
+  test('enforces lock_timeout in virtual time', async () => {
+    const { logged } = await runInterleaving({
       setUp: 'create table t (v int); insert into t values (1);',
       steps: [
         ['a', 'update t set v = 2'],
@@ -153,10 +162,10 @@ withServer('sessions: the run’s own time and chance', () => {
   })
 })
 
-withServer('sessions: what a run leaves', () => {
-  test('tables at an instant, and afterwards', async () => {
-    const spec = specOf(labOf(meetings['ten buyers, one row']!), { history: true })
-    const { done } = await met(spec)
+describeWithServer('sessions: what a run leaves', () => {
+  test('returns the tables at an event and at the end', async () => {
+    const spec = createSpec(labOf(meetings['ten buyers, one row']!), { history: true })
+    const { done } = await runAndCollectLogs(spec)
     expect(done.result.tables.shop!.shows).toEqual([
       { id: 1, seats: -5 },
       { id: 2, seats: 5 },
@@ -175,28 +184,28 @@ withServer('sessions: what a run leaves', () => {
       '-5',
     ])
     for (const { event, after } of [sold[6]!, sold[2]!]) {
-      const question = { service: 'shop', sql: 'select seats from shows where id = 1', rows: 10 }
-      const { rows, problem } = await supervisor.query(done.run, spec, { ...question, at: event })
+      const query = { service: 'shop', sql: 'select seats from shows where id = 1', rows: 10 }
+      const { rows, problem } = await supervisor.query(done.run, spec, { ...query, at: event })
       expect({ rows, problem }).toEqual({ rows: [[after![1]]], problem: null })
       const joined = 'select count(*) from events, shows where id = 1 and event = 1'
-      const ofRun = await supervisor.query(done.run, spec, {
+      const traceResult = await supervisor.query(done.run, spec, {
         service: null,
         sql: joined,
         rows: 10,
         at: event,
       })
-      expect(ofRun).toMatchObject({ rows: [['1']], problem: null })
+      expect(traceResult).toMatchObject({ rows: [['1']], problem: null })
     }
   })
 
-  test('a sweep begins each run where the first began', async () => {
-    const base = specOf(labOf(meetings['skip locked']!))
+  test('starts every run of a sweep from the same state', async () => {
+    const base = createSpec(labOf(meetings['skip locked']!))
     const { result } = await supervisor.sweep({ base, mode: 'seeds', seeds: 10 }).done
     expect(result).toMatchObject({ schedules: 10, violations: 0, error: null })
   })
 
-  test('tables made while it runs are gone in the next', async () => {
-    const meeting: Meeting = {
+  test('removes tables created during a run before the next run', async () => {
+    const interleaving: Meeting = {
       setUp: '',
       steps: [
         ['a', 'create table made (v int)'],
@@ -204,14 +213,16 @@ withServer('sessions: what a run leaves', () => {
       ],
       result: 'select v from made',
     }
-    const first = await meet(meeting)
+    const first = await runInterleaving(interleaving)
     expect(first.logged.at(-1)).toBe('in the end [{"v":1}]')
-    expect((await meet(meeting)).done.result.fingerprint).toBe(first.done.result.fingerprint)
+    expect((await runInterleaving(interleaving)).done.result.fingerprint).toBe(
+      first.done.result.fingerprint,
+    )
   })
 })
 
-/** Two instances want one row; the first to have it dies with its transaction open. */
-const dying: LabFiles = {
+/** Two instances update one row. The first crashes while its transaction is open. */
+const crashingHolderLab: LabFiles = {
   id: 'dying',
   files: {
     'lab.ts': `import { burst, crash, lab, scenario } from 'orrery'
@@ -241,12 +252,12 @@ handle('take', async () => {
   },
 }
 
-/** Each instance has a server of its own, where two transactions want one row. */
-const copies: LabFiles = {
-  ...dying,
+/** Each instance has a dedicated server, on which two transactions update one row. */
+const perInstanceLab: LabFiles = {
+  ...crashingHolderLab,
   id: 'copies',
   files: {
-    ...dying.files,
+    ...crashingHolderLab.files,
     'lab.ts': `import { burst, crash, lab, scenario } from 'orrery'
 export default lab({
   services: { shop: { database: { each: 'instance' }, replicas: 3 } },
@@ -274,65 +285,78 @@ handle('take', () =>
   },
 }
 
-withServer('sessions: what dies lets go', () => {
-  test('instances with a database each wait for nobody else, and fail alone', async () => {
-    const { done, logged } = await met(specOf(copies))
-    const told = ['shop#1 2', 'shop#1 3', 'shop#2 08006', 'shop#2 08006', 'shop#3 2', 'shop#3 3']
-    expect([...logged].sort()).toEqual(told)
+describeWithServer('sessions: what dies lets go', () => {
+  test('isolates the locks and crashes of per-instance databases', async () => {
+    const { done, logged } = await runAndCollectLogs(createSpec(perInstanceLab))
+    const expectedLines = [
+      'shop#1 2',
+      'shop#1 3',
+      'shop#2 08006',
+      'shop#2 08006',
+      'shop#3 2',
+      'shop#3 3',
+    ]
+    expect([...logged].sort()).toEqual(expectedLines)
     expect(done.result.tables['shop#2']).toEqual({ t: [{ v: 1 }] })
-    expect((await met(specOf(copies))).done.result.fingerprint).toBe(done.result.fingerprint)
+    expect((await runAndCollectLogs(createSpec(perInstanceLab))).done.result.fingerprint).toBe(
+      done.result.fingerprint,
+    )
   })
 
-  test('a row that a dead instance held is had by who waits for it', async () => {
-    const { logged } = await met(specOf(dying))
+  test("grants a crashed instance's row lock to the waiting transaction", async () => {
+    const { logged } = await runAndCollectLogs(createSpec(crashingHolderLab))
     expect(logged).toEqual(['shop#1 2 1', 'shop#2 2 501'])
   })
 
-  // Nothing of ours runs any more then.
-  test.skipIf(process.platform === 'win32')('a killed program leaves no server', async () => {
-    const folder = mkdtempSync(path.join(tmpdir(), 'orrery-killed-'))
-    // As root the server is run by another user.
-    chmodSync(folder, 0o777)
-    const cli = path.join(root, 'out', 'workers', 'cli.js')
-    const start = (...words: string[]) => {
-      const env = { ...process.env, TMPDIR: folder }
-      return spawn(process.execPath, [cli, ...words], { cwd: root, env, stdio: 'ignore' })
-    }
-    // Makes what all servers begin as.
-    await once(start('run', 'acid-transactions', '--scenario', 'on-call'), 'exit')
-    const many = ['--scenario', 'last-seats', '--seeds', '10000']
-    const program = start('sweep', 'acid-transactions', ...many)
-    const server = await vi.waitUntil(
-      () => {
-        for (const name of readdirSync(folder)) {
-          const file = path.join(folder, name, 'data', 'postmaster.pid')
-          if (existsSync(file)) return { name, id: Number.parseInt(readFileSync(file, 'utf8'), 10) }
-        }
-        return undefined
-      },
-      { timeout: 120_000, interval: 50 },
-    )
-    program.kill('SIGKILL')
-    const isGone = () => !existsSync(path.join(folder, server.name))
-    await vi.waitUntil(isGone, { timeout: 60_000, interval: 50 })
-    expect(() => process.kill(server.id, 0)).toThrow('ESRCH')
-    rmSync(folder, { recursive: true, force: true })
-  })
+  // After SIGKILL, Orrery cannot run any cleanup code.
+  test.skipIf(process.platform === 'win32')(
+    'stops the server when the program is killed',
+    async () => {
+      const folder = mkdtempSync(path.join(tmpdir(), 'orrery-killed-'))
+      // When the tests run as root, the server runs as another user.
+      chmodSync(folder, 0o777)
+      const cli = path.join(root, 'out', 'workers', 'cli.js')
+      const start = (...args: string[]) => {
+        const env = { ...process.env, TMPDIR: folder }
+        return spawn(process.execPath, [cli, ...args], { cwd: root, env, stdio: 'ignore' })
+      }
+      // The first run creates the cached template.
+      await once(start('run', 'acid-transactions', '--scenario', 'on-call'), 'exit')
+      const sweepArgs = ['--scenario', 'last-seats', '--seeds', '10000']
+      const program = start('sweep', 'acid-transactions', ...sweepArgs)
+      const server = await vi.waitUntil(
+        () => {
+          for (const name of readdirSync(folder)) {
+            const file = path.join(folder, name, 'data', 'postmaster.pid')
+            if (existsSync(file))
+              return { name, id: Number.parseInt(readFileSync(file, 'utf8'), 10) }
+          }
+          return undefined
+        },
+        { timeout: 120_000, interval: 50 },
+      )
+      program.kill('SIGKILL')
+      const isGone = () => !existsSync(path.join(folder, server.name))
+      await vi.waitUntil(isGone, { timeout: 60_000, interval: 50 })
+      expect(() => process.kill(server.id, 0)).toThrow('ESRCH')
+      rmSync(folder, { recursive: true, force: true })
+    },
+  )
 })
 
-test('sessions: without a server one sentence says what to do', async () => {
+test('explains how to fix a missing server installation', async () => {
   const { ORRERY_POSTGRES: before } = process.env
   process.env.ORRERY_POSTGRES = '/nowhere'
-  const alone = realSupervisor()
+  const isolatedSupervisor = realSupervisor()
   try {
-    const { result } = await alone.run(specOf(labOf(meetings.deadlock!))).done
+    const { result } = await isolatedSupervisor.run(createSpec(labOf(meetings.deadlock!))).done
     expect(result.error).toEqual({
       code: 'database',
       message:
         'This lab runs on a PostgreSQL server (15 or newer), and there is none in “/nowhere”, which ORRERY_POSTGRES names: correct that, or leave it away.',
     })
   } finally {
-    alone.close()
+    isolatedSupervisor.close()
     if (before === undefined) delete process.env.ORRERY_POSTGRES
     else process.env.ORRERY_POSTGRES = before
   }

@@ -24,20 +24,20 @@ describe.skipIf(programs === null)('server launch', () => {
   const template = (...parts: string[]) => path.join(cache, readdirSync(cache)[0]!, ...parts)
 
   /** Starts a server, returns the first value of a query, and stops the server. */
-  async function query(sql: string, place: Partial<Place> = {}): Promise<string | undefined> {
-    const server = await launch({ programs: programs!, temporary, cache, ...place })
+  async function query(sql: string, options: Partial<Place> = {}): Promise<string | undefined> {
+    const server = await launch({ programs: programs!, temporary, cache, ...options })
     try {
-      const line = await SocketConnection.open(server.address, superuser)
-      const [value] = await line.ask(sql)
-      line.close()
+      const connection = await SocketConnection.open(server.address, superuser)
+      const [value] = await connection.ask(sql)
+      connection.close()
       return value
     } finally {
       await server.stop()
     }
   }
   /** Every `initdb` run produces a different identifier, and copies share it. */
-  const identifier = (place?: Partial<Place>) =>
-    query('select system_identifier from pg_control_system()', place)
+  const identifier = (options?: Partial<Place>) =>
+    query('select system_identifier from pg_control_system()', options)
 
   beforeAll(async () => {
     temporary = mkdtempSync(path.join(tmpdir(), 'orrery-launch-'))

@@ -1,6 +1,6 @@
 /**
- * Questions to finished runs, through real lab processes: an instant is what the run's own row
- * history says it was, and whatever a query does, the run stays.
+ * Queries finished runs in real lab processes. The database at an event must match the run's row
+ * history, and no query may change the run.
  */
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
@@ -26,82 +26,85 @@ beforeAll(() => {
 })
 afterAll(() => supervisor.close())
 
-/** A run, and how it is asked. */
-async function finished(spec: Omit<RunSpec, 'knobs' | 'history'>, knobs: RunSpec['knobs'] = {}) {
-  const whole: RunSpec = { knobs, history: true, ...spec }
-  const done = await supervisor.run(whole).done
-  const ask = (question: Partial<SqlQuestion>): Promise<SqlAnswer> =>
-    supervisor.query(done.run, whole, {
+/** Executes a run and returns its report and a function that queries it. */
+async function finishRun(spec: Omit<RunSpec, 'knobs' | 'history'>, knobs: RunSpec['knobs'] = {}) {
+  const fullSpec: RunSpec = { knobs, history: true, ...spec }
+  const done = await supervisor.run(fullSpec).done
+  const runQuery = (query: Partial<SqlQuestion>): Promise<SqlAnswer> =>
+    supervisor.query(done.run, fullSpec, {
       service: null,
       at: null,
       sql: '',
       rows: 1_000,
-      ...question,
+      ...query,
     })
-  return { done, ask }
+  return { done, ask: runQuery }
 }
 
-/** Numbers that look drawn, the same in every run of the test. */
-function* drawn(most: number): Generator<number> {
+/** Generates a fixed sequence of pseudorandom numbers. */
+function* generateRandom(max: number): Generator<number> {
   for (let x = 12_345; ; ) {
     x = (Math.imul(x, 1_103_515_245) + 12_345) >>> 0
-    yield 1 + (x % most)
+    yield 1 + (x % max)
   }
 }
 
-/** Rows in an order of their own: neither side promises one. */
-const sorted = (rows: readonly (readonly (string | null)[])[]) =>
+/** Sorts rows for comparison, because neither side guarantees an order. */
+const sortRows = (rows: readonly (readonly (string | null)[])[]) =>
   rows.map((row) => JSON.stringify(row)).sort()
 
-type Ask = (question: Partial<SqlQuestion>) => Promise<SqlAnswer>
+type RunQuery = (query: Partial<SqlQuestion>) => Promise<SqlAnswer>
 
-/** Compares every table at an event with what the committed row changes make of it. */
-async function compare(done: RunDoneReport, ask: Ask, event: number): Promise<void> {
+/** Compares every table at an event with the state computed from the committed row changes. */
+async function compare(done: RunDoneReport, runQuery: RunQuery, event: number): Promise<void> {
   const history = new TableHistory(done.shapes, done.changes)
   while (history.left > 0) history.extend(10_000)
   for (const { service, table, columns, slots } of history.seek(event)) {
     const names = columns.map((column) => `"${column}"`).join(', ')
-    const answer = await ask({ service, at: event, sql: `select ${names} from "${table}"` })
+    const result = await runQuery({ service, at: event, sql: `select ${names} from "${table}"` })
     const rows = slots.filter((row) => row !== null)
-    expect({ event, table, problem: answer.problem, rows: sorted(answer.rows) }).toEqual({
+    expect({ event, table, problem: result.problem, rows: sortRows(result.rows) }).toEqual({
       event,
       table,
       problem: null,
-      rows: sorted(rows),
+      rows: sortRows(rows),
     })
   }
 }
 
-describe('sql: a database at an event', () => {
-  // A crash between commit and publish; refused and compensated sales; a shared read model.
+describe('querying a database at an event', () => {
+  // The cases cover a crash between commit and publish, compensated sales, and a shared read model.
   test.each([
     ['transactional-outbox', 'pattern', 'crash-between'],
     ['saga-orchestrated', 'pattern', 'orchestrator-dies'],
     ['transactional-outbox', 'plain-consumer', 'crash-after-publish'],
-  ])('is what the row history says (%s, %s, %s)', async (id, variant, scenario) => {
-    const { done, ask } = await finished({ lab: lab(id), variant, scenario, seed: 3 })
+  ])('matches the row history (%s, %s, %s)', async (id, variant, scenario) => {
+    const { done, ask: runQuery } = await finishRun({ lab: lab(id), variant, scenario, seed: 3 })
     expect(done.result.events).toBeGreaterThan(300)
     expect(done.changes.length).toBeGreaterThan(10)
-    const events = drawn(done.result.events)
-    for (let i = 0; i < 30; i++) await compare(done, ask, events.next().value as number)
-    await compare(done, ask, 0)
-    await compare(done, ask, done.result.events)
-    // Around a commit: neither before nor after it by one event.
+    const events = generateRandom(done.result.events)
+    for (let i = 0; i < 30; i++) await compare(done, runQuery, events.next().value as number)
+    await compare(done, runQuery, 0)
+    await compare(done, runQuery, done.result.events)
+    // Check for off-by-one errors around a commit.
     const { event } = done.changes[Math.floor(done.changes.length / 2)]!
-    for (const near of [event - 1, event, event + 1]) await compare(done, ask, near)
+    for (const near of [event - 1, event, event + 1]) await compare(done, runQuery, near)
   })
 
-  test('is right in a long run too, of which only some states are kept', async () => {
+  test('is correct in a long run for which only some snapshots are retained', async () => {
     const files = { ...lab('transactional-outbox').files }
     files['lab.ts'] = files['lab.ts']!.replace('count: 20', 'count: 500')
     const spec = { lab: { id: 'transactional-outbox', files }, variant: 'pattern', seed: 2 }
-    const { done, ask } = await finished({ ...spec, scenario: 'crash-between' }, { rate: 100 })
+    const { done, ask: runQuery } = await finishRun(
+      { ...spec, scenario: 'crash-between' },
+      { rate: 100 },
+    )
     expect(done.result.events).toBeGreaterThan(10_000)
-    const events = drawn(done.result.events)
-    for (let i = 0; i < 12; i++) await compare(done, ask, events.next().value as number)
+    const events = generateRandom(done.result.events)
+    for (let i = 0; i < 12; i++) await compare(done, runQuery, events.next().value as number)
   })
 
-  test('shows nothing of a transaction that is open, or that a crash took back', async () => {
+  test('hides changes that are uncommitted or that a crash rolled back', async () => {
     const files = lab('transactional-outbox')
     const code = {
       'order.ts': `import { db, handle, sleep } from 'orrery'
@@ -120,14 +123,17 @@ handle('placeOrder', async (order: { id: string; item: string }) => {
       { kind: 'crash', target: 'order', when: { side: 'after', point: 'query', nth: 3 } },
     ]
     const spec = { lab: files, variant: 'pattern', scenario: 'bad-order', seed: 1, code }
-    const { done, ask } = await finished({ ...spec, faults } as Omit<RunSpec, 'knobs' | 'history'>)
-    const inserts = await ask({
+    const { done, ask: runQuery } = await finishRun({ ...spec, faults } as Omit<
+      RunSpec,
+      'knobs' | 'history'
+    >)
+    const inserts = await runQuery({
       sql: "select event from events where kind = 'execute' and name like 'insert into orders%' order by event",
     })
     expect(inserts.rows.length).toBeGreaterThan(2)
     for (const [event] of inserts.rows) {
       const at = Number(event)
-      const { rows, notes } = await ask({
+      const { rows, notes } = await runQuery({
         service: 'order',
         at,
         sql: 'select count(*) from orders',
@@ -138,13 +144,13 @@ handle('placeOrder', async (order: { id: string; item: string }) => {
         (change) => change.event <= at && change.table === 'orders',
       )
       expect(rows).toEqual([[String(committed.length)]])
-      await compare(done, ask, at)
+      await compare(done, runQuery, at)
     }
-    await compare(done, ask, done.result.events)
+    await compare(done, runQuery, done.result.events)
   })
 })
 
-describe('sql: what a query does stays out of the run', () => {
+describe('query isolation', () => {
   test.each([
     ['delete from orders', /^Only reading is possible here/],
     ['create table mine (a int)', /^Only reading is possible here/],
@@ -161,29 +167,29 @@ describe('sql: what a query does stays out of the run', () => {
       /^The query was stopped/,
     ],
     ["select repeat('x', 200000000) from generate_series(1, 50)", /^The query (was stopped|ended)/],
-  ])('%s', async (sql, sentence) => {
-    const { ask } = await outbox()
-    const answer = await ask({ service: 'order', sql })
-    expect(answer.problem?.message).toMatch(sentence)
-    const after = await ask({ service: 'order', sql: 'select count(*) from orders' })
+  ])('rejects the query and preserves the data: %s', async (sql, expectedMessage) => {
+    const { ask: runQuery } = await getOutboxRun()
+    const result = await runQuery({ service: 'order', sql })
+    expect(result.problem?.message).toMatch(expectedMessage)
+    const after = await runQuery({ service: 'order', sql: 'select count(*) from orders' })
     expect({ problem: after.problem, rows: after.rows }).toEqual({ problem: null, rows: [['18']] })
   })
 
-  test('waiting passes virtual time, of which a query has none', async () => {
-    const { ask } = await outbox()
-    const { problem, rows } = await ask({ service: 'order', sql: 'select pg_sleep(3600)' })
+  test('returns from pg_sleep immediately', async () => {
+    const { ask: runQuery } = await getOutboxRun()
+    const { problem, rows } = await runQuery({ service: 'order', sql: 'select pg_sleep(3600)' })
     expect({ problem, rows }).toEqual({ problem: null, rows: [['']] })
   })
 
-  test("a session's settings end with its question", async () => {
-    const { ask } = await outbox()
-    await ask({ service: 'order', sql: 'set search_path = pg_catalog' })
-    await ask({ service: 'order', sql: 'set transaction read write' })
-    await ask({ service: 'order', sql: "select set_config('statement_timeout', '1', false)" })
-    await ask({ service: 'order', sql: 'reset role' })
-    await ask({ service: 'order', sql: 'commit' })
-    await ask({ service: 'order', sql: 'select pg_advisory_lock(7)' })
-    const { rows } = await ask({
+  test('discards session settings after each query', async () => {
+    const { ask: runQuery } = await getOutboxRun()
+    await runQuery({ service: 'order', sql: 'set search_path = pg_catalog' })
+    await runQuery({ service: 'order', sql: 'set transaction read write' })
+    await runQuery({ service: 'order', sql: "select set_config('statement_timeout', '1', false)" })
+    await runQuery({ service: 'order', sql: 'reset role' })
+    await runQuery({ service: 'order', sql: 'commit' })
+    await runQuery({ service: 'order', sql: 'select pg_advisory_lock(7)' })
+    const { rows } = await runQuery({
       service: 'order',
       sql: `select current_user, current_setting('statement_timeout'),
         current_setting('transaction_read_only'),
@@ -192,94 +198,98 @@ describe('sql: what a query does stays out of the run', () => {
     expect(rows).toEqual([['order_role', '0', 'on', '18', '0']])
   })
 
-  test('rows beyond the limit, and long cells, are said to be left out', async () => {
-    const { ask } = await outbox()
-    const many = await ask({
+  test('reports truncated rows and cells', async () => {
+    const { ask: runQuery } = await getOutboxRun()
+    const many = await runQuery({
       service: 'order',
       sql: 'select generate_series(1, 100000)',
       rows: 250,
     })
     expect(many.rows).toHaveLength(250)
     expect(many.notes).toEqual(['Only the first 250 rows are shown: there are more.'])
-    const exact = await ask({ service: 'order', sql: 'select generate_series(1, 250)', rows: 250 })
+    const exact = await runQuery({
+      service: 'order',
+      sql: 'select generate_series(1, 250)',
+      rows: 250,
+    })
     expect({ notes: exact.notes, tag: exact.tag.slice(0, 6) }).toEqual({ notes: [], tag: 'SELECT' })
-    const long = await ask({ service: 'order', sql: "select repeat('é', 30000)" })
+    const long = await runQuery({ service: 'order', sql: "select repeat('é', 30000)" })
     expect(long.notes).toEqual(['Cells longer than 20 kB are shortened.'])
     expect(long.rows[0]![0]!.length).toBe(10_001)
   })
 })
 
-let shared: ReturnType<typeof finished> | null = null
-const outbox = () => {
+let shared: ReturnType<typeof finishRun> | null = null
+const getOutboxRun = () => {
   const spec = { lab: lab('transactional-outbox'), variant: 'pattern', scenario: 'crash-between' }
-  shared ??= finished({ ...spec, seed: 1 })
+  shared ??= finishRun({ ...spec, seed: 1 })
   return shared
 }
 
-describe("sql: the run's own tables", () => {
-  test('every row of the trace is there, and an instant has those up to it', async () => {
-    const { done, ask } = await outbox()
+describe('querying the trace tables', () => {
+  test('contains every trace row up to the selected event', async () => {
+    const { done, ask: runQuery } = await getOutboxRun()
     const { events } = done.result
     const count = async (at: number | null, table: string) =>
-      Number((await ask({ at, sql: `select count(*) from ${table}` })).rows[0]![0])
+      Number((await runQuery({ at, sql: `select count(*) from ${table}` })).rows[0]![0])
     expect(await count(null, 'events')).toBe(events)
     expect(await count(200, 'events')).toBe(200)
     expect(await count(0, 'events')).toBe(0)
     for (const table of ['messages', 'calls', 'spans']) {
-      const whole = await count(null, table)
-      expect(whole).toBeGreaterThan(10)
-      expect(await count(events, table)).toBe(whole)
-      expect(await count(200, table)).toBeLessThan(whole)
+      const total = await count(null, table)
+      expect(total).toBeGreaterThan(10)
+      expect(await count(events, table)).toBe(total)
+      expect(await count(200, table)).toBeLessThan(total)
     }
   })
 
-  test('what ends later is pending at an instant', async () => {
-    const { ask } = await outbox()
+  test('shows a call as pending before its end event', async () => {
+    const { ask: runQuery } = await getOutboxRun()
     const [row] = (
-      await ask({
+      await runQuery({
         sql: "select event, end_event, end_ms - sent_ms = latency_ms from calls where outcome = 'ok' limit 1",
       })
     ).rows
     const [event, end, adds] = row!
     expect(adds).toBe('t')
     const sql = `select outcome, end_ms is null, result is null from calls where event = ${event}`
-    expect((await ask({ at: Number(end) - 1, sql })).rows).toEqual([['pending', 't', 't']])
-    expect((await ask({ at: Number(end), sql })).rows).toEqual([['ok', 'f', 'f']])
+    expect((await runQuery({ at: Number(end) - 1, sql })).rows).toEqual([['pending', 't', 't']])
+    expect((await runQuery({ at: Number(end), sql })).rows).toEqual([['ok', 'f', 'f']])
   })
 
-  test("services' tables stand beside them, as they were at the instant", async () => {
-    const { ask } = await outbox()
+  test('includes the service tables as they were at the event', async () => {
+    const { ask: runQuery } = await getOutboxRun()
     const sql = 'select count(*) from orders o left join shipments s on s.order_id = o.id'
-    expect((await ask({ sql })).rows).toEqual([['18']])
+    expect((await runQuery({ sql })).rows).toEqual([['18']])
     const [event] = (
-      await ask({
+      await runQuery({
         sql: "select event from calls where outcome = 'ok' order by event offset 3 limit 1",
       })
     ).rows[0]!
-    const early = Number((await ask({ at: Number(event), sql })).rows[0]![0])
+    const early = Number((await runQuery({ at: Number(event), sql })).rows[0]![0])
     expect(early).toBeGreaterThan(0)
     expect(early).toBeLessThan(18)
-    const quoted = await ask({ sql: 'select count(*) from "order".orders' })
+    const quoted = await runQuery({ sql: 'select count(*) from "order".orders' })
     expect(quoted.rows).toEqual([['18']])
   })
 
-  test('a run whose process was lost is made again, and is the same', async () => {
-    const { done, ask } = await finished({
+  test('reproduces a run that the process has evicted', async () => {
+    const { done, ask: runQuery } = await finishRun({
       lab: lab('transactional-outbox'),
       variant: 'naive',
       scenario: 'crash-between',
       seed: 5,
     })
-    const question = {
+    const query = {
       at: null,
       sql: 'select md5(string_agg(e::text, $$ $$ order by event)) from events e',
     }
-    const before = await ask(question)
-    // A process keeps its last few runs only.
+    const before = await runQuery(query)
+    // A process retains only its last few runs.
     for (let seed = 10; seed < 15; seed++) {
-      await finished({ lab: lab('retry'), variant: 'pattern', scenario: 'blip', seed })
+      await finishRun({ lab: lab('retry'), variant: 'pattern', scenario: 'blip', seed })
     }
-    const again = await ask(question)
+    const again = await runQuery(query)
     expect(again.problem).toBeNull()
     expect(again.rows).toEqual(before.rows)
     expect(done.result.error).toBeNull()

@@ -1,4 +1,7 @@
-/** Small labs that could tell a sweep from a single run. Each must give one result in both. */
+/**
+ * Small labs that could behave differently in a sweep and in a single run. Each must give the same
+ * result in both.
+ */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { RunSpec } from '../../app/protocol/run.ts'
 import type { SimulationRunner } from '../../workers/simulation/simulation-runner.ts'
@@ -21,8 +24,8 @@ interface Case {
   readonly verdict: 'held' | 'failed' | 'not judged'
 }
 
-function createSpec(given: Case): RunSpec {
-  const { labSetup = '', load = '', handler, checksSetup = '', check, limits = {} } = given
+function createSpec(testCase: Case): RunSpec {
+  const { labSetup = '', load = '', handler, checksSetup = '', check, limits = {} } = testCase
   const files = {
     'lab.ts': `import { constant, lab, scenario } from 'orrery'
 ${labSetup}
@@ -143,8 +146,8 @@ beforeAll(() => {
 })
 afterAll(() => closeHost(host))
 
-test.each(cases.map((one) => [one.name, one] as const))('%s', async (_name, given) => {
-  const base = createSpec(given)
+test.each(cases.map((entry) => [entry.name, entry] as const))('%s', async (_name, testCase) => {
+  const base = createSpec(testCase)
   const swept = await observeSweep(host, base, seeds)
   expect(swept.result).toMatchObject({ error: null, schedules: seeds })
   expect(swept.runs).toHaveLength(seeds)
@@ -153,6 +156,6 @@ test.each(cases.map((one) => [one.name, one] as const))('%s', async (_name, give
     expect(run.error).toBeNull()
     const { judged, held, witness } = run.checks[0]!
     const verdict = held ? 'held' : 'failed'
-    expect(judged ? verdict : 'not judged', witness?.because).toBe(given.verdict)
+    expect(judged ? verdict : 'not judged', witness?.because).toBe(testCase.verdict)
   }
 })

@@ -59,8 +59,8 @@ async function expectParity(base: RunSpec): Promise<void> {
   const swept = await observeSweep(sweepHost, base, seeds)
   expect(swept.result).toMatchObject({ error: null, schedules: seeds })
   const runs: Observation[] = []
-  // The reverse order gives each seed other predecessors than it has in the sweep. The window
-  // records row history and a sweep does not, so the single runs try both.
+  // The reverse order gives each seed different predecessors than it has in the sweep. The app
+  // records row history and a sweep does not, so the single runs cover both.
   for (let seed = seeds; seed >= 1; seed--) {
     const { result, run } = await observeRun(runHost, { ...base, seed, history: seed % 2 === 0 })
     runs.unshift(run)
@@ -72,7 +72,7 @@ async function expectParity(base: RunSpec): Promise<void> {
   expect(swept.result.violations).toBe(failing.length)
 }
 
-test('the labs that are left out have no database', () => {
+test('skips only labs that have no database', () => {
   const others = labs.filter((lab) => !declaresDatabase(lab))
   expect(others.flatMap((lab) => databasesOf(getLabSpec(lab)))).toEqual([])
 })

@@ -1,4 +1,4 @@
-/** What a lab process does before it is asked, and gives back when nobody asks. */
+/** A lab process warms up before its first request and releases resources when it is idle. */
 import path from 'node:path'
 import { beforeAll, expect, test, vi } from 'vitest'
 import { SimulationRunner } from '../../workers/simulation/simulation-runner.ts'
@@ -21,49 +21,49 @@ const spec = { variant: 'pattern', scenario: 'one', seed: 1, knobs: {} }
 
 beforeAll(build, timeout)
 
-test('readiness: who asks waits for one step at most, and what is unused is given back', {
+test('delays a request by at most one warm-up step and releases unused resources', {
   timeout,
 }, async () => {
   const host = new SimulationRunner({
     realm: out('workers', 'realm.js'),
     image: out('postgres', 'image.bin'),
   })
-  let working = Promise.resolve()
-  const inTurn = (task: () => Promise<void>) => {
-    working = working.then(task)
-    return working
+  let queue = Promise.resolve()
+  const enqueue = (task: () => Promise<void>) => {
+    queue = queue.then(task)
+    return queue
   }
-  const readiness = new Readiness(host, inTurn, 50)
+  const readiness = new Readiness(host, enqueue, 50)
   const warm = vi.spyOn(host.pool, 'warm')
   const ready = readiness.asked()
   await vi.waitFor(() => expect(warm).toHaveBeenCalled(), timeout)
-  // A Postgres is being started: the steps after it come behind this.
-  await inTurn(async () => expect(warm).toHaveBeenCalledTimes(1))
+  // PostgreSQL is starting, so this task runs before the remaining steps.
+  await enqueue(async () => expect(warm).toHaveBeenCalledTimes(1))
   await ready
   expect(warm).toHaveBeenCalledTimes(3)
-  // Unused for 50 ms, all is given back, and asked for again it is made again.
+  // After 50 ms of inactivity, everything is released. The next request warms up again.
   const close = vi.spyOn(host.pool, 'close')
   await vi.waitFor(() => expect(close).toHaveBeenCalled(), timeout)
-  await working
+  await queue
   await readiness.asked()
   expect(warm).toHaveBeenCalledTimes(5)
   host.pool.close()
 })
 
-test('readiness: what fails ahead of time harms nobody who asks later', { timeout }, async () => {
+test('logs a warm-up failure without affecting later requests', { timeout }, async () => {
   const host = new SimulationRunner({
     realm: out('workers', 'realm.js'),
     image: out('postgres', 'image.tar'),
   })
   vi.spyOn(host.pool, 'warm').mockRejectedValue(new Error('no room'))
-  const said = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
+  const stderrWrite = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
   await new Readiness(host, (task) => task()).asked()
-  expect(said.mock.calls.flat().join('')).toContain('no room')
+  expect(stderrWrite.mock.calls.flat().join('')).toContain('no room')
   expect(host.pool.warm).toHaveBeenCalledTimes(1)
-  said.mockRestore()
+  stderrWrite.mockRestore()
 })
 
-test('readiness: what is asked at once is done, or stopped before it began', {
+test('completes or stops a run that is requested immediately', {
   timeout,
 }, async () => {
   const supervisor = realSupervisor(1)

@@ -1,4 +1,4 @@
-/** Tables taken from one Postgres to another, by files in memory and COPY. */
+/** Copies tables between embedded databases, using COPY and in-memory files. */
 import { ownSchema } from '../../app/postgres/sql/bootstrap-sql.ts'
 import { quotedName, schemaOf } from '../../app/postgres/sql/roles.ts'
 import { Wire } from '../../app/postgres/wire/message-writer.ts'
@@ -11,13 +11,16 @@ import { command } from './internal-query.ts'
 export interface CopiedTable {
   readonly service: string
   readonly table: string
-  /** `"id" text, "at" timestamp with time zone, …`; types of the database's own are text. */
+  /**
+   * Column definitions, such as `"id" text, "at" timestamp with time zone`. User-defined types
+   * become `text`.
+   */
   readonly columns: string
-  /** In COPY's text form. */
+  /** The rows in COPY's text format. */
   readonly rows: Uint8Array
 }
 
-/** Whose tables lie in a database. */
+/** The services whose tables a database stores. */
 export interface Owners {
   readonly services: readonly string[]
   readonly isShared: boolean
@@ -26,7 +29,7 @@ export interface Owners {
 const file = '/tmp/orrery_copy'
 const limits = { rows: 100_000, bytes: 64 << 20, cellBytes: 1 << 20 }
 
-/** Schema, name and columns of every table. */
+/** Selects the schema, name, and column definitions of every table. */
 export const tablesSql = `
 select s.nspname, t.relname,
   (select string_agg(
@@ -41,18 +44,20 @@ where t.relkind in ('r', 'p') and t.relpersistence <> 't' and not t.relispartiti
   and s.nspname !~ '^pg_' and s.nspname not in ('information_schema', '${ownSchema}')
 order by t.oid`
 
-/** The tables of a database, and the mark of the catalogue they were read from. */
+/** The tables of a database, and the version marker of the catalog from which they were read. */
 export interface Listed {
   readonly mark: number
   readonly rows: TextAnswer['rows']
 }
 
-/** Lists the current tables, so that {@link copyEnded} lists them again only after a change. */
+/**
+ * Lists the current tables, so that {@link copyFinalTables} lists them again only after a change.
+ */
 export function listForCopies(database: Database): Listed {
   return { rows: listTables(database.port), mark: database.port.catalogueMark }
 }
 
-/** Empties the file that rows go through. It stays: a folder that changed is slow to put back. */
+/** Empties the transfer file. It is not deleted, because a changed directory is slow to restore. */
 function clearCopyFile({ instance }: Database): void {
   instance!.module.FS.writeFile(file, new Uint8Array(0))
 }
@@ -60,43 +65,50 @@ function clearCopyFile({ instance }: Database): void {
 const listTables = (port: PglitePort): TextAnswer['rows'] =>
   executeText(port, new Wire(port), tablesSql, limits).rows
 
-/** A table that is wanted, and where it lies. */
-type Wanted = Omit<CopiedTable, 'rows'> & { readonly place: string }
+/** A table to copy, and its qualified name. */
+type SelectedTable = Omit<CopiedTable, 'rows'> & { readonly place: string }
 
-function wantedOf(
+function selectTables(
   rows: Listed['rows'],
   { services, isShared }: Owners,
   names: ReadonlySet<string>,
-): Wanted[] {
+): SelectedTable[] {
   return rows.flatMap((row) => {
     const [schema, table, columns] = row as [string, string, string | null]
-    const service = services.find((one) => schemaOf(one, isShared) === schema)
+    const service = services.find((entry) => schemaOf(entry, isShared) === schema)
     if (service === undefined || columns === null || !names.has(table)) return []
     return { service, table, columns, place: `${quotedName(schema)}.${quotedName(table)}` }
   })
 }
 
-function copied(database: Database, { service, table, columns, place }: Wanted): CopiedTable {
-  // A partitioned table has no rows of its own: only a query finds them.
-  command(database.port, `copy (select * from ${place}) to '${file}'`)
+function copyTable(
+  database: Database,
+  { service, table, columns, place: qualifiedName }: SelectedTable,
+): CopiedTable {
+  // A partitioned table has no rows of its own, so COPY needs a query.
+  command(database.port, `copy (select * from ${qualifiedName}) to '${file}'`)
   const rows = database.instance!.module.FS.readFile(file)
   clearCopyFile(database)
   return { service, table, columns, rows }
 }
 
 /**
- * The tables whose names are wanted, as they are for everybody. The session must be the owner's and
- * outside any transaction; files and settings it leaves are the caller's to take back.
+ * Copies the committed rows of the named tables. The session must be the owner's and must be
+ * outside a transaction. The caller must undo any changes to files and settings.
  */
 export function copyOut(
   database: Database,
   owners: Owners,
   names: ReadonlySet<string>,
 ): CopiedTable[] {
-  return wantedOf(listTables(database.port), owners, names).map((one) => copied(database, one))
+  return selectTables(listTables(database.port), owners, names).map((entry) =>
+    copyTable(database, entry),
+  )
 }
 
-/** The same of a database whose run has ended; `listed`: its tables when the run began. */
+/**
+ * Copies the named tables after a run has ended. `listed` holds the tables at the start of the run.
+ */
 export function copyEnded(
   database: Database,
   owners: Owners,
@@ -105,25 +117,26 @@ export function copyEnded(
 ): CopiedTable[] {
   if (names.size === 0 || database.fatal !== null) return []
   const { port } = database
-  const known = listed?.mark === port.catalogueMark ? wantedOf(listed.rows, owners, names) : null
-  if (known?.length === 0) return []
-  // Whatever transaction is open did not come to its end.
+  const cached =
+    listed?.mark === port.catalogueMark ? selectTables(listed.rows, owners, names) : null
+  if (cached?.length === 0) return []
+  // A transaction that is still open never committed.
   command(port, 'rollback; reset role')
-  return known?.map((one) => copied(database, one)) ?? copyOut(database, owners, names)
+  return cached?.map((entry) => copyTable(database, entry)) ?? copyOut(database, owners, names)
 }
 
-/** Fills a table from COPY's text form. */
-export function copyIn(database: Database, place: string, rows: Uint8Array): void {
+/** Loads rows in COPY's text format into a table. */
+export function copyIn(database: Database, qualifiedName: string, rows: Uint8Array): void {
   database.instance!.module.FS.writeFile(file, rows)
-  command(database.port, `copy ${place} from '${file}'`)
+  command(database.port, `copy ${qualifiedName} from '${file}'`)
   clearCopyFile(database)
 }
 
-/** Where a service's table lies among those of a run. */
+/** Returns the qualified name of a service's table in the query database. */
 export const placeOf = ({ service, table }: Pick<CopiedTable, 'service' | 'table'>): string =>
   `${quotedName(service)}.${quotedName(table)}`
 
-/** Makes such tables, empty, for `reader` to read; answers their schemas. */
+/** Creates empty tables that the role `reader` can read, and returns their schemas. */
 export function createTables(
   { port }: Database,
   tables: readonly Omit<CopiedTable, 'rows'>[],
@@ -134,11 +147,11 @@ export function createTables(
     command(port, `create schema ${schema}; grant usage on schema ${schema} to ${reader}`)
   }
   for (const table of tables) {
-    const place = placeOf(table)
+    const qualifiedName = placeOf(table)
     const { columns } = table
     command(
       port,
-      `create unlogged table ${place} (${columns}); grant select on ${place} to ${reader}`,
+      `create unlogged table ${qualifiedName} (${columns}); grant select on ${qualifiedName} to ${reader}`,
     )
   }
   return schemas

@@ -1,10 +1,10 @@
-/** Statements of our own to a database that is only looked at. */
+/** Runs Orrery's own statements on a database that is used for inspection. */
 
 import { message, Wire } from '../../app/postgres/wire/message-writer.ts'
 import { errorAt } from '../../app/postgres/wire/response-parser.ts'
 import type { PglitePort } from './embedded/port.ts'
 
-/** Executes a statement whose rows don't matter. Throws when Postgres refuses it. */
+/** Executes a statement and ignores its rows. Throws if the statement fails. */
 export function command(port: PglitePort, sql: string): void {
   const wire = new Wire(port)
   wire.query(sql)
@@ -17,5 +17,8 @@ export function command(port: PglitePort, sql: string): void {
   }
 }
 
-/** ReadyForQuery's state at the end of an answer: its last byte. */
+/**
+ * Returns the transaction status of the final ReadyForQuery, which is the last byte of the
+ * response.
+ */
 export const lastStatus = (port: PglitePort, length: number): number => port.answer[length - 1]!

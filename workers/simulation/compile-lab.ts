@@ -1,4 +1,7 @@
-/** From a lab's files to a definition and compiled services; mistakes are problems. */
+/**
+ * Compiles a lab's files into a definition and service modules. Errors in the lab are returned as
+ * problems.
+ */
 import { servicesOf, variantsOf } from '../../app/lab/lab-files.ts'
 import type { Compiled } from '../../app/protocol/compiled-module.ts'
 import { defaultLimits } from '../../app/protocol/limits.ts'
@@ -8,28 +11,32 @@ import type { RunInputs } from '../../app/runtime/run-inputs.ts'
 import { compileLab, compileService } from '../compile.ts'
 import type { Realm } from './realm.ts'
 
-/** Compiled files and definitions are kept by their text. */
-const keptModules = new Map<string, Compiled | Problem>()
-const keptDefinitions = new Map<string, Definition>()
+/** Compiled files and definitions are cached by their source text. */
+const moduleCache = new Map<string, Compiled | Problem>()
+const definitionCache = new Map<string, Definition>()
 const modulesByDefinition = new WeakMap<Definition, Record<string, Compiled>>()
 
-function kept(file: string, text: string, compile: typeof compileService): Compiled | Problem {
+function compileCached(
+  file: string,
+  text: string,
+  compile: typeof compileService,
+): Compiled | Problem {
   const key = `${file}\0${text}`
-  let module = keptModules.get(key)
+  let module = moduleCache.get(key)
   if (module === undefined) {
     const result = compile(file, text)
     module = result.ok ? result.module : result.problem
-    if (keptModules.size > 500) keptModules.clear()
-    keptModules.set(key, module)
+    if (moduleCache.size > 500) moduleCache.clear()
+    moduleCache.set(key, module)
   }
   return module
 }
 
-/** Tells a problem from what was asked for. */
+/** Distinguishes a problem from a successful result. */
 export const isProblem = (value: object): value is Problem =>
   'message' in value && 'code' in value && !('file' in value && 'imports' in value)
 
-/** Evaluates `lab.ts`, `checks.ts` and `exercises.ts`. */
+/** Evaluates `lab.ts`, `checks.ts`, and `exercises.ts`. */
 export function definitionOf(realm: Realm, lab: LabFiles): Definition | Problem {
   const modules: Record<string, Compiled> = {}
   const texts: string[] = [lab.id]
@@ -40,23 +47,23 @@ export function definitionOf(realm: Realm, lab: LabFiles): Definition | Problem 
       const message = `The lab '${lab.id}' has no ${file}: every lab needs lab.ts and checks.ts.`
       return { code: 'lab', message, file: `${lab.id}/${file}` }
     }
-    const module = kept(file, text, compileLab)
+    const module = compileCached(file, text, compileLab)
     if (isProblem(module)) return module
     modules[file] = module
     texts.push(text)
   }
   const key = texts.join('\0')
-  const known = keptDefinitions.get(key)
-  if (known !== undefined) return known
+  const cached = definitionCache.get(key)
+  if (cached !== undefined) return cached
   const definition = realm.api.defineLab(lab.id, modules, realm.makeFunction)
   if (isProblem(definition)) return definition
-  keptDefinitions.set(key, definition)
+  definitionCache.set(key, definition)
   modulesByDefinition.set(definition, modules)
   return definition
 }
 
 /**
- * Evaluates the files of a definition from {@link definitionOf} again. Each run needs its own
+ * Evaluates the files of a definition from {@link loadLabDefinition} again. Each run needs its own
  * evaluation, because top-level variables in those files would otherwise carry over between runs.
  */
 export function redefine(realm: Realm, definition: Definition): Definition | Problem {
@@ -64,7 +71,7 @@ export function redefine(realm: Realm, definition: Definition): Definition | Pro
   return realm.api.defineLab(definition.id, modules, realm.makeFunction)
 }
 
-/** Everything a run needs but its databases. */
+/** Builds everything that a run needs except for its databases. */
 export function partsOf(realm: Realm, spec: RunSpec): RunInputs | Problem {
   const { lab, variant, scenario, knobs, seed } = spec
   const definition = definitionOf(realm, lab)
@@ -79,7 +86,7 @@ export function partsOf(realm: Realm, spec: RunSpec): RunInputs | Problem {
   for (const [file, text] of Object.entries(files)) {
     const name = file.replace(/\.ts$/, '')
     if (definition.spec.services[name.replace(/@.*/, '')] === undefined) continue
-    const module = kept(file, text, compileService)
+    const module = compileCached(file, text, compileService)
     if (isProblem(module)) return module
     services[name] = module
   }

@@ -16,8 +16,8 @@ const image = path.join(folder, 'image.bin')
 beforeAll(async () => writeFileSync(image, await testImage()))
 afterAll(() => rmSync(folder, { recursive: true }))
 
-test('databases: a run has all of its own, those kept from before and however many', async () => {
-  // Whatever this process took to build its image: none is let go for want of memory.
+test('reuses cached databases and supports runs that exceed the cache size', async () => {
+  // Ignore the memory used to build the image, so that memory pressure evicts nothing.
   const rss = vi.spyOn(process.memoryUsage, 'rss').mockReturnValue(0)
   const pool = new DatabasePool(image)
   const run = async (...names: string[]) => {
@@ -29,13 +29,13 @@ test('databases: a run has all of its own, those kept from before and however ma
   }
   const [order] = await run('order', 'shipping')
   await run('a', 'b', 'c', 'd')
-  // The oldest is asked for again, beside one more than are kept.
+  // The oldest database is requested again, together with one that exceeds the cache size.
   expect((await run('order', 'parcels'))[0]).toBe(order)
   expect(await run('1', '2', '3', '4', '5', '6', '7')).toHaveLength(7)
   rss.mockRestore()
 })
 
-test('databases: one that is given away holds nothing, and the next run has another', async () => {
+test('hands over an empty database and gives the next run a different one', async () => {
   const pool = new DatabasePool(image)
   const plan = { name: 'order', services: ['order'], isShared: false, extensions: [] }
   const migrations = [{ service: 'order', sql: 'create table orders (id int)', line: 1 }]
@@ -44,7 +44,7 @@ test('databases: one that is given away holds nothing, and the next run has anot
     executeText(port, new Wire(port), 'select * from public.orders', limits).error === null
   const prepare = async () =>
     (await pool.prepare(realm, [plan], { migrations })) as PreparedDatabase[]
-  // However long it takes here, it counts as quickly prepared.
+  // Freeze the clock so that preparation counts as fast on any machine.
   const clock = vi.spyOn(performance, 'now').mockReturnValue(0)
   const ended = await prepare()
   clock.mockRestore()

@@ -1,4 +1,3 @@
-/** Postgres instances of this thread: started once, prepared for a lab, restored between runs. */
 import { readFileSync } from 'node:fs'
 import type { PreparedDatabase } from '../../app/postgres/prepared-database.ts'
 import type { Problem } from '../../app/protocol/run.ts'
@@ -17,34 +16,43 @@ import type { Unnamed } from '../sql/archived-run.ts'
 import { WireLog } from '../sql/wire-log.ts'
 import type { ThreadData } from './messages.ts'
 
-interface Kept {
+interface PoolEntry {
   readonly key: string
   readonly database: Database
   readonly prepared: PreparedDatabase
   /** The tables that exist when a run begins. */
   readonly listed: Listed
-  /** What preparing it took, ms. */
+  /** The time that preparation took. */
   readonly tookMs: number
 }
 
-/** A database of the run, whose tables stand as they ended. */
-interface EndedDatabase extends Owners, Pick<Kept, 'database' | 'listed'> {}
+/** A database whose tables are in their final state. */
+interface EndedDatabase extends Owners, Pick<PoolEntry, 'database' | 'listed'> {}
 
-/** Prepared databases kept for the next run of the same lab; one more begins anew in the oldest. */
-const keptDatabases = 6
-/** The same where they are large: with more memory in use than this none is started beside them. */
-const crowdedBytes = 450 << 20
+/**
+ * The number of prepared databases cached for later runs. A further database reuses the oldest
+ * instance.
+ */
+const maxCachedDatabases = 6
+/** Above this memory usage, the oldest instance is reused even if the cache is not full. */
+const memoryPressureBytes = 450 << 20
 
-/** One that is prepared again within this time may be given away for a start that is saved, ms. */
-const quickMs = 250
+/**
+ * A database that can be prepared again within this time may be handed over to avoid booting a new
+ * one.
+ */
+const fastPreparationMs = 250
 
-/** Postgres instances that outlive a run: started ahead of time, prepared once a lab, restored. */
+/**
+ * The databases of this thread. They are started ahead of time, prepared once per lab, and restored
+ * between runs.
+ */
 export class DatabasePool {
   readonly #imageFile: string
   #image: Uint8Array | null = null
-  readonly #fresh: Database[] = []
+  readonly #idle: Database[] = []
   readonly #servers: ServerPool
-  #kept: Kept[] = []
+  #entries: PoolEntry[] = []
 
   constructor(imageFile: string, servers?: ThreadData['servers']) {
     this.#imageFile = imageFile
@@ -53,29 +61,29 @@ export class DatabasePool {
 
   /** Starts one instance ahead of time. */
   async warm(): Promise<void> {
-    this.#fresh.push(await this.#boot())
+    this.#idle.push(await this.#boot())
   }
 
-  /** Some were prepared for runs and are kept for more of them. */
+  /** Whether any prepared database is cached. */
   get isUsed(): boolean {
-    return this.#kept.length > 0
+    return this.#entries.length > 0
   }
 
-  /** Forgets earlier runs; what they were made with is ready for others. */
+  /** Discards the prepared databases and makes their instances available for reuse. */
   forget(): void {
-    for (const { database } of this.#kept.splice(0)) this.#renew(database)
+    for (const { database } of this.#entries.splice(0)) this.#renew(database)
   }
 
   #renew(database: Database): void {
-    if (database.renew()) this.#fresh.push(database)
+    if (database.renew()) this.#idle.push(database)
     else database.close()
   }
 
-  /** Gives everything back; the next run starts what it needs. */
+  /** Releases all databases. The next run starts the ones that it needs. */
   close(): void {
     this.forget()
     this.#servers.close()
-    for (const database of this.#fresh.splice(0)) database.close()
+    for (const database of this.#idle.splice(0)) database.close()
   }
 
   #boot(): Promise<Database> {
@@ -84,34 +92,40 @@ export class DatabasePool {
   }
 
   /**
-   * One that holds nothing and is the pool's no longer: started ahead, else one of a run that has
-   * `ended` begun anew, else started now.
+   * Removes an empty database from the pool and returns it. The pool prefers a warm instance, then
+   * resets one of the `ended` databases, and otherwise boots a new one.
    */
   async giveAway(ended: readonly PreparedDatabase[] = []): Promise<Database> {
-    const ready = this.#fresh.pop()
+    const ready = this.#idle.pop()
     if (ready !== undefined) return ready
-    const at = this.#kept.findLastIndex(
-      (one) => ended.includes(one.prepared) && one.tookMs < quickMs,
+    const at = this.#entries.findLastIndex(
+      (item) => ended.includes(item.prepared) && item.tookMs < fastPreparationMs,
     )
-    if (at >= 0) this.#renew(this.#kept.splice(at, 1)[0]!.database)
-    return this.#fresh.pop() ?? this.#boot()
+    if (at >= 0) this.#renew(this.#entries.splice(at, 1)[0]!.database)
+    return this.#idle.pop() ?? this.#boot()
   }
 
-  /** One that holds nothing yet: started ahead, the oldest kept one begun anew, or started now. */
-  async #empty(keys: readonly string[]): Promise<Database> {
-    const ready = this.#fresh.pop()
+  /**
+   * Returns an empty database: a warm instance, the oldest cached one after a reset, or a new one.
+   */
+  async #acquireEmpty(keys: readonly string[]): Promise<Database> {
+    const ready = this.#idle.pop()
     if (ready !== undefined) return ready
-    const oldest = this.#kept.findIndex(({ key }) => !keys.includes(key))
-    const isFull = this.#kept.length >= keptDatabases || process.memoryUsage.rss() > crowdedBytes
+    const oldest = this.#entries.findIndex(({ key }) => !keys.includes(key))
+    const isFull =
+      this.#entries.length >= maxCachedDatabases || process.memoryUsage.rss() > memoryPressureBytes
     if (isFull && oldest >= 0) {
-      const [{ database }] = this.#kept.splice(oldest, 1) as [Kept]
+      const [{ database }] = this.#entries.splice(oldest, 1) as [PoolEntry]
       if (database.renew()) return database
       database.close()
     }
     return this.#boot()
   }
 
-  /** The lab's databases at the state runs begin from; the first migration refused is a problem. */
+  /**
+   * Returns the lab's databases in their initial state, or a problem for the first migration that
+   * fails.
+   */
   async prepare(
     realm: typeof api,
     plans: readonly DatabasePlan[],
@@ -119,103 +133,109 @@ export class DatabasePool {
   ): Promise<PreparedDatabase[] | Problem> {
     const { migrations, doing } = migrating
     const prepared: PreparedDatabase[] = []
-    const ownOf = ({ services }: DatabasePlan) =>
+    const getMigrations = ({ services }: DatabasePlan) =>
       migrations.filter(({ service }) => services.includes(service))
     const keys = plans.map((plan) =>
-      JSON.stringify([plan, ownOf(plan).map(({ service, sql }) => [service, sql])]),
+      JSON.stringify([plan, getMigrations(plan).map(({ service, sql }) => [service, sql])]),
     )
     for (const [i, plan] of plans.entries()) {
       const key = keys[i]!
       if (plan.sessions !== undefined) {
-        const own = { ...migrating, migrations: ownOf(plan) }
-        const made = this.#servers.prepare(realm, plan, own, prepared)
-        if ('code' in made) return made
-        prepared.push(made)
+        const serverOptions = { ...migrating, migrations: getMigrations(plan) }
+        const result = this.#servers.prepare(realm, plan, serverOptions, prepared)
+        if ('code' in result) return result
+        prepared.push(result)
         continue
       }
-      const known = this.#kept.find((kept) => kept.key === key)
-      if (known !== undefined) {
-        prepared.push(known.prepared)
+      const cached = this.#entries.find((entry) => entry.key === key)
+      if (cached !== undefined) {
+        prepared.push(cached.prepared)
         continue
       }
-      const database = await this.#empty(keys)
-      const began = performance.now()
+      const database = await this.#acquireEmpty(keys)
+      const startMs = performance.now()
       for (const bundle of plan.extensions) database.addExtension(bundle)
-      const made = realm.prepareDatabase(plan, database.port, {
-        migrations: ownOf(plan),
+      const result = realm.prepareDatabase(plan, database.port, {
+        migrations: getMigrations(plan),
         doing,
       })
-      if ('code' in made) {
+      if ('code' in result) {
         this.#renew(database)
-        return made
+        return result
       }
       database.snapshot()
       // This query follows the snapshot, so a run cannot observe that it was made.
       const listed = listForCopies(database)
-      this.#kept.push({ key, database, prepared: made, listed, tookMs: performance.now() - began })
-      prepared.push(made)
+      this.#entries.push({
+        key,
+        database,
+        prepared: result,
+        listed,
+        tookMs: performance.now() - startMs,
+      })
+      prepared.push(result)
     }
-    this.#tidy(prepared)
+    this.#evict(prepared)
     return prepared
   }
 
-  /** The run's own databases stay, however many; of the others those that were used last. */
-  #tidy(own: readonly PreparedDatabase[]): void {
-    const isOwn = ({ prepared }: Kept) => own.includes(prepared)
-    const others = this.#kept.filter((kept) => !isOwn(kept))
-    const tooMany = Math.min(others.length, Math.max(0, this.#kept.length - keptDatabases))
+  /** Evicts the least recently used databases. The current run's databases always stay. */
+  #evict(current: readonly PreparedDatabase[]): void {
+    const isCurrent = ({ prepared }: PoolEntry) => current.includes(prepared)
+    const others = this.#entries.filter((entry) => !isCurrent(entry))
+    const tooMany = Math.min(others.length, Math.max(0, this.#entries.length - maxCachedDatabases))
     for (const { database } of others.splice(0, tooMany)) database.close()
-    this.#kept = [...others, ...this.#kept.filter(isOwn)]
+    this.#entries = [...others, ...this.#entries.filter(isCurrent)]
   }
 
-  /** Puts databases back to their snapshots and has their randomness follow the seed. */
+  /** Restores databases to their snapshots and seeds their randomness. */
   async restore(prepared: readonly PreparedDatabase[], seed: number): Promise<void> {
-    for (const one of prepared) {
-      if (this.#servers.restore(one, seed)) continue
-      const { database } = this.#kept.find((kept) => kept.prepared === one)!
+    for (const item of prepared) {
+      if (this.#servers.restore(item, seed)) continue
+      const { database } = this.#entries.find((entry) => entry.prepared === item)!
       if (!database.restore()) await database.rebuild()
       database.reseed(seed)
     }
   }
 
-  /** Tables of databases whose run has ended, if their names are among these. */
+  /** Copies the named tables of databases whose run has ended. */
   copies(prepared: readonly PreparedDatabase[], names: ReadonlySet<string>): CopiedTable[] {
-    return prepared.flatMap((one) => {
-      if (one.server !== undefined) return this.#servers.copies(one, names)
-      const { database, listed, ...owners } = this.#ended(one)
+    return prepared.flatMap((item) => {
+      if (item.server !== undefined) return this.#servers.copies(item, names)
+      const { database, listed, ...owners } = this.#findInstance(item)
       return copyEnded(database, owners, names, listed)
     })
   }
 
-  /** The instance behind a prepared database. */
-  #ended({ services, isShared, port }: PreparedDatabase): EndedDatabase {
-    const { database, listed } = this.#kept.find((kept) => kept.prepared.port === port)!
+  /** Returns the instance of a prepared database. */
+  #findInstance({ services, isShared, port }: PreparedDatabase): EndedDatabase {
+    const { database, listed } = this.#entries.find((entry) => entry.prepared.port === port)!
     return { database, listed, services, isShared }
   }
 
   /**
-   * Writes down everything the databases are sent from now on, until the answer is called: it ends
-   * that. `event` is the trace row of what is sent at the moment.
+   * Starts recording all requests to the databases. The returned function stops the recording and
+   * returns it. `event` returns the trace row of the current request.
    */
   record(
     prepared: readonly PreparedDatabase[],
     seed: number,
     event: () => number,
   ): () => Unnamed[] {
-    const sealing = prepared.map((one) => {
-      const about = { name: one.name, services: [...one.services], isShared: one.isShared }
-      if (one.server !== undefined) {
-        const told = this.#servers.record(one, seed, event)
-        return () => ({ ...about, story: told() })
+    const finishers = prepared.map((item) => {
+      const metadata = { name: item.name, services: [...item.services], isShared: item.isShared }
+      if (item.server !== undefined) {
+        const stopRecording = this.#servers.record(item, seed, event)
+        return () => ({ ...metadata, story: stopRecording() })
       }
-      const { database } = this.#ended(one)
+      const { database } = this.#findInstance(item)
       const log = new WireLog()
       database.port.watch = (timeUs, bytes, isTimed) => log.add(event(), timeUs, isTimed, bytes)
       return () => {
         database.port.watch = null
-        return { ...about, steps: database.steps, seed, log: log.data() }
+        return { ...metadata, steps: database.steps, seed, log: log.data() }
       }
     })
-    return () => sealing.map((seal) => seal())
+    return () => finishers.map((finish) => finish())
   }
 }

@@ -1,4 +1,4 @@
-/** An answer to an exercise, run after run until one of them speaks against it. */
+/** Grades an exercise submission by executing runs until one fails or all pass. */
 import type { CallSite } from '../../app/engine/faults/crash.ts'
 import { failureIn, suspendedFor } from '../../app/exercise/failure.ts'
 import { worseOf } from '../../app/exercise/targets.ts'
@@ -20,128 +20,144 @@ import type { PreparedRun, SimulationRunner } from './simulation-runner.ts'
 import { brokeOff, one } from './sweep/run-schedule.ts'
 import { SweepMemory } from './sweep/trace-buffer-pool.ts'
 
-type Tell = (message: ThreadMessage) => void
-const stopped: Problem = { code: 'stopped', message: 'The check was stopped.' }
+type PostMessage = (message: ThreadMessage) => void
+const stoppedProblem: Problem = { code: 'stopped', message: 'The check was stopped.' }
 
-/** Tries an answer and tells the verdict. */
+/** Grades a submission and reports the verdict. */
 export async function judge(
-  host: SimulationRunner,
+  runner: SimulationRunner,
   run: number,
   spec: ExerciseSubmission,
-  tell: Tell,
+  post: PostMessage,
 ): Promise<void> {
-  const definition = definitionOf(host.realm, spec.lab)
+  const definition = definitionOf(runner.realm, spec.lab)
   const exercise = isProblem(definition)
     ? definition
-    : (definition.exercises.find(({ id }) => id === spec.exercise) ?? unknown(definition, spec))
+    : (definition.exercises.find(({ id }) => id === spec.exercise) ??
+      createUnknownExerciseProblem(definition, spec))
   const base = { lab: spec.lab.id, exercise: spec.exercise }
   let verdict: ExerciseVerdict
   if (isProblem(exercise)) {
     const variant = spec.variant ?? ''
-    const none = { variant, solved: false, runs: 0, seeds: 0, measured: [], failed: null }
-    verdict = { ...base, ...none, error: exercise }
+    const empty = { variant, solved: false, runs: 0, seeds: 0, measured: [], failed: null }
+    verdict = { ...base, ...empty, error: exercise }
   } else {
     const { exercises } = definition as Definition
-    const judging = new Judging(host, run, spec, exercise, suspendedFor(exercises, exercise), tell)
+    const grader = new Grader(runner, run, spec, exercise, suspendedFor(exercises, exercise), post)
     const trials = trialsOf((definition as Definition).spec, exercise, spec.seeds)
-    const { failed, error } = await judging.all(trials)
-    const { variant, runs, measured } = judging
+    const { failed, error } = await grader.all(trials)
+    const { variant, runs, measured } = grader
     const solved = failed === null && error === null
     const { seeds } = trials[0]!
     verdict = { ...base, variant, solved, runs, seeds, measured, failed, error }
   }
-  tell({ type: 'report', report: { type: 'judged', run, verdict } })
+  post({ type: 'report', report: { type: 'judged', run, verdict } })
 }
 
-function unknown({ id, exercises }: Definition, { exercise }: ExerciseSubmission): Problem {
-  const names = exercises.map((one) => one.id).join(', ') || 'none'
+function createUnknownExerciseProblem(
+  { id, exercises }: Definition,
+  { exercise }: ExerciseSubmission,
+): Problem {
+  const names = exercises.map((candidate) => candidate.id).join(', ') || 'none'
   const message = `The lab '${id}' has no exercise '${exercise}' (it has: ${names}).`
   return { code: 'lab', message }
 }
 
-/** How an answer fares; both null while nothing speaks against it. */
-interface Fate {
+/** The result of grading so far. Both fields are null while every run passes. */
+interface GradingResult {
   readonly failed: FailedRun | null
   readonly error: Problem | null
 }
-const fine: Fate = { failed: null, error: null }
+const passed: GradingResult = { failed: null, error: null }
 
-class Judging {
+class Grader {
   runs = 0
   measured: readonly TargetMeasurement[] = []
   readonly variant: string
-  readonly #host: SimulationRunner
+  readonly #runner: SimulationRunner
   readonly #run: number
   readonly #spec: ExerciseSubmission
   readonly #exercise: Exercise
   readonly #suspended: ReadonlySet<string>
-  readonly #tell: Tell
-  /** The exercise's own run is made, not one of its trials. */
-  #isOwn = true
-  /** Runs there will be, as far as is known. */
+  readonly #post: PostMessage
+  /** Whether the current trial is the exercise's main one. */
+  #isMainTrial = true
+  /** The number of runs that are known to be planned. */
   #total = 0
-  /** Events of the runs so far. */
+  /** The total number of events in the runs so far. */
   #events = 0
 
   constructor(
-    host: SimulationRunner,
+    runner: SimulationRunner,
     run: number,
     spec: ExerciseSubmission,
     exercise: Exercise,
     suspended: ReadonlySet<string>,
-    tell: Tell,
+    post: PostMessage,
   ) {
     this.variant = spec.variant ?? exercise.variant ?? 'pattern'
-    this.#host = host
+    this.#runner = runner
     this.#run = run
     this.#spec = spec
     this.#exercise = exercise
     this.#suspended = suspended
-    this.#tell = tell
+    this.#post = post
   }
 
-  async all(trials: readonly PlannedTrial[]): Promise<Fate> {
+  async all(trials: readonly PlannedTrial[]): Promise<GradingResult> {
     this.#total = trials.reduce((sum, { seeds }) => sum + seeds, 0)
     for (const trial of trials) {
-      this.#isOwn = trial === trials[0]
-      const fate = await this.#trial(trial)
-      if (fate !== fine) return fate
+      this.#isMainTrial = trial === trials[0]
+      const result = await this.#runTrial(trial)
+      if (result !== passed) return result
     }
-    return fine
+    return passed
   }
 
-  async #trial(trial: PlannedTrial): Promise<Fate> {
+  async #runTrial(trial: PlannedTrial): Promise<GradingResult> {
     const { scenario, seed, knobs, faults, crashPoints, seeds } = trial
     const { lab, code, limits = {}, enoughEvents = Number.POSITIVE_INFINITY } = this.#spec
     const settings = { scenario, seed, knobs, faults, withoutScenarioFaults: crashPoints }
     const base: RunSpec = { lab, variant: this.variant, code, limits, ...settings }
-    const prepared = await this.#host.prepare(base)
+    const prepared = await this.#runner.prepare(base)
     if (isProblem(prepared)) return { failed: null, error: prepared }
-    const memory = new SweepMemory(this.#run, this.#tell)
-    for (let each = seed; each < seed + seeds; each++) {
-      if (each > seed && this.#events >= enoughEvents) break
+    const memory = new SweepMemory(this.#run, this.#post)
+    for (let currentSeed = seed; currentSeed < seed + seeds; currentSeed++) {
+      if (currentSeed > seed && this.#events >= enoughEvents) break
       const sites: CallSite[] | null = crashPoints ? [] : null
-      const plain = await this.#one(prepared, { ...trial, seed: each }, [], memory, sites)
-      if (plain !== fine) return plain
+      const baseline = await this.#runOnce(
+        prepared,
+        { ...trial, seed: currentSeed },
+        [],
+        memory,
+        sites,
+      )
+      if (baseline !== passed) return baseline
       const plans = crashSites(sites ?? [])
       this.#total += plans.length
       for (const plan of plans) {
-        const fate = await this.#one(prepared, { ...trial, seed: each }, plan, memory, null)
-        if (fate !== fine) return fate
+        const result = await this.#runOnce(
+          prepared,
+          { ...trial, seed: currentSeed },
+          plan,
+          memory,
+          null,
+        )
+        if (result !== passed) return result
       }
     }
-    return fine
+    return passed
   }
 
-  async #one(
+  async #runOnce(
     prepared: PreparedRun,
     trial: PlannedTrial,
     plan: readonly Fault[],
     memory: SweepMemory,
     sites: CallSite[] | null,
-  ): Promise<Fate> {
+  ): Promise<GradingResult> {
     const { seed, scenario } = trial
-    const ran = await one(this.#host, prepared, { seed, faults: plan }, memory, {
+    const completed = await one(this.#runner, prepared, { seed, faults: plan }, memory, {
       exercise: this.#exercise.id,
       watch: ({ sim }) => {
         // A repeated run records its sites again.
@@ -149,35 +165,42 @@ class Judging {
         sim.crashPoints.sites = sites
       },
     })
-    if (isProblem(ran)) return { failed: null, error: ran }
-    if (this.#host.stopping) return { failed: null, error: stopped }
+    if (isProblem(completed)) return { failed: null, error: completed }
+    if (this.#runner.stopping) return { failed: null, error: stoppedProblem }
     this.runs++
-    this.#events += ran.outcome.events
-    ran.session.release()
+    this.#events += completed.outcome.events
+    completed.session.release()
     const counts = { done: this.runs, total: this.#total, violations: 0 }
-    this.#tell({ type: 'report', report: { type: 'sweep-progress', run: this.#run, ...counts } })
-    const { outcome } = ran
-    if (this.#isOwn) this.measured = worseOf(this.measured, outcome.measured ?? [])
-    const broken = brokeOff(outcome)
-    if (broken !== null) {
-      return { failed: this.#failed(trial, plan, outcome, brokenOff(broken)), error: broken }
+    this.#post({ type: 'report', report: { type: 'sweep-progress', run: this.#run, ...counts } })
+    const { outcome } = completed
+    if (this.#isMainTrial) this.measured = worseOf(this.measured, outcome.measured ?? [])
+    const abortProblem = brokeOff(outcome)
+    if (abortProblem !== null) {
+      return {
+        failed: this.#createFailedRun(trial, plan, outcome, describeAbort(abortProblem)),
+        error: abortProblem,
+      }
     }
     const failure = failureIn(this.#exercise, this.#suspended, scenario, outcome.checks)
-    if (failure === null) return fine
-    return { failed: this.#failed(trial, plan, outcome, failure), error: null }
+    if (failure === null) return passed
+    return { failed: this.#createFailedRun(trial, plan, outcome, failure), error: null }
   }
 
-  #failed(
+  #createFailedRun(
     { scenario, seed, knobs, faults, crashPoints }: PlannedTrial,
     plan: readonly Fault[],
     { error }: Outcome,
-    why: Pick<FailedRun, 'check' | 'because' | 'event'>,
+    failureDetails: Pick<FailedRun, 'check' | 'because' | 'event'>,
   ): FailedRun {
     const all = [...faults, ...plan]
-    const { check, because, event } = why
+    const { check, because, event } = failureDetails
     const settings = { scenario, seed, knobs, faults: all, withoutScenarioFaults: crashPoints }
     return { ...settings, check, because, event, problem: error }
   }
 }
 
-const brokenOff = ({ message, event = 0 }: Problem) => ({ check: null, because: message, event })
+const describeAbort = ({ message, event = 0 }: Problem) => ({
+  check: null,
+  because: message,
+  event,
+})

@@ -1,10 +1,10 @@
-/** What Node knows of the web's standards, for a realm that has none of Node. */
+/** Implements web platform APIs with Node.js for the realm, which has no access to Node.js. */
 import { createHash } from 'node:crypto'
 import { types } from 'node:util'
 import { type Platform, urlParts } from '../../app/runtime/globals/host-functions.ts'
 
 const encoder = new TextEncoder()
-const hashes = /^SHA-(1|256|384|512)$/i
+const hashNamePattern = /^SHA-(1|256|384|512)$/i
 
 /**
  * Lab code can pass its own objects as byte arrays. Node.js would inspect such an object to build
@@ -13,15 +13,14 @@ const hashes = /^SHA-(1|256|384|512)$/i
 const isBytes = (value: unknown): boolean => types.isUint8Array(value)
 
 /** Reports invalid input as null, so that the realm can throw an error of its own. */
-function attempt<T>(act: () => T): T | null {
+function attempt<T>(operation: () => T): T | null {
   try {
-    return act()
+    return operation()
   } catch {
     return null
   }
 }
 
-/** Node's own parsers, encoders and hashes. */
 export const nodePlatform: Platform = {
   url: (text, base, changed) =>
     attempt(() => {
@@ -44,7 +43,7 @@ export const nodePlatform: Platform = {
     }),
   digest: (name, bytes, into) =>
     attempt(() => {
-      if (typeof name !== 'string' || !hashes.test(name) || !isBytes(bytes)) return 0
+      if (typeof name !== 'string' || !hashNamePattern.test(name) || !isBytes(bytes)) return 0
       const digest = createHash(name.replace('-', '')).update(bytes).digest()
       // Lab code can replace `into.set`, which would then receive the host's buffer.
       Uint8Array.prototype.set.call(into, digest)

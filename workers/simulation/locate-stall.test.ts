@@ -4,7 +4,7 @@ import { whereaboutsOf } from './locate-stall.ts'
 
 const order = { name: 'order', service: 'order', kind: 'service' } as const
 
-test('whereabouts: the handler that goes on, not the one that began last', () => {
+test('finds the handler that resumed last, not the one that started last', () => {
   const trace = drawn(`
     load shop
     1000  order  query    "create" :3
@@ -19,9 +19,9 @@ test('whereabouts: the handler that goes on, not the one that began last', () =>
   expect(whereaboutsOf(trace, order)).toEqual({ handler: 'place', line: 8 })
 })
 
-test('whereabouts: a handler that has only begun, a timer, the top level, nowhere', () => {
-  const begun = drawn('load shop\n1000 order query "a" :3\n1000 shop arrive →order place #2')
-  expect(whereaboutsOf(begun, order)).toEqual({ handler: 'place', line: 0 })
+test('locates a new handler, a timer, and top-level code, and returns null for an unknown lane', () => {
+  const started = drawn('load shop\n1000 order query "a" :3\n1000 shop arrive →order place #2')
+  expect(whereaboutsOf(started, order)).toEqual({ handler: 'place', line: 0 })
   const timer = drawn('1000 order timer :12 =10\n1010 order fire <1')
   expect(whereaboutsOf(timer, order)).toEqual({ handler: 'timer', line: 12 })
   const top = drawn('1000 order query "a" :3\n1100 order execute <1\n1200 order rows <2')

@@ -1,48 +1,59 @@
-/** In whose handler a run stands still, read from its trace. */
+/** Uses the trace to find the handler in which a run has stalled. */
 import { EventKind, type Lane } from '../../app/trace/format.ts'
 import { Handlers } from '../../app/trace/indexes/handlers.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
 
-/** A handler by name, and the last line it is known to have reached; 0 for none. */
+/**
+ * The name of a handler and the last line that it is known to have reached, or 0 if none is known.
+ */
 export interface Whereabouts {
   readonly handler: string
   readonly line: number
 }
 
 /**
- * The handler that ran last on a lane. Handlers of one instance take turns at their awaits, so
- * that the last one to begin need not be the one that goes on. Null where the trace has no row.
+ * Returns the handler that ran last on a lane, or null if the lane has no rows. The handlers of an
+ * instance interleave at their awaits, so the last one to start is not necessarily the one that is
+ * running.
  */
 export function whereaboutsOf(trace: TraceReader, lane: Lane): Whereabouts | null {
-  const last = lastRowOn(trace, lane)
+  const last = findLastRow(trace, lane)
   if (last === 0) return null
   const handlers = new Handlers(trace)
   handlers.extend(last)
   const handler = handlers.of(last)
-  return { handler: nameOf(trace, handler), line: lineOf(trace, handlers, handler, last) }
+  return {
+    handler: getHandlerName(trace, handler),
+    line: findLastLine(trace, handlers, handler, last),
+  }
 }
 
-function lastRowOn(trace: TraceReader, lane: Lane): number {
+function findLastRow(trace: TraceReader, lane: Lane): number {
   for (let row = trace.count; row > 0; row--) {
-    // A load that calls at the door is told by one row, which is the load's.
-    const own = trace.kind(row) === EventKind.arrive ? trace.peer(row) : trace.instance(row)
-    if (trace.lane(own).name === lane.name) return row
+    // A request from a load generator has a single row, which is on the load generator's lane.
+    const laneIndex = trace.kind(row) === EventKind.arrive ? trace.peer(row) : trace.instance(row)
+    if (trace.lane(laneIndex).name === lane.name) return row
   }
   return 0
 }
 
-function nameOf(trace: TraceReader, handler: number): string {
+function getHandlerName(trace: TraceReader, handler: number): string {
   if (handler === 0) return ''
   if (trace.kind(handler) === EventKind.rejoin) return 'stored work'
   return trace.kind(handler) === EventKind.fire ? 'timer' : trace.name(handler)
 }
 
-function lineOf(trace: TraceReader, handlers: Handlers, handler: number, last: number): number {
+function findLastLine(
+  trace: TraceReader,
+  handlers: Handlers,
+  handler: number,
+  last: number,
+): number {
   const first = Math.max(1, handler)
   for (let row = last; row >= first; row--) {
     if (handlers.of(row) === handler && trace.line(row) > 0) return trace.line(row)
   }
-  // A timer's task begins at the line that set it.
+  // A timer's task starts at the line that set the timer.
   return handler > 0 && trace.kind(handler) === EventKind.fire
     ? trace.line(trace.parent(handler))
     : 0

@@ -1,14 +1,13 @@
-/** What the simulation thread tells its process, besides the reports that go on as they are. */
 import type { Command, Report } from '../../app/protocol/messages.ts'
 import type { TraceMemory } from '../../app/threads/trace-memory.ts'
 import type { Lane } from '../../app/trace/format.ts'
 import type { ServerPoolOptions } from '../postgres/server/server-pool.ts'
 import type { Sealed, SealedResult } from '../sql/archived-run.ts'
 
-/** From the simulation thread to its process. */
+/** A message from the simulation thread to its process. Reports are forwarded unchanged. */
 export type ThreadMessage =
   | { readonly type: 'begin'; readonly run: number; readonly header: SharedArrayBuffer }
-  /** A run on threads begins, whose trace they all write. */
+  /** A run on the threads host has started. All of its threads write to this trace. */
   | { readonly type: 'share'; readonly run: number; readonly memory: TraceMemory }
   | {
       readonly type: 'chunk'
@@ -17,7 +16,7 @@ export type ThreadMessage =
     }
   | { readonly type: 'name'; readonly name: string }
   | { readonly type: 'lane'; readonly lane: Lane }
-  /** A run is over and may be asked about; its trace is the one in shared memory. */
+  /** A run has ended and can be queried. Its trace is the one in shared memory. */
   | {
       readonly type: 'seal'
       readonly run: number
@@ -26,14 +25,14 @@ export type ThreadMessage =
     }
   | { readonly type: 'report'; readonly report: Report }
 
-/** From the process to its simulation thread. */
+/** A command from the process to its simulation thread. */
 export type ThreadCommand = Command
-/** What the simulation thread is started with. */
+/** The startup data of the simulation thread. */
 export interface ThreadData {
   readonly realm: string
   readonly image: string
-  /** Program of the thread that talks to a PostgreSQL server, and what it finds here. */
+  /** The worker that communicates with a PostgreSQL server, and the details of this machine. */
   readonly servers?: ServerPoolOptions
-  /** Start a Postgres before there is a run that needs one. */
+  /** Whether to start PostgreSQL before a run needs it. */
   readonly isWarm: boolean
 }

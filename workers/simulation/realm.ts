@@ -1,4 +1,6 @@
-/** The realm services run in: a context of its own, holding engine, SDK and the learner's code. */
+/**
+ * Creates the realm: a separate VM context that contains the engine, the SDK, and the user's code.
+ */
 import { readFileSync } from 'node:fs'
 import vm from 'node:vm'
 import type { Compiled, MakeFunction } from '../../app/protocol/compiled-module.ts'
@@ -7,10 +9,10 @@ import type * as api from '../../app/runtime/realm-api.ts'
 import type * as threads from '../../app/threads/realm-api.ts'
 import { nodePlatform } from './host-functions.ts'
 
-/** Functions kept, by their code: a sweep makes each once. */
-const keptFunctions = 200
+/** Functions are cached by their code, so that a sweep compiles each one once. */
+const maxCachedFunctions = 200
 
-/** The realm that engine, SDK and services share, and what makes functions in it. */
+/** The realm's API, and the function that compiles code in it. */
 export interface Realm {
   readonly api: typeof api & typeof threads
   readonly makeFunction: MakeFunction
@@ -21,31 +23,34 @@ export function openRealm(file: string): Realm {
   const context = vm.createContext(vm.constants.DONT_CONTEXTIFY as unknown as vm.Context, {
     codeGeneration: { strings: false, wasm: false },
   })
-  // The script's global stays inside the function: services never see it.
+  // The wrapper keeps the script's global variable hidden from services.
   const script = `(() => {\n${readFileSync(file, 'utf8')}\nreturn orreryRealm })()`
   const realm = vm.runInContext(script, context, { filename: 'orrery.js' }) as Realm['api']
   realm.installRealm(nodePlatform)
-  const made = new Map<string, ReturnType<MakeFunction>>()
+  const cache = new Map<string, ReturnType<MakeFunction>>()
   const makeFunction: MakeFunction = (module, names) => {
     const key = `${module.file}\0${names.join()}\0${module.code}`
-    let kept = made.get(key)
-    if (kept === undefined) {
-      if (made.size >= keptFunctions) made.clear()
-      kept = vm.runInContext(wrapped(module, names), context, {
+    let compiled = cache.get(key)
+    if (compiled === undefined) {
+      if (cache.size >= maxCachedFunctions) cache.clear()
+      compiled = vm.runInContext(wrapModule(module, names), context, {
         filename: module.file,
       }) as ReturnType<MakeFunction>
-      made.set(key, kept)
+      cache.set(key, compiled)
     }
-    return kept
+    return compiled
   }
   return { api: realm, makeFunction }
 }
 
-/** A service's body may await, a lab's returns its exports; both keep their line numbers. */
-function wrapped({ file, code }: Compiled, names: readonly string[]): string {
+/**
+ * Wraps a module without changing its line numbers. A service may use top-level await, and a lab
+ * file returns its exports.
+ */
+function wrapModule({ file, code }: Compiled, names: readonly string[]): string {
   const isLab = /^(lab|checks|exercises)\.ts$/.test(file)
   const asynchronous = isLab ? '' : 'async '
-  // A function, so that `this` is nothing, as in any module, and not the realm's global.
+  // A strict function makes `this` undefined, as in a module, instead of the realm's global object.
   const head = `function ${aroundFile}(${names.join(', ')}) { "use strict"`
   return `(${head}; return (${asynchronous}() => {${code}\n})() })`
 }

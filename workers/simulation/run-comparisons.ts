@@ -1,4 +1,6 @@
-/** The runs that a lab's comparisons are about: each made, measured, and judged together. */
+/**
+ * Executes and measures the runs that a lab's comparisons refer to, and evaluates the comparisons.
+ */
 
 import type { Problem, RunSpec } from '../../app/protocol/run.ts'
 import type {
@@ -18,29 +20,29 @@ import type { SimulationRunner } from './simulation-runner.ts'
 import { printed } from './sweep/run-schedule.ts'
 import { SweepMemory } from './sweep/trace-buffer-pool.ts'
 
-type Tell = (message: ThreadMessage) => void
+type PostMessage = (message: ThreadMessage) => void
 
-/** What a run came to: one number for each comparison of the lab, or why there is none. */
-interface Measured {
+/** The value of each comparison's measure for one run, or the reason it has none. */
+interface RunMeasurements {
   readonly fingerprint: string
   readonly numbers: ReadonlyMap<string, number | string>
 }
 
-/** Judges all comparisons of a lab, on the seeds that fall to this part, and reports as a sweep. */
+/** Evaluates all comparisons of a lab for this part's seeds, and reports the result as a sweep. */
 export async function compareRuns(
-  host: SimulationRunner,
+  runner: SimulationRunner,
   run: number,
   spec: SweepSpec,
-  tell: Tell,
+  post: PostMessage,
 ): Promise<void> {
-  const began = performance.now()
-  const definition = definitionOf(host.realm, spec.base.lab)
-  const comparing = new Comparing(host, run, spec, tell)
-  const error = isProblem(definition) ? definition : await comparing.all(definition)
-  const { made, violations } = comparing
-  const comparisons = joinedComparisons([comparing.found])
-  const failed = comparisons.filter((one) => one.failed > 0)
-  const open = comparisons.filter(({ judged }) => !judged)
+  const startMs = performance.now()
+  const definition = definitionOf(runner.realm, spec.base.lab)
+  const evaluator = new ComparisonEvaluator(runner, run, spec, post)
+  const error = isProblem(definition) ? definition : await evaluator.all(definition)
+  const { made, violations } = evaluator
+  const comparisons = joinedComparisons([evaluator.found])
+  const failed = comparisons.filter((entry) => entry.failed > 0)
+  const unevaluated = comparisons.filter(({ judged }) => !judged)
   const [first = null] = violations
   const { runs = [] } = failed.find(({ name }) => name === first?.check) ?? {}
   const { base } = spec
@@ -51,56 +53,56 @@ export async function compareRuns(
     schedules: made,
     pruned: 0,
     limited: false,
-    perSecond: Math.round((made * 10_000) / (performance.now() - began)) / 10,
+    perSecond: Math.round((made * 10_000) / (performance.now() - startMs)) / 10,
     violations: violations.length,
-    byCheck: Object.fromEntries(failed.map((one) => [one.name, one.failed])),
+    byCheck: Object.fromEntries(failed.map((entry) => [entry.name, entry.failed])),
     first: first && { ...first, fingerprint: runs[0]?.fingerprint ?? '' },
     examples: failed.map(({ name }) => violations.find(({ check }) => check === name)!),
     shrunk: [],
-    unfinished: unfinishedIn(open),
+    unfinished: summarizeUnevaluated(unevaluated),
     error,
     comparisons,
   }
-  tell({ type: 'report', report: { type: 'sweep-done', run, result } })
+  post({ type: 'report', report: { type: 'sweep-done', run, result } })
 }
 
-function unfinishedIn([first, ...others]: readonly ComparisonResult[]): Unfinished | null {
+function summarizeUnevaluated([first, ...others]: readonly ComparisonResult[]): Unfinished | null {
   if (first === undefined) return null
   const because = `${first.name}: ${first.because}`
   return { count: 1 + others.length, schedule: 0, because }
 }
 
-class Comparing {
+class ComparisonEvaluator {
   made = 0
   readonly found: ComparisonResult[] = []
   readonly violations: Violation[] = []
-  readonly #host: SimulationRunner
+  readonly #runner: SimulationRunner
   readonly #run: number
   readonly #spec: SweepSpec
-  readonly #tell: Tell
+  readonly #post: PostMessage
   readonly #memory: SweepMemory
-  readonly #known = new Map<string, Measured>()
+  readonly #cache = new Map<string, RunMeasurements>()
 
-  constructor(host: SimulationRunner, run: number, spec: SweepSpec, tell: Tell) {
-    this.#host = host
+  constructor(runner: SimulationRunner, run: number, spec: SweepSpec, post: PostMessage) {
+    this.#runner = runner
     this.#run = run
     this.#spec = spec
-    this.#tell = tell
-    this.#memory = new SweepMemory(run, tell)
+    this.#post = post
+    this.#memory = new SweepMemory(run, post)
   }
 
   async all({ spec, comparisons }: Definition): Promise<Problem | null> {
     const { base, seeds, part = { index: 0, of: 1 } } = this.#spec
-    const usual = Object.keys(spec.scenarios)[0]!
+    const defaultScenario = Object.keys(spec.scenarios)[0]!
     for (let i = part.index; i < seeds; i += part.of) {
       const seed = base.seed + i
-      // A run that several comparisons are about is made once.
-      this.#known.clear()
+      // The cache lets comparisons with the same seed share their runs.
+      this.#cache.clear()
       for (const comparison of comparisons) {
-        const one = await this.#judged(comparison, seed, usual)
-        if (isProblem(one)) return one
-        this.found.push(one)
-        const { name: check, because, judged, held } = one
+        const entry = await this.#evaluate(comparison, seed, defaultScenario)
+        if (isProblem(entry)) return entry
+        this.found.push(entry)
+        const { name: check, because, judged, held } = entry
         if (judged && !held) {
           this.violations.push({ seed, faults: [], check, because, event: 0, schedule: i })
         }
@@ -109,58 +111,67 @@ class Comparing {
     return null
   }
 
-  async #judged(
+  async #evaluate(
     comparison: NamedComparison,
     seed: number,
-    usual: string,
+    defaultScenario: string,
   ): Promise<ComparisonResult | Problem> {
     const { name, seeds = 1 } = comparison
     const runs: MeasuredRun[] = []
     let missing: string | null = null
-    for (const [called, asked] of Object.entries<ComparedRun>(comparison.runs)) {
-      const { variant = 'pattern', scenario = usual, knobs = {} } = asked
-      const own = { variant, scenario, seed, knobs }
+    for (const [runName, request] of Object.entries<ComparedRun>(comparison.runs)) {
+      const { variant = 'pattern', scenario = defaultScenario, knobs = {} } = request
+      const settings = { variant, scenario, seed, knobs }
       let sum = 0
       let fingerprint = ''
-      for (let each = seed; each < seed + seeds; each++) {
-        const measured = await this.#measured({ ...own, seed: each })
+      for (let currentSeed = seed; currentSeed < seed + seeds; currentSeed++) {
+        const measured = await this.#measure({ ...settings, seed: currentSeed })
         if (isProblem(measured)) return measured
-        if (each === seed) fingerprint = measured.fingerprint
+        if (currentSeed === seed) fingerprint = measured.fingerprint
         const number = measured.numbers.get(name)!
-        if (typeof number === 'string') missing ??= `${called}: ${number}`
+        if (typeof number === 'string') missing ??= `${runName}: ${number}`
         else sum += number
       }
-      runs.push({ name: called, ...own, fingerprint, value: Number((sum / seeds).toPrecision(6)) })
+      runs.push({
+        name: runName,
+        ...settings,
+        fingerprint,
+        value: Number((sum / seeds).toPrecision(6)),
+      })
     }
-    return this.#host.realm.api.judgeComparison(comparison, runs, missing)
+    return this.#runner.realm.api.judgeComparison(comparison, runs, missing)
   }
 
-  async #measured(
-    asked: Pick<RunSpec, 'variant' | 'scenario' | 'seed' | 'knobs'>,
-  ): Promise<Measured | Problem> {
-    const key = JSON.stringify(asked)
-    const known = this.#known.get(key)
-    if (known !== undefined) return known
+  async #measure(
+    request: Pick<RunSpec, 'variant' | 'scenario' | 'seed' | 'knobs'>,
+  ): Promise<RunMeasurements | Problem> {
+    const key = JSON.stringify(request)
+    const cached = this.#cache.get(key)
+    if (cached !== undefined) return cached
     const { lab, variant, code, limits = {} } = this.#spec.base
-    // The reader's files lie over the variant they were made of.
-    const own = code !== undefined && asked.variant === variant ? { code } : {}
-    const ran = await printed(this.#host, { lab, limits, ...asked, ...own }, this.#memory)
-    if (isProblem(ran)) return ran
-    const { session, tables } = ran
+    // The user's edits apply only to the variant on which they are based.
+    const edits = code !== undefined && request.variant === variant ? { code } : {}
+    const completed = await printed(
+      this.#runner,
+      { lab, limits, ...request, ...edits },
+      this.#memory,
+    )
+    if (isProblem(completed)) return completed
+    const { session, tables } = completed
     const { problem } = session.sim
     if (problem !== null) return problem
     const fingerprint = session.sim.recorder.fingerprint()
     const measured = { fingerprint, numbers: session.measured(tables()) }
     session.release()
-    this.#known.set(key, measured)
+    this.#cache.set(key, measured)
     this.made++
-    this.#progress()
+    this.#reportProgress()
     return measured
   }
 
-  #progress(): void {
+  #reportProgress(): void {
     const counts = { done: this.made, total: this.made, violations: this.violations.length }
     const report = { type: 'sweep-progress', run: this.#run, ...counts } as const
-    this.#tell({ type: 'report', report })
+    this.#post({ type: 'report', report })
   }
 }

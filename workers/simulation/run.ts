@@ -1,4 +1,7 @@
-/** One run for somebody who watches: trace in shared memory, progress, checks, result. */
+/**
+ * Executes a single observed run: it records the trace in shared memory and reports progress and
+ * the result.
+ */
 
 import type { RecorderOptions } from '../../app/engine/recording/recorder-types.ts'
 import type { Simulation } from '../../app/engine/simulation.ts'
@@ -18,93 +21,106 @@ import { isProblem } from './compile-lab.ts'
 import type { ThreadMessage } from './messages.ts'
 import { type SimulationRunner, sha256 } from './simulation-runner.ts'
 
-/** Numbers in the header shared with the process. */
-const headerNumbers = 8
-/** Progress is told this often, ms. */
+/** The number of float64 fields in the header that is shared with the process. */
+const headerFieldCount = 8
+/** The interval between progress reports. */
 const progressMs = 100
-/** What has been measured is told this often at most, ms: charts need no more. */
+/** The minimum interval between metric reports, which is sufficient for charts. */
 const seriesMs = 400
-/** And later by so much for each point, ms: thousands of machines have half a million of them. */
+/**
+ * The interval grows by this much per data point, because a run with thousands of machines has half
+ * a million points.
+ */
 const pointMs = 0.2
 
-type Tell = (message: ThreadMessage) => void
+type PostMessage = (message: ThreadMessage) => void
 
-/** Runs and reports; every failure ends in a result that says so. */
+/** Executes a run and reports it. Every failure produces a result that describes it. */
 export async function simulate(
-  host: SimulationRunner,
+  runner: SimulationRunner,
   run: number,
   spec: RunSpec,
-  tell: Tell,
+  post: PostMessage,
 ): Promise<void> {
-  const began = performance.now()
-  tellPhase(tell, run, 'booting')
-  // Its own: the rehearsal starts the services once, and they may hang already there.
-  const loading = (doing?: Doing) => tellPhase(tell, run, 'loading', { doing })
-  const prepared = await host.prepare(spec, recordingFor(spec, run, tell), loading)
-  if (isProblem(prepared)) return tell(ended(run, failed(spec, prepared, began)))
-  const recording = recordingFor(spec, run, tell)
-  const ready = await host.begin(prepared, recording)
-  if (isProblem(ready)) return tell(ended(run, failed(spec, ready, began)))
+  const startMs = performance.now()
+  tellPhase(post, run, 'booting')
+  // The rehearsal has its own recording, because services can already hang when it starts them.
+  const loading = (doing?: Doing) => tellPhase(post, run, 'loading', { doing })
+  const prepared = await runner.prepare(spec, recordingFor(spec, run, post), loading)
+  if (isProblem(prepared)) return post(createDoneMessage(run, failed(spec, prepared, startMs)))
+  const recording = recordingFor(spec, run, post)
+  const ready = await runner.begin(prepared, recording)
+  if (isProblem(ready)) return post(createDoneMessage(run, failed(spec, ready, startMs)))
   const { session, changes } = ready
-  const { recorder, metrics: measured } = session.sim
-  // What is sent belongs to the row that is written when it has been executed.
-  const sealed = host.pool.record(prepared.databases, spec.seed, () => recorder.count + 1)
-  tellPhase(tell, run, 'running', { sim: session.sim })
-  let toldAt = began
+  const { recorder, metrics: runMetrics } = session.sim
+  // A request belongs to the row that is written after it has been executed.
+  const stopRecording = runner.pool.record(prepared.databases, spec.seed, () => recorder.count + 1)
+  tellPhase(post, run, 'running', { sim: session.sim })
+  let reportedAt = startMs
   let seriesAt = Number.NEGATIVE_INFINITY
-  await host.advance(session, () => {
+  await runner.advance(session, () => {
     const now = performance.now()
-    if (now - toldAt < progressMs) return
-    toldAt = now
-    const withSeries = now - seriesAt >= Math.max(seriesMs, measured.points * pointMs)
+    if (now - reportedAt < progressMs) return
+    reportedAt = now
+    const withSeries = now - seriesAt >= Math.max(seriesMs, runMetrics.points * pointMs)
     if (withSeries) seriesAt = now
-    tellPhase(tell, run, 'running', { sim: session.sim, withSeries })
+    tellPhase(post, run, 'running', { sim: session.sim, withSeries })
   })
-  if (host.stopping) session.sim.end({ code: 'stopped', message: 'The run was stopped.' })
-  const checking = (doing: Doing) => tellPhase(tell, run, 'checking', { sim: session.sim, doing })
+  if (runner.stopping) session.sim.end({ code: 'stopped', message: 'The run was stopped.' })
+  const checking = (doing: Doing) => tellPhase(post, run, 'checking', { sim: session.sim, doing })
   checking({ what: 'the reading of its tables' })
-  const databases = sealed()
-  const { outcome, tables: last } = await host.finish(prepared, ready, spec.exercise, checking)
+  const databases = stopRecording()
+  const { outcome, tables: finalTables } = await runner.finish(
+    prepared,
+    ready,
+    spec.exercise,
+    checking,
+  )
   const fingerprint = session.sim.recorder.fingerprint()
-  const result = resultOf(spec, outcome, fingerprint, session.knobs, last, began)
+  const result = resultOf(spec, outcome, fingerprint, session.knobs, finalTables, startMs)
   const { checks, metrics, virtualMs } = result
-  const sealedDatabases = databases.map((one) => {
-    const names = one.services.flatMap((service) => Object.keys(last[service] ?? {}))
-    return { ...one, tables: names }
+  const archivedDatabases = databases.map((database) => {
+    const names = database.services.flatMap((service) => Object.keys(finalTables[service] ?? {}))
+    return { ...database, tables: names }
   })
-  tell({ type: 'seal', run, databases: sealedDatabases, result: { checks, metrics, virtualMs } })
-  const shapes = prepared.databases.flatMap((one): readonly TableShape[] => one.state.shapes)
+  post({ type: 'seal', run, databases: archivedDatabases, result: { checks, metrics, virtualMs } })
+  const shapes = prepared.databases.flatMap(
+    (database): readonly TableShape[] => database.state.shapes,
+  )
   const messages = session.sim.messageLog?.bytes() ?? new Uint8Array(0)
-  const made = { faults: session.faults, messages, batches: recorder.batches }
-  tell(ended(run, { result, series: outcome.series, shapes, changes, ...made }))
+  const replayData = { faults: session.faults, messages, batches: recorder.batches }
+  post(createDoneMessage(run, { result, series: outcome.series, shapes, changes, ...replayData }))
 }
 
-/** What is told of a phase besides its name. */
-interface Told {
+/** The optional details of a progress report. */
+interface ProgressDetails {
   readonly sim?: Simulation
-  /** Also what it has measured so far. */
+  /** Whether to include the metrics so far. */
   readonly withSeries?: boolean
-  /** What is done in it, where no event tells. */
+  /** The current activity, for phases that have no events. */
   readonly doing?: Doing | undefined
 }
 
-/** Says how far a run is. */
+/** Reports the progress of a run. */
 export function tellPhase(
-  tell: Tell,
+  post: PostMessage,
   run: number,
   phase: Progress['phase'],
-  { sim, withSeries = false, doing }: Told = {},
+  { sim, withSeries = false, doing }: ProgressDetails = {},
 ): void {
   const virtualMs = sim === undefined ? 0 : sim.now / 1000
   const endMs = sim === undefined ? 0 : sim.endUs / 1000
   const events = sim?.recorder.count ?? 0
   const series = sim !== undefined && withSeries ? { series: sim.metrics.series() } : {}
-  const about = doing === undefined ? series : { ...series, doing }
-  const progress = { type: 'progress', run, phase, virtualMs, endMs, events, ...about } as const
-  tell({ type: 'report', report: progress })
+  const details = doing === undefined ? series : { ...series, doing }
+  const progress = { type: 'progress', run, phase, virtualMs, endMs, events, ...details } as const
+  post({ type: 'report', report: progress })
 }
 
-/** How much of a trace is kept. Checks depend on this, so single runs and sweeps both use it. */
+/**
+ * Returns the trace size limits. Checks depend on them, so single runs and sweeps both use this
+ * function.
+ */
 export function traceLimitsFor(limits: Limits): Omit<RecorderOptions, 'hash'> {
   const { traceRows, payloadBytes, checkedRows, checkedBytes } = limits
   return {
@@ -114,40 +130,40 @@ export function traceLimitsFor(limits: Limits): Omit<RecorderOptions, 'hash'> {
   }
 }
 
-/** Where a run of one thread is recorded, and its process told of it. */
-export function recordingFor(spec: RunSpec, run: number, tell: Tell): Recording {
-  const header = new SharedArrayBuffer(headerNumbers * 8)
-  tell({ type: 'begin', run, header })
+/** Creates the shared-memory recording of a single-threaded run and announces it to the process. */
+export function recordingFor(spec: RunSpec, run: number, post: PostMessage): Recording {
+  const header = new SharedArrayBuffer(headerFieldCount * 8)
+  post({ type: 'begin', run, header })
   return {
     options: { ...traceLimitsFor({ ...defaultLimits, ...spec.limits }), hash: sha256() },
     ports: {
       allocate: (kind, size) => {
         const bytes = new SharedArrayBuffer(size)
-        tell({ type: 'chunk', kind, bytes })
+        post({ type: 'chunk', kind, bytes })
         return bytes
       },
-      named: (name) => tell({ type: 'name', name }),
-      joined: (lane) => tell({ type: 'lane', lane: { ...lane } }),
+      named: (name) => post({ type: 'name', name }),
+      joined: (lane) => post({ type: 'lane', lane: { ...lane } }),
     },
     header: new Float64Array(header),
     history: spec.history === true,
   }
 }
 
-type Ending = Omit<RunDoneReport, 'type' | 'run'>
+type RunCompletion = Omit<RunDoneReport, 'type' | 'run'>
 
-function ended(run: number, ending: Ending): ThreadMessage {
-  return { type: 'report', report: { type: 'done', run, ...ending } }
+function createDoneMessage(run: number, completion: RunCompletion): ThreadMessage {
+  return { type: 'report', report: { type: 'done', run, ...completion } }
 }
 
-/** What is told of a run that was judged. */
+/** Builds the result of a run whose checks have been evaluated. */
 export function resultOf(
   spec: RunSpec,
   outcome: Outcome,
   fingerprint: string,
   knobs: RunResult['knobs'],
   tables: RunResult['tables'],
-  began: number,
+  startMs: number,
 ): RunResult {
   const { events, virtualMs, checks, metrics, truncated, error, uncaught } = outcome
   return {
@@ -159,7 +175,7 @@ export function resultOf(
     knobs,
     fingerprint,
     virtualMs,
-    wallMs: Math.round((performance.now() - began) * 10) / 10,
+    wallMs: Math.round((performance.now() - startMs) * 10) / 10,
     events,
     truncated,
     checks,
@@ -172,9 +188,9 @@ export function resultOf(
   }
 }
 
-/** What is told of a run that never began. */
-export function failed(spec: RunSpec, error: Problem, began: number): Ending {
-  const nothing: Outcome = {
+/** Builds the report of a run that failed to start. */
+export function failed(spec: RunSpec, error: Problem, startMs: number): RunCompletion {
+  const emptyOutcome: Outcome = {
     events: 0,
     virtualMs: 0,
     checks: [],
@@ -186,6 +202,6 @@ export function failed(spec: RunSpec, error: Problem, began: number): Ending {
     idleFaults: [],
     remarks: [],
   }
-  const result = resultOf(spec, nothing, '', spec.knobs, {}, began)
+  const result = resultOf(spec, emptyOutcome, '', spec.knobs, {}, startMs)
   return { result, series: [], shapes: [], changes: [] }
 }

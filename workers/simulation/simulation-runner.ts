@@ -1,5 +1,3 @@
-/** Runs simulations in this thread: rehearse, prepare databases, advance, finish. */
-
 import { createHash } from 'node:crypto'
 import type { Hash } from '../../app/engine/recording/recorder-types.ts'
 import type { Migration, PreparedDatabase } from '../../app/postgres/prepared-database.ts'
@@ -16,12 +14,18 @@ import type { ThreadData } from './messages.ts'
 import { openRealm, type Realm } from './realm.ts'
 import { seesNumbers } from './sweep/find-statements.ts'
 
-/** The loop hears messages at least this often, ms of real time. */
+/**
+ * The loop yields to the event loop at least this often in real time, so that it can receive
+ * messages.
+ */
 const sliceMs = 10
-/** A rehearsal that is not ready after so many events is waiting for something that won't come. */
+/**
+ * A rehearsal that is not ready after this many events is waiting for something that will not
+ * happen.
+ */
 const rehearsalEvents = 5_000
 
-/** SHA-256 as the recorder wants it. */
+/** Creates a SHA-256 hash with the interface that the recorder expects. */
 export function sha256(): Hash {
   const hash = createHash('sha256')
   return {
@@ -33,7 +37,7 @@ export function sha256(): Hash {
   }
 }
 
-/** A run whose databases stand ready; it can be made again and again, as sweeps do. */
+/** A run whose databases are prepared. It can be executed repeatedly, as in a sweep. */
 export interface PreparedRun {
   readonly parts: RunInputs
   readonly databases: readonly PreparedDatabase[]
@@ -41,14 +45,17 @@ export interface PreparedRun {
 
 type Files = Omit<ThreadData, 'isWarm'>
 
-/** Makes and drives runs, one at a time. */
+/**
+ * Runs simulations in this thread, one at a time: it rehearses, prepares the databases, advances,
+ * and evaluates.
+ */
 export class SimulationRunner {
   readonly realm: Realm
   readonly pool: DatabasePool
   readonly checks: SqlChecks
-  /** The session whose code may be running: who lost a rejected promise. */
+  /** The session whose code may be running, to which unhandled rejections are attributed. */
   current: RunSession | null = null
-  /** Set to end the present run or sweep at the next slice. */
+  /** Set this to stop the current run or sweep at the next time slice. */
   stopping = false
   #drain: (() => void) | null = null
 
@@ -62,14 +69,15 @@ export class SimulationRunner {
     process.on('unhandledRejection', (reason, promise) => {
       const { current } = this
       if (current !== null) current.sim.uncaught(reason, current.sim.current, true)
-      // A promise of the realm's is left over from a run that is over; one of ours is a mistake.
+      // A promise from the realm is left over from a finished run. A host promise indicates an
+      // internal error.
       else if (promise instanceof Promise) throw reason
     })
   }
 
   /**
-   * Compiles, rehearses and brings the databases to where the run begins. Single runs, sweeps and
-   * exercises all start from this one snapshot, so the database cannot tell them apart.
+   * Compiles the lab, rehearses it, and prepares the databases. Single runs, sweeps, and exercises
+   * all start from this snapshot, so the database cannot distinguish them.
    */
   async prepare(
     spec: RunSpec,
@@ -90,10 +98,10 @@ export class SimulationRunner {
     return isProblem(databases) ? databases : { parts, databases }
   }
 
-  /** The databases of a run. */
+  /** Returns the plans for a run's databases. */
   plansOf(parts: RunInputs): DatabasePlan[] | Problem {
     const { definition, services, scenario, knobs } = parts
-    return this.#guarded(parts, () =>
+    return this.#catchLabErrors(parts, () =>
       databasesOf(
         definition.spec,
         services,
@@ -102,11 +110,11 @@ export class SimulationRunner {
     )
   }
 
-  /** Starts the services once without load, to learn what their databases must hold. */
+  /** Starts the services once without load to collect their migrations. */
   async rehearse(parts: RunInputs, recording?: Recording): Promise<Migration[] | Problem> {
-    const made = this.#guarded(parts, () => this.realm.api.rehearse(parts, recording))
-    if (isProblem(made)) return made
-    const { session, migrations } = made
+    const rehearsal = this.#catchLabErrors(parts, () => this.realm.api.rehearse(parts, recording))
+    if (isProblem(rehearsal)) return rehearsal
+    const { session, migrations } = rehearsal
     let steps = 0
     await this.#loop(session, () => session.ready || ++steps > rehearsalEvents)
     const { problem, now } = session.sim
@@ -116,31 +124,37 @@ export class SimulationRunner {
     return now > 0 || problem.message.startsWith('CallError') ? migrations : problem
   }
 
-  /** Makes the run anew from its seed and faults, over restored databases. */
+  /** Restores the databases and creates a new run from the seed and faults. */
   async begin(prepared: PreparedRun, recording: Recording): Promise<ReadyRun | Problem> {
     const { databases } = prepared
     await this.pool.restore(databases, prepared.parts.seed)
     const definition = redefine(this.realm, prepared.parts.definition)
     if (isProblem(definition)) return definition
     const parts = { ...prepared.parts, definition }
-    return this.#guarded(parts, () => this.realm.api.makeRun(parts, databases, recording))
+    return this.#catchLabErrors(parts, () => this.realm.api.makeRun(parts, databases, recording))
   }
 
-  /** Judges a run that is over, and reads its final tables. It is prepared anew for the next. */
+  /**
+   * Evaluates the checks of a finished run and reads its final tables. The databases may need to be
+   * prepared again afterward.
+   */
   async finish(
     prepared: PreparedRun,
     { session, tables, shownTables }: ReadyRun,
     exercise: string | undefined,
-    doing: (what: Doing) => void,
+    doing: (activity: Doing) => void,
   ) {
     const shown = shownTables()
-    // All of them have been read, so its databases are done with.
+    // All tables have been read, so one of the run's databases can be reused for the checks.
     const start = () => this.pool.giveAway(prepared.databases)
-    const ask = await this.#askOf(prepared, session, { exercise, start })
-    return { outcome: session.finish(tables(), { exercise, ask, doing }), tables: shown }
+    const querySql = await this.#prepareSqlChecks(prepared, session, { exercise, start })
+    return { outcome: session.finish(tables(), { exercise, ask: querySql, doing }), tables: shown }
   }
 
-  /** Judges one of many runs, whose tables nobody is shown: only what checks ask is read. */
+  /**
+   * Evaluates the checks of a sweep's run. Its tables are not displayed, so only those that checks
+   * need are read.
+   */
   async judge(
     prepared: PreparedRun,
     { session, tables }: ReadyRun,
@@ -149,16 +163,16 @@ export class SimulationRunner {
     // Opening each service's tables removes its session settings, such as DateStyle, from the
     // connection. That must happen before rows are copied for SQL checks, as it does in `finish`.
     if (namesAsked(session, exercise).size > 0) Object.values(tables())
-    const ask = await this.#askOf(prepared, session, { exercise })
-    return session.finish(tables(), { exercise, ask })
+    const querySql = await this.#prepareSqlChecks(prepared, session, { exercise })
+    return session.finish(tables(), { exercise, ask: querySql })
   }
 
-  #askOf({ databases }: PreparedRun, session: RunSession, asking: Asking) {
-    const tables = this.pool.copies(databases, namesAsked(session, asking.exercise))
-    return this.checks.of(session, tables, asking)
+  #prepareSqlChecks({ databases }: PreparedRun, session: RunSession, options: Asking) {
+    const tables = this.pool.copies(databases, namesAsked(session, options.exercise))
+    return this.checks.of(session, tables, options)
   }
 
-  #guarded<T extends object>(parts: RunInputs, make: () => T): T | Problem {
+  #catchLabErrors<T extends object>(parts: RunInputs, make: () => T): T | Problem {
     try {
       return make()
     } catch (error) {
@@ -166,13 +180,13 @@ export class SimulationRunner {
     }
   }
 
-  /** Advances to the end, or until stopped. */
-  async advance(session: RunSession, slice: () => void = () => {}): Promise<void> {
-    await this.#loop(session, () => false, slice)
+  /** Advances the run until it ends or is stopped. */
+  async advance(session: RunSession, onSlice: () => void = () => {}): Promise<void> {
+    await this.#loop(session, () => false, onSlice)
     this.current = null
   }
 
-  /** What empties the microtask queue in this thread. */
+  /** Returns the function that drains this thread's microtask queue. */
   drain(): Promise<() => void> {
     return new Promise((resolve) => {
       withDrain((drain) => {
@@ -182,20 +196,24 @@ export class SimulationRunner {
     })
   }
 
-  #loop(session: RunSession, enough: () => boolean, slice: () => void = () => {}): Promise<void> {
+  #loop(
+    session: RunSession,
+    shouldStop: () => boolean,
+    onSlice: () => void = () => {},
+  ): Promise<void> {
     this.current = session
     const { sim } = session
     return new Promise((resolve, reject) => {
-      const go = () => {
+      const runSlice = () => {
         try {
           const drain = this.#drain!
           const until = performance.now() + sliceMs
           let count = 0
-          while (!sim.finished && !enough() && !this.stopping) {
+          while (!sim.finished && !shouldStop() && !this.stopping) {
             if (sim.step()) drain()
             if ((++count & 255) === 0 && performance.now() > until) {
-              slice()
-              setImmediate(go)
+              onSlice()
+              setImmediate(runSlice)
               return
             }
           }
@@ -205,11 +223,11 @@ export class SimulationRunner {
           reject(error)
         }
       }
-      if (this.#drain !== null) setImmediate(go)
+      if (this.#drain !== null) setImmediate(runSlice)
       else {
         withDrain((drain) => {
           this.#drain = drain
-          go()
+          runSlice()
         })
       }
     })

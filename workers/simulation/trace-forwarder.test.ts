@@ -5,8 +5,8 @@ import { PayloadWriter } from '../../app/trace/payload.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
 import { Forwarder } from './trace-forwarder.ts'
 
-/** A simulation thread that may be held up between a row and its payload. */
-function heldUp() {
+/** Fakes a simulation thread that can pause between writing a row and writing its payload. */
+function createFakeThread() {
   const reader = new TraceReader()
   const forwarder = new Forwarder((part) => reader.append(part))
   const shared = (bytes: number) => new SharedArrayBuffer(bytes)
@@ -27,7 +27,7 @@ function heldUp() {
       chunk.name[row - 1] = name
       header[headerFields.rows] = row
     },
-    /** The payload lies there; how much of them there is, is not said yet. */
+    /** Writes a payload without publishing the new payload length. */
     put(row: number, value: unknown) {
       const start = end
       end = new PayloadWriter(new Uint8Array(payloads)).put(value, start)
@@ -39,11 +39,12 @@ function heldUp() {
   }
 }
 
-test('forwarder: a row that got its payload after it was sent has it in the end', () => {
-  const thread = heldUp()
+test('forwards a payload that is written after its row was sent', () => {
+  const thread = createFakeThread()
   const { reader, forwarder } = thread
   thread.row(1)
-  // Once it may still get one; twice the thread seems to stand still, and its last row is shown.
+  // The first flush holds the row back. On the second, the thread appears stalled, so the row is
+  // sent.
   forwarder.flush()
   expect(reader.count).toBe(0)
   forwarder.flush()
@@ -61,15 +62,15 @@ test('forwarder: a row that got its payload after it was sent has it in the end'
   expect([reader.count, reader.payload(1), reader.payload(2)]).toEqual([2, { id: 'o-1' }, 'second'])
 })
 
-test('forwarder: a row waits until it is told what its lane and its name are called', () => {
-  const { reader, forwarder, row } = heldUp()
+test('holds a row back until its lane and name are known', () => {
+  const { reader, forwarder, row } = createFakeThread()
   const lane = (name: string) =>
     forwarder.hear({ type: 'lane', lane: { name, service: name, kind: 'service' } })
   lane('')
   lane('order')
   forwarder.hear({ type: 'name', name: '' })
   row(1, 1)
-  // A replica joins while this thread is busy: its rows are in sight before its name.
+  // A replica joins while this thread is busy, so its rows are visible before its name.
   row(2, 2)
   row(3, 1, 1)
   row(4)

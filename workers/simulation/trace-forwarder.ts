@@ -1,5 +1,3 @@
-/** Reads a run's trace out of shared memory while it grows and sends it on in parts. */
-
 import { headerFields } from '../../app/engine/simulation-config.ts'
 import type { RunPosition } from '../../app/protocol/run.ts'
 import type { TracePart } from '../../app/trace/format.ts'
@@ -15,10 +13,13 @@ import type { SealedTrace } from '../sql/archived-run.ts'
 import { type Whereabouts, whereaboutsOf } from './locate-stall.ts'
 import type { ThreadMessage } from './messages.ts'
 
-/** Heartbeats without an event until the trace is searched for where the run stands. */
-const beatsUntilStanding = 6
+/** After this many heartbeats without an event, the trace is searched for the stall location. */
+const heartbeatsUntilStall = 6
 
-/** Follows one run in shared memory, in the process around the simulation thread. */
+/**
+ * Reads a growing trace from shared memory and forwards it in parts. It runs on the main thread of
+ * the lab process.
+ */
 export class Forwarder {
   readonly #send: (part: TracePart) => void
   #run = 0
@@ -27,19 +28,22 @@ export class Forwarder {
   #arena: Uint8Array[] = []
   #names: string[] = []
   #lanes: Lane[] = []
-  /** Already sent. */
+  /** The amounts that have already been sent. */
   #rows = 0
   #payloads = 0
   #namesSent = 0
   #lanesSent = 0
-  /** The last row sent, if without a payload: its thread may have been held up before it. */
-  #bare = 0
-  /** Rows there were at the last flush. */
+  /** The last row sent, if it had no payload. The simulation thread may still write one. */
+  #rowWithoutPayload = 0
+  /** The row count at the last flush. */
   #written = 0
-  /** Events there were at the last heartbeats, how many of them, and where that is. */
-  #standsAt = -1
-  #beats = 0
-  #whereabouts: Whereabouts | null = null
+  /**
+   * The event count at the last heartbeat, the number of heartbeats with that count, and the stall
+   * location.
+   */
+  #lastEventCount = -1
+  #stalledHeartbeats = 0
+  #stallLocation: Whereabouts | null = null
 
   constructor(send: (part: TracePart) => void) {
     this.#send = send
@@ -55,7 +59,7 @@ export class Forwarder {
         this.#names = []
         this.#lanes = []
         this.#rows = 0
-        this.#bare = 0
+        this.#rowWithoutPayload = 0
         this.#payloads = 0
         this.#namesSent = 0
         this.#lanesSent = 0
@@ -73,10 +77,10 @@ export class Forwarder {
     }
   }
 
-  /** The trace so far, in the memory it lies in. */
+  /** Returns the trace so far, backed by its shared memory. */
   sealed(): SealedTrace {
     const written = this.#header?.[headerFields.rows] ?? 0
-    const count = Math.min(written, this.#kept)
+    const count = Math.min(written, this.#capacity)
     return {
       rows: this.#chunks.map(({ time }) => time.buffer as SharedArrayBuffer),
       payloads: this.#arena.map(({ buffer }) => buffer as SharedArrayBuffer),
@@ -86,21 +90,21 @@ export class Forwarder {
     }
   }
 
-  /** Sends what is new; a part never crosses a chunk. `isLast`: the run is over. */
+  /** Sends the new data. A part never spans two chunks. `isLast` means that the run has ended. */
   flush(isLast = false): void {
     const header = this.#header
     if (header === null) return
-    // The last row may still get its payload, unless the thread stands still or is done.
+    // The last row may still receive its payload, unless the thread is stalled or done.
     const written = header[headerFields.rows]!
-    const isStill = isLast || written === this.#written
+    const isStalled = isLast || written === this.#written
     this.#written = written
-    // Rows beyond the kept ones are counted but lie in no chunk.
-    const ready = Math.min(isStill ? written : written - 1, this.#kept)
+    // Rows beyond the trace limit are counted but not stored.
+    const ready = Math.min(isStalled ? written : written - 1, this.#capacity)
     const known = { names: this.#names.length, lanes: this.#lanes.length }
     const rows = rowsTold(this.#chunks, this.#rows, ready, known)
     const end = header[headerFields.payloads]!
-    let late = this.#latePayload(end)
-    let payloads = this.#newPayloads(end)
+    let late = this.#findLatePayload(end)
+    let payloads = this.#readNewPayloads(end)
     while (this.#rows < rows || payloads.length > 0 || late !== null) {
       const from = this.#rows
       const to = Math.min(rows, (Math.floor(from / chunkRows) + 1) * chunkRows)
@@ -121,31 +125,34 @@ export class Forwarder {
       this.#lanesSent = this.#lanes.length
       this.#rows = to
       payloads = []
-      if (late !== null) this.#bare = 0
+      if (late !== null) this.#rowWithoutPayload = 0
       late = null
-      if (to > from) this.#bare = this.#placeOf(to) === 0 ? to : 0
+      if (to > from) this.#rowWithoutPayload = this.#getPayloadOffset(to) === 0 ? to : 0
     }
   }
 
-  /** Rows that there is memory for. */
-  get #kept(): number {
+  /** The number of rows that the chunks can hold. */
+  get #capacity(): number {
     return this.#chunks.length * chunkRows
   }
 
-  /** The payload that the last row sent got since, if its bytes are there; else null. */
-  #latePayload(end: number): { row: number; place: number } | null {
-    const row = this.#bare
-    const place = row === 0 ? 0 : this.#placeOf(row)
+  /**
+   * Returns the payload that the last sent row has since received, or null if its bytes are not
+   * available.
+   */
+  #findLatePayload(end: number): { row: number; place: number } | null {
+    const row = this.#rowWithoutPayload
+    const place = row === 0 ? 0 : this.#getPayloadOffset(row)
     return place === 0 || place > end ? null : { row, place }
   }
 
-  /** Where a row's payload lies, from 1; 0 for none. */
-  #placeOf(row: number): number {
+  /** Returns the 1-based offset of a row's payload, or 0 if it has none. */
+  #getPayloadOffset(row: number): number {
     const chunk = this.#chunks[Math.floor((row - 1) / chunkRows)]
     return chunk?.payload[(row - 1) % chunkRows] ?? 0
   }
 
-  #newPayloads(end: number): { at: number; bytes: Uint8Array }[] {
+  #readNewPayloads(end: number): { at: number; bytes: Uint8Array }[] {
     const parts: { at: number; bytes: Uint8Array }[] = []
     while (this.#payloads < end) {
       const index = Math.floor(this.#payloads / payloadChunkBytes)
@@ -159,44 +166,52 @@ export class Forwarder {
     return parts
   }
 
-  /** Where the run is by its header; null between runs. Asked for with every heartbeat. */
+  /**
+   * Returns the run's position from its header, or null between runs. It is called on every
+   * heartbeat.
+   */
   position(): RunPosition | null {
     const header = this.#header
     if (header === null) return null
     const events = header[headerFields.events]!
     const lane = this.#lanes[header[headerFields.lane]!]
-    const isNobodys = lane === undefined || lane.name === ''
-    const found = this.#standing(events, isNobodys ? null : lane)
+    const hasNoInstance = lane === undefined || lane.name === ''
+    const stall = this.#detectStall(events, hasNoInstance ? null : lane)
     return {
       run: this.#run,
       events,
       row: header[headerFields.rows]!,
       virtualMs: header[headerFields.timeUs]! / 1000,
       instance: lane?.name ?? '',
-      handler: isNobodys ? '' : (found?.handler ?? this.#names[header[headerFields.name]!] ?? ''),
-      line: isNobodys ? 0 : header[headerFields.loop] || found?.line || header[headerFields.line]!,
+      handler: hasNoInstance
+        ? ''
+        : (stall?.handler ?? this.#names[header[headerFields.name]!] ?? ''),
+      line: hasNoInstance
+        ? 0
+        : header[headerFields.loop] || stall?.line || header[headerFields.line]!,
     }
   }
 
-  /** What the trace says of a run that has stood still for a while; null for one that moves. */
-  #standing(events: number, lane: Lane | null): Whereabouts | null {
-    if (events !== this.#standsAt) {
-      this.#standsAt = events
-      this.#beats = 0
-      this.#whereabouts = null
+  /** Returns the stall location of a run that has stopped making progress, or null. */
+  #detectStall(events: number, lane: Lane | null): Whereabouts | null {
+    if (events !== this.#lastEventCount) {
+      this.#lastEventCount = events
+      this.#stalledHeartbeats = 0
+      this.#stallLocation = null
     }
-    if (++this.#beats !== beatsUntilStanding || lane === null) return this.#whereabouts
+    if (++this.#stalledHeartbeats !== heartbeatsUntilStall || lane === null)
+      return this.#stallLocation
     const trace = new TraceReader()
     trace.chunks.push(...this.#chunks)
     trace.arena.push(...this.#arena)
     trace.names.push(...this.#names)
     trace.lanes.push(...this.#lanes)
     trace.count = this.#rows
-    this.#whereabouts = whereaboutsOf(trace, lane)
-    return this.#whereabouts
+    this.#stallLocation = whereaboutsOf(trace, lane)
+    return this.#stallLocation
   }
 
-  /** The run is over. */
+  /** Marks the run as ended. */
   end(): void {
     this.#header = null
   }

@@ -1,7 +1,7 @@
-/** The lab of the runs that nobody sees: a little of all that a first run does. */
+/** The lab for warm-up runs. It exercises a little of everything that a first run does. */
 import type { LabFiles } from '../../app/protocol/run.ts'
 
-const front = `import { call, handle, log, metric, publish, random, sleep } from 'orrery'
+const frontSource = `import { call, handle, log, metric, publish, random, sleep } from 'orrery'
 handle('ask', async (order) => {
   await sleep(random.exponential(2))
   try {
@@ -15,7 +15,7 @@ handle('ask', async (order) => {
 })
 `
 
-const keeping = `import { db, handle, subscribe, work } from 'orrery'
+const databaseBackSource = `import { db, handle, subscribe, work } from 'orrery'
 await db.migrate('create table orders (id text primary key, size integer not null)')
 handle('answer', async ({ id, size }) => {
   await work(0.2)
@@ -31,7 +31,7 @@ subscribe('asked', async ({ id }) => {
 })
 `
 
-const answering = `import { handle, subscribe, work } from 'orrery'
+const statelessBackSource = `import { handle, subscribe, work } from 'orrery'
 let seen = 0
 handle('answer', async ({ id, size }) => {
   await work(0.2)
@@ -42,20 +42,23 @@ subscribe('asked', () => {
 })
 `
 
-const inSql = `,
+const sqlCheckSource = `,
   always('in SQL', sql\`
     select m.event as event, 'odd' as because
     from orders o join messages m on m.payload ->> 'id' = o.id where o.size < 0\`)`
 
-const checks = (isInSql: boolean) => `import { always, sql } from 'orrery'
+const buildChecksSource = (hasSqlCheck: boolean) => `import { always, sql } from 'orrery'
 export default [
   always('in code', (run) =>
     run.requests().filter(({ outcome }) => outcome === 'lost').map(({ event }) => ({ event }))
-  )${isInSql ? inSql : ''}
+  )${hasSqlCheck ? sqlCheckSource : ''}
 ]
 `
 
-const lab = (back: string, rate: number) => `import { lab, poisson, scenario } from 'orrery'
+const buildLabSource = (
+  back: string,
+  rate: number,
+) => `import { lab, poisson, scenario } from 'orrery'
 export default lab({
   services: { front: {}, back: ${back} },
   scenarios: { warm: scenario({ title: 'Warm', about: 'Warm.', endMs: 3_000, load: [
@@ -65,13 +68,13 @@ export default lab({
 })
 `
 
-/** With a database and a check in SQL, or without either and busier. */
+/** Creates the lab with a database and a SQL check, or with neither and a higher load. */
 export const warmLab = (hasDatabase: boolean): LabFiles => ({
   id: 'warm',
   files: {
-    'lab.ts': hasDatabase ? lab('{ database: true }', 20) : lab('{}', 1_000),
-    'checks.ts': checks(hasDatabase),
-    'services/front.ts': front,
-    'services/back.ts': hasDatabase ? keeping : answering,
+    'lab.ts': hasDatabase ? buildLabSource('{ database: true }', 20) : buildLabSource('{}', 1_000),
+    'checks.ts': buildChecksSource(hasDatabase),
+    'services/front.ts': frontSource,
+    'services/back.ts': hasDatabase ? databaseBackSource : statelessBackSource,
   },
 })

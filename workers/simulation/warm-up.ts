@@ -1,6 +1,6 @@
 /**
- * What the first runs would pay for is done before them, while the reader reads; and what has been
- * of no use for long is given back.
+ * Performs the setup work of the first runs while the user is reading, and releases resources after
+ * a long idle period.
  */
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
@@ -8,65 +8,72 @@ import { simulate } from './run.ts'
 import type { SimulationRunner } from './simulation-runner.ts'
 import { warmLab } from './warm-up-lab.ts'
 
-/** Somebody may read for so long and run then, ms. */
-const longMs = 15 * 60_000
-/** What was asked meanwhile is heard between two steps, ms. */
-const leastPauseMs = 50
-/** A process starts with the window, whose text and editor have the processor first, ms. */
+/** A user may read for this long before starting a run. */
+const defaultIdleMs = 15 * 60_000
+/** The minimum pause between steps, during which requests are received. */
+const minPauseMs = 50
+/** The process starts with the window, whose lesson and editor need the CPU first. */
 const firstPauseMs = 1_200
 
 type Step = () => Promise<void>
 
-/** Has a lab process ready for what it may be asked next. */
+/** Keeps a lab process ready for its next request. */
 export class Readiness {
-  readonly #host: SimulationRunner
-  readonly #inTurn: (step: Step) => Promise<void>
-  readonly #unusedMs: number
-  /** What is still to be done ahead. */
+  readonly #runner: SimulationRunner
+  readonly #enqueue: (step: Step) => Promise<void>
+  readonly #idleMs: number
+  /** The remaining warm-up steps. */
   #steps: Step[]
-  #isAtWork = false
+  #isRunning = false
   #timer: NodeJS.Timeout | undefined
 
-  /** `inTurn` does a step behind what was asked before it: whoever asks waits for one at most. */
-  constructor(host: SimulationRunner, inTurn: (step: Step) => Promise<void>, unusedMs = longMs) {
-    this.#host = host
-    this.#inTurn = inTurn
-    this.#unusedMs = unusedMs
-    const database = () => host.pool.warm()
-    const run = (hasDatabase: boolean) => () => warmRun(host, hasDatabase)
-    // Most labs with a database have two, and one for their checks.
+  /** `enqueue` runs a step after earlier requests, so a request waits for at most one step. */
+  constructor(
+    runner: SimulationRunner,
+    enqueue: (step: Step) => Promise<void>,
+    idleMs = defaultIdleMs,
+  ) {
+    this.#runner = runner
+    this.#enqueue = enqueue
+    this.#idleMs = idleMs
+    const database = () => runner.pool.warm()
+    const run = (hasDatabase: boolean) => () => executeWarmUpRun(runner, hasDatabase)
+    // Most labs that use databases have two, plus one for their checks.
     this.#steps = [run(false), database, database, database, run(true)]
   }
 
-  /** Something is asked, or will be soon. Answers when all is ready for what comes after it. */
+  /** Signals a current or expected request. Resolves when the warm-up has finished. */
   async asked(): Promise<void> {
     clearTimeout(this.#timer)
-    if (this.#isAtWork) return
-    this.#isAtWork = true
-    // Whoever waits already comes first.
+    if (this.#isRunning) return
+    this.#isRunning = true
+    // The initial pause lets pending requests run first.
     let pauseMs = firstPauseMs
     while (this.#steps.length > 0) {
       await new Promise((resolve) => setTimeout(resolve, pauseMs))
-      await this.#inTurn(async () => {
-        const began = performance.now()
-        await this.#steps.shift()!().catch((error: unknown) => this.#giveUp(error))
-        // Half of the time, so that what the reader does meanwhile has the processor too.
-        pauseMs = Math.max(leastPauseMs, performance.now() - began)
+      await this.#enqueue(async () => {
+        const startMs = performance.now()
+        await this.#steps.shift()!().catch((error: unknown) => this.#abort(error))
+        // Work at most half of the time, which leaves CPU for the user's actions.
+        pauseMs = Math.max(minPauseMs, performance.now() - startMs)
       })
     }
-    this.#isAtWork = false
-    this.#timer = setTimeout(() => void this.#inTurn(() => this.#rest()), this.#unusedMs).unref()
+    this.#isRunning = false
+    this.#timer = setTimeout(
+      () => void this.#enqueue(() => this.#releaseResources()),
+      this.#idleMs,
+    ).unref()
   }
 
-  /** Nobody asked for it, so nobody is told; what is asked next makes itself what it needs. */
-  #giveUp(error: unknown): void {
+  /** A warm-up failure is only logged. The next request creates whatever it needs. */
+  #abort(error: unknown): void {
     process.stderr.write(`Nothing more is got ready: ${error}\n`)
     this.#steps = []
-    this.#host.pool.close()
+    this.#runner.pool.close()
   }
 
-  async #rest(): Promise<void> {
-    const { pool, checks } = this.#host
+  async #releaseResources(): Promise<void> {
+    const { pool, checks } = this.#runner
     pool.close()
     checks.close()
     collectGarbage()
@@ -74,7 +81,7 @@ export class Readiness {
   }
 }
 
-/** A process with nothing to do would not find out by itself that memory is free. */
+/** Forces a garbage collection, which an idle process would not start by itself. */
 function collectGarbage(): void {
   setFlagsFromString('--expose-gc')
   const collect = runInNewContext('gc') as () => void
@@ -82,17 +89,17 @@ function collectGarbage(): void {
   collect()
 }
 
-/** A small run nobody sees: code and Postgres have done it all once. */
-async function warmRun(host: SimulationRunner, hasDatabase: boolean): Promise<void> {
-  // Somebody was faster, and does not want the databases of that run given back.
-  if (host.pool.isUsed) return
-  host.stopping = false
+/** Executes a small hidden run to warm up the JIT compiler and PostgreSQL. */
+async function executeWarmUpRun(runner: SimulationRunner, hasDatabase: boolean): Promise<void> {
+  // A real run came first, and its prepared databases must not be discarded.
+  if (runner.pool.isUsed) return
+  runner.stopping = false
   const lab = warmLab(hasDatabase)
   const spec = { lab, variant: 'pattern', scenario: 'warm', seed: 1, knobs: {} }
-  await simulate(host, 0, spec, (message) => {
+  await simulate(runner, 0, spec, (message) => {
     if (message.type !== 'report' || message.report.type !== 'done') return
     const { error } = message.report.result
     if (error !== null && error.code !== 'stopped') throw new Error(`warming: ${error.message}`)
   })
-  host.pool.forget()
+  runner.pool.forget()
 }

@@ -1,4 +1,4 @@
-/** A finished run as it is kept for questions: all that its tables can be derived from again. */
+/** A finished run as it is stored for queries, with everything needed to reconstruct its tables. */
 import type { RunResult } from '../../app/protocol/run.ts'
 import { chunkOf, type Lane } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
@@ -6,32 +6,31 @@ import type { Step } from '../postgres/embedded/database.ts'
 import type { ServerStory } from '../postgres/server/operation-log.ts'
 import type { WireLogData } from './wire-log.ts'
 
-interface SealedTables {
+interface ArchivedTables {
   readonly name: string
   readonly services: readonly string[]
   readonly isShared: boolean
-  /** Names of the tables at the end of the run. */
+  /** The names of the tables at the end of the run. */
   readonly tables: readonly string[]
 }
 
-/** A database of a run: how it came to where the run began, and what it was sent from there on. */
-export interface SealedDatabase extends SealedTables {
+/** An embedded database of a run: its setup steps and all requests that it received. */
+export interface SealedDatabase extends ArchivedTables {
   readonly steps: readonly Step[]
   readonly seed: number
   readonly log: WireLogData
 }
 
-/** The same of one on a server of its own. */
-export interface SealedServer extends SealedTables {
+/** A server database of a run. */
+export interface SealedServer extends ArchivedTables {
   readonly story: ServerStory
 }
 
-/** Either. */
 export type Sealed = SealedDatabase | SealedServer
-/** The same before its tables are named. */
+/** An archived database before its table names are added. */
 export type Unnamed = Omit<SealedDatabase, 'tables'> | Omit<SealedServer, 'tables'>
 
-/** The trace in the shared memory it was recorded in. */
+/** A trace in the shared memory in which it was recorded. */
 export interface SealedTrace {
   readonly rows: readonly SharedArrayBuffer[]
   readonly payloads: readonly SharedArrayBuffer[]
@@ -40,10 +39,9 @@ export interface SealedTrace {
   readonly count: number
 }
 
-/** What of a result the run's own tables are made of. */
+/** The parts of a result from which the run's trace tables are built. */
 export type SealedResult = Pick<RunResult, 'checks' | 'metrics' | 'virtualMs'>
 
-/** A finished run. */
 export interface SealedRun {
   readonly run: number
   readonly databases: readonly Sealed[]
@@ -51,7 +49,7 @@ export interface SealedRun {
   readonly result: SealedResult
 }
 
-/** Reads a sealed trace. */
+/** Creates a reader for an archived trace. */
 export function readerOf({ rows, payloads, names, lanes, count }: SealedTrace): TraceReader {
   const reader = new TraceReader()
   reader.chunks.push(...rows.map((bytes) => chunkOf(bytes)))
@@ -62,12 +60,14 @@ export function readerOf({ rows, payloads, names, lanes, count }: SealedTrace): 
   return reader
 }
 
-const bytesOf = ({ bytes, ends }: WireLogData): number => bytes.length + 24 * ends.length
+const estimateLogBytes = ({ bytes, ends }: WireLogData): number => bytes.length + 24 * ends.length
 
-/** Memory a sealed run takes, bytes. */
+/** Returns the approximate memory usage of an archived run. */
 export function sealedBytes({ databases, trace }: SealedRun): number {
   const sizes = [
-    ...databases.map((one) => ('story' in one ? one.story.log.bytes : bytesOf(one.log))),
+    ...databases.map((database) =>
+      'story' in database ? database.story.log.bytes : estimateLogBytes(database.log),
+    ),
     ...[...trace.rows, ...trace.payloads].map((bytes) => bytes.byteLength),
   ]
   return sizes.reduce((sum, bytes) => sum + bytes, 0)

@@ -1,13 +1,16 @@
-/** Cells as Postgres prints them, as other programs read them. */
+/** Converts cells from PostgreSQL's text format to JSON and CSV. */
 import { csvRecord } from '../../app/formats/csv.ts'
 import { fromJson } from '../../app/formats/json.ts'
 
-const numbers = /^(smallint|integer|real|double precision)$/
+const numericTypePattern = /^(smallint|integer|real|double precision)$/
 
-/** A cell as JSON has it: numbers that a double holds exactly, booleans and JSON as themselves. */
+/**
+ * Converts a cell to a JSON value. Exactly representable numbers, booleans, and JSON are parsed;
+ * other cells remain strings.
+ */
 export function jsonCell(cell: string | null, type: string): unknown {
   if (cell === null) return null
-  if (numbers.test(type)) {
+  if (numericTypePattern.test(type)) {
     const value = Number(cell)
     return Number.isFinite(value) ? value : cell
   }
@@ -17,12 +20,12 @@ export function jsonCell(cell: string | null, type: string): unknown {
   try {
     return fromJson(cell)
   } catch {
-    // It was shortened on its way.
+    // The cell was truncated, so it is not valid JSON.
     return cell
   }
 }
 
-/** A line of CSV without its end; as all files of a run have it. */
+/** Formats a CSV record without its line ending, in the same dialect as a run's exported files. */
 export function csvLine(cells: readonly (string | null)[]): string {
   return csvRecord(cells).slice(0, -'\r\n'.length)
 }

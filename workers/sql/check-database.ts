@@ -1,6 +1,6 @@
 /**
- * The Postgres that a lab's checks are put to, for one run after another. What they have in common
- * is there once: the tables, empty, and all that Postgres had to look up for the queries.
+ * The database that evaluates a lab's SQL checks for one run after another. The empty tables and
+ * the catalog lookups of the queries are prepared once and shared by all runs.
  */
 import type { RunSource } from '../../app/runtime/checks/copy-format.ts'
 import { type RunTable, runTables } from '../../app/trace/sql-schema.ts'
@@ -11,32 +11,36 @@ import { command } from '../postgres/internal-query.ts'
 import { ask, nothing, type Told } from './execute-query.ts'
 import { fillTable, namesIn, reader, readerSql, tableSql, whole } from './trace-database.ts'
 
-/** Witnesses of one check; more only raise the count. */
-const mostWitnesses = 1_000
-/** Memory never shrinks: above this a fresh instance is cheaper to keep. */
+/** The maximum number of witness rows read for one check. */
+const maxWitnesses = 1_000
+/** WebAssembly memory never shrinks, so a larger instance is replaced. */
 const maxMemoryBytes = 512 << 20
 
-/** A run that has ended, and what is asked about it. */
+/** A finished run and the queries to evaluate on it. */
 export interface Judged {
   readonly source: RunSource
   readonly queries: readonly string[]
-  /** Tables of services that the queries may name, as they ended. */
+  /** The final contents of the service tables that the queries may reference. */
   readonly tables: readonly CopiedTable[]
-  /** What `now()` says. */
+  /** The value of `now()`. */
   readonly timeUs: number
 }
 
-/** Postgres' code for what the reader may not read. */
-const notAllowed = '42501'
+/** The SQLSTATE `insufficient_privilege`. */
+const insufficientPrivilege = '42501'
 
-/** One of the run's own tables, and the columns that are filled and may be read, unless all. */
-interface Wanted {
+/**
+ * A trace table and the columns that are loaded and readable. `only` is undefined for all columns.
+ */
+interface SelectedTable {
   readonly table: RunTable
   readonly only: readonly string[] | undefined
 }
 
-/** A query can only mean the tables it names, and mostly means only the columns it names. */
-function wantedBy(queries: readonly string[], readsAll: boolean): Wanted[] {
+/**
+ * A query can use only the tables that it names, and usually uses only the columns that it names.
+ */
+function selectTables(queries: readonly string[], readsAll: boolean): SelectedTable[] {
   const names = namesIn(queries.join('\n'))
   return runTables
     .filter(({ name }) => names.has(name))
@@ -46,17 +50,18 @@ function wantedBy(queries: readonly string[], readsAll: boolean): Wanted[] {
     })
 }
 
-/** One such Postgres. */
 export class CheckDatabase {
   readonly #database: Database
   readonly #states: States
   readonly #random: Uint32Array
   readonly #empty: State
-  #wanted: readonly Wanted[] = []
-  /** Where runs of one kind begin, and which kind that is. */
+  #selected: readonly SelectedTable[] = []
+  /**
+   * The snapshot with empty tables, and the key of the queries and schema that it was prepared for.
+   */
   #ready: { readonly kind: string; readonly state: State } | null = null
 
-  /** `database` holds nothing yet. */
+  /** `database` must be empty. */
   constructor(database: Database) {
     database.port.watch = null
     this.#database = database
@@ -65,30 +70,35 @@ export class CheckDatabase {
     this.#empty = this.#states.first
   }
 
-  /** False once it can no longer be put back. */
+  /** False once the instance can no longer be restored. */
   get isFit(): boolean {
     const { port, instance } = this.#database
     return port.ended === null && (instance?.module.HEAPU8.length ?? 0) <= maxMemoryBytes
   }
 
-  /** Takes a run's tables in. The answer puts queries to them, until the next run. */
-  judge(judged: Judged): (sql: string) => Told {
-    this.#fill(judged, false)
+  /**
+   * Loads a run's tables. The returned function runs queries on them until the next run is loaded.
+   */
+  judge(input: Judged): (sql: string) => Told {
+    this.#loadTables(input, false)
     return (sql) => {
-      const told = this.#ask(sql)
-      if (!this.#needsAllColumns(told)) return told
+      const result = this.#runQuery(sql)
+      if (!this.#needsAllColumns(result)) return result
       // Only a query that builds further SQL from its rows gets past the trial in `#prepare`.
-      this.#fill(judged, true)
-      return this.#ask(sql)
+      this.#loadTables(input, true)
+      return this.#runQuery(sql)
     }
   }
 
-  /** Whether a query was refused a column that it does not name, as `select *` is. */
+  /** Whether a query was denied a column that it does not name, as happens with `select *`. */
   #needsAllColumns({ problem }: Told): boolean {
-    return problem?.code === notAllowed && this.#wanted.some(({ only }) => only !== undefined)
+    return (
+      problem?.code === insufficientPrivilege &&
+      this.#selected.some(({ only }) => only !== undefined)
+    )
   }
 
-  #fill({ source, queries, tables, timeUs }: Judged, readsAll: boolean): void {
+  #loadTables({ source, queries, tables, timeUs }: Judged, readsAll: boolean): void {
     const shapes = tables.map((table) => [placeOf(table), table.columns])
     const kind = JSON.stringify([queries, readsAll, shapes])
     if (this.#ready?.kind !== kind) {
@@ -98,7 +108,8 @@ export class CheckDatabase {
     }
     if (this.#ready !== null) this.#restore(this.#ready.state)
     this.#database.port.clock(timeUs)
-    for (const { table, only } of this.#wanted) fillTable(this.#database, table.name, source, only)
+    for (const { table, only } of this.#selected)
+      fillTable(this.#database, table.name, source, only)
     for (const table of tables) copyIn(this.#database, placeOf(table), table.rows)
   }
 
@@ -110,28 +121,28 @@ export class CheckDatabase {
   #prepare(queries: readonly string[], tables: readonly CopiedTable[], readsAll: boolean): void {
     this.#restore(this.#empty)
     this.#database.port.clock(0)
-    this.#wanted = wantedBy(queries, readsAll)
-    const made = this.#wanted.map(({ table, only }) => tableSql(table, only))
-    command(this.#database.port, [readerSql, ...made].join(';'))
+    this.#selected = selectTables(queries, readsAll)
+    const createSql = this.#selected.map(({ table, only }) => tableSql(table, only))
+    command(this.#database.port, [readerSql, ...createSql].join(';'))
     const schemas = createTables(this.#database, tables, reader)
     command(this.#database.port, `set search_path to ${[whole, ...schemas].join(', ')}`)
-    const own = this.#wanted.map(({ table }) => `${whole}.${table.name}`)
-    for (const place of [...own, ...tables.map(placeOf)]) {
-      copyIn(this.#database, place, new Uint8Array(0))
+    const traceTables = this.#selected.map(({ table }) => `${whole}.${table.name}`)
+    for (const tableName of [...traceTables, ...tables.map(placeOf)]) {
+      copyIn(this.#database, tableName, new Uint8Array(0))
     }
     // A trial on the empty tables fills the catalog caches and reveals any refused column.
-    const trials = queries.map((sql) => this.#ask(sql))
-    if (this.isFit && trials.some((told) => this.#needsAllColumns(told))) {
+    const trials = queries.map((sql) => this.#runQuery(sql))
+    if (this.isFit && trials.some((result) => this.#needsAllColumns(result))) {
       this.#prepare(queries, tables, true)
     }
   }
 
-  #ask(sql: string): Told {
+  #runQuery(sql: string): Told {
     const { port } = this.#database
     if (!this.isFit) return nothing({ message: 'A query before it ended its Postgres.' })
     command(port, `begin transaction read only; set local role ${reader}`)
     try {
-      return ask(port, sql, mostWitnesses)
+      return ask(port, sql, maxWitnesses)
     } finally {
       if (this.isFit) command(port, 'rollback')
     }

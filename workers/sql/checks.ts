@@ -1,4 +1,4 @@
-/** Puts the queries of a lab's checks to the run that has just ended, in its own thread. */
+/** Evaluates a lab's SQL checks on the run that has just ended, in the simulation thread. */
 
 import type { AskSql } from '../../app/runtime/checks/sql-check.ts'
 import type { RunSession } from '../../app/runtime/run-session.ts'
@@ -7,50 +7,55 @@ import type { Database } from '../postgres/embedded/database.ts'
 import { CheckDatabase } from './check-database.ts'
 import { namesIn } from './trace-database.ts'
 
-const queriesOf = (session: RunSession, exercise?: string): string[] =>
+const listQueries = (session: RunSession, exercise?: string): string[] =>
   session.sim.problem === null ? session.asked(exercise).flatMap(({ sql }) => sql ?? []) : []
 
-/** Names that the queries of a run's checks may mean; none where no check asks in SQL. */
+/**
+ * Returns the identifiers that a run's SQL checks may reference. The set is empty if there are no
+ * SQL checks.
+ */
 export function namesAsked(session: RunSession, exercise?: string): ReadonlySet<string> {
-  return namesIn(queriesOf(session, exercise).join('\n'))
+  return namesIn(listQueries(session, exercise).join('\n'))
 }
 
-/** Answers a Postgres that holds nothing yet. */
-type Start = () => Promise<Database>
+/** Returns an empty database. */
+type StartDatabase = () => Promise<Database>
 
-/** How a run is judged. */
 export interface Asking {
-  /** Id of an exercise to judge too. */
+  /** The ID of an exercise whose check is also evaluated. */
   readonly exercise?: string | undefined
-  /** In place of the usual way, if one is needed. */
-  readonly start?: Start
+  /** Overrides how a database is obtained if one is needed. */
+  readonly start?: StartDatabase
 }
 
-/** The Postgres for such queries, started with the first run that has one: others pay nothing. */
+/**
+ * Manages the database for SQL checks. It starts with the first run that has such a check, so other
+ * runs pay nothing.
+ */
 export class SqlChecks {
-  readonly #start: Start
+  readonly #start: StartDatabase
   #database: CheckDatabase | null = null
 
-  constructor(start: Start) {
+  constructor(start: StartDatabase) {
     this.#start = start
   }
 
-  /** Gives it back; the next check in SQL starts one. */
+  /** Releases the database. The next SQL check starts a new one. */
   close(): void {
     this.#database?.close()
     this.#database = null
   }
 
   /**
-   * How a run whose last event is over is asked; undefined where no check asks in SQL. `tables` are
-   * those of services that {@link namesAsked} names, as they ended.
+   * Returns a function that queries a finished run, or undefined if it has no SQL checks. `tables`
+   * are the final service tables named by {@link findSqlCheckIdentifiers}.
    */
   async of(
     session: RunSession,
     tables: readonly CopiedTable[],
     { exercise, start = this.#start }: Asking,
   ): Promise<AskSql | undefined> {
-    const queries = queriesOf(session, exercise)
+    const queries = listQueries(session, exercise)
     if (queries.length === 0) return undefined
     if (this.#database?.isFit === false) this.close()
     this.#database ??= new CheckDatabase(await start())

@@ -1,4 +1,3 @@
-/** Answers questions to sealed runs, in the thread that may be ended over one. */
 import type { SqlAnswer, SqlQuestion } from '../../app/protocol/sql-query.ts'
 import type { RunSource } from '../../app/runtime/checks/copy-format.ts'
 import { serviceOf } from '../../app/trace/target-names.ts'
@@ -9,79 +8,86 @@ import { ask, nothing, type Told } from './execute-query.ts'
 import { Spare } from './replay-database.ts'
 import { namesIn, RunDatabase } from './trace-database.ts'
 
-/** Postgres instances kept at once; each holds some 60 MB. */
-const mostSpares = 4
-const openNote = 'A transaction is open at this instant: what it has done is not in the tables yet.'
+/** The maximum number of cached replay databases. Each uses about 60 MB. */
+const maxReplayDatabases = 4
+const openTransactionNote =
+  'A transaction is open at this instant: what it has done is not in the tables yet.'
 
-/** The Postgres instances of this thread, by the beginning they share. */
+/**
+ * Runs queries on archived runs at any event, in the SQL thread. Runs with the same setup share a
+ * replay database.
+ */
 export class Instants {
   readonly #image: () => Uint8Array
-  readonly #began: () => void
+  readonly #onQueryStart: () => void
   readonly #server: ServerSpare
-  /** The one used last comes last. */
-  readonly #spares = new Map<string, Spare>()
+  /** Ordered from least to most recently used. */
+  readonly #replayDatabases = new Map<string, Spare>()
   #runDatabase: RunDatabase | null = null
   readonly #sources = new WeakMap<SealedRun, RunSource>()
 
-  /** `began` hears that all is there and Postgres is asked. */
-  constructor(image: () => Uint8Array, server: URL, began: () => void) {
+  /** `onQueryStart` is called when the database is ready and the query starts. */
+  constructor(image: () => Uint8Array, server: URL, onQueryStart: () => void) {
     this.#image = image
     this.#server = new ServerSpare(server)
-    this.#began = began
+    this.#onQueryStart = onQueryStart
   }
 
-  /** Answers; what a reader's SQL can cause is a problem in the answer. */
-  async answer(sealed: SealedRun, question: SqlQuestion): Promise<Omit<SqlAnswer, 'tookMs'>> {
-    const { count } = sealed.trace
-    const at = Math.max(0, Math.min(count, question.at ?? count))
-    const { service } = question
-    const told =
+  /**
+   * Runs a query. Any error that the user's SQL can cause is returned as a problem in the result.
+   */
+  async answer(archived: SealedRun, query: SqlQuestion): Promise<Omit<SqlAnswer, 'tookMs'>> {
+    const { count } = archived.trace
+    const at = Math.max(0, Math.min(count, query.at ?? count))
+    const { service } = query
+    const result =
       service === null
-        ? await this.#ofRun(sealed, question)
-        : await this.#ofService(sealed, service, question, at)
-    return { ...told, at }
+        ? await this.#queryTrace(archived, query)
+        : await this.#queryService(archived, service, query, at)
+    return { ...result, at }
   }
 
-  async #ofService(
-    sealed: SealedRun,
+  async #queryService(
+    archived: SealedRun,
     service: string,
     { sql, rows }: SqlQuestion,
     at: number,
   ): Promise<Told> {
-    const database = sealed.databases.find(({ services }) => services.includes(service))
+    const database = archived.databases.find(({ services }) => services.includes(service))
     if (database === undefined) {
-      return nothing({ message: keepsNone(service, sealed) })
+      return nothing({ message: explainMissingDatabase(service, archived) })
     }
-    const timeUs = timeOf(this.#sourceOf(sealed), at)
+    const timeUs = getTimeUs(this.#getSource(archived), at)
     if ('story' in database) {
-      if (at >= database.story.log.cutAt) return nothing(beyond(database.story.log.cutAt))
+      if (at >= database.story.log.cutAt)
+        return nothing(createLogLimitProblem(database.story.log.cutAt))
       return this.#server.asService(database, at, { service, timeUs }, (port) => {
-        this.#began()
+        this.#onQueryStart()
         return ask(port, sql, rows)
       })
     }
-    return this.#at(database, at, (spare, isOpen) => {
-      const told = spare.asService(service, timeUs, () => {
-        this.#began()
-        return ask(spare.database.port, sql, rows)
+    return this.#withDatabaseAt(database, at, (replay, isOpen) => {
+      const result = replay.asService(service, timeUs, () => {
+        this.#onQueryStart()
+        return ask(replay.database.port, sql, rows)
       })
-      return isOpen ? { ...told, notes: [...told.notes, openNote] } : told
+      return isOpen ? { ...result, notes: [...result.notes, openTransactionNote] } : result
     })
   }
 
-  async #ofRun(sealed: SealedRun, { sql, rows, at }: SqlQuestion): Promise<Told> {
-    const source = this.#sourceOf(sealed)
+  async #queryTrace(archived: SealedRun, { sql, rows, at }: SqlQuestion): Promise<Told> {
+    const source = this.#getSource(archived)
     const row = Math.max(0, Math.min(at ?? source.reader.count, source.reader.count))
     const names = namesIn(sql)
     const tables: CopiedTable[] = []
-    for (const database of sealed.databases) {
+    for (const database of archived.databases) {
       if (!database.tables.some((table) => names.has(table))) continue
       if ('story' in database) {
         tables.push(...this.#server.copies(database, row, names))
         continue
       }
-      const copied = await this.#at(database, row, (spare) =>
-        spare.asOwner(0, () => copyOut(spare.database, database, names)),
+      const copied = await this.#withDatabaseAt(database, row, (replay) =>
+        replay.asOwner(0, () => copyOut(replay.database, database, names)),
       )
       if (!Array.isArray(copied)) return copied
       tables.push(...copied)
@@ -94,7 +100,7 @@ export class Instants {
         sql,
         rows,
         at: at === null ? null : row,
-        timeUs: timeOf(source, row),
+        timeUs: getTimeUs(source, row),
         tables,
       })
     } finally {
@@ -105,63 +111,68 @@ export class Instants {
     }
   }
 
-  /** Has a spare stand at an event; a problem where there is no such instant any more. */
-  async #at<T>(
+  /** Seeks a replay database to an event. Returns a problem if that event cannot be reproduced. */
+  async #withDatabaseAt<T>(
     database: SealedDatabase,
     at: number,
-    act: (spare: Spare, isOpen: boolean) => T,
+    operation: (replay: Spare, isOpen: boolean) => T,
   ): Promise<T | Told> {
     const { cutAt } = database.log
-    if (at >= cutAt) return nothing(beyond(cutAt))
-    const spare = await this.#spareFor(database)
+    if (at >= cutAt) return nothing(createLogLimitProblem(cutAt))
+    const replay = await this.#getReplayDatabase(database)
     try {
-      const { isOpen } = spare.seek(database, at)
-      return act(spare, isOpen)
+      const { isOpen } = replay.seek(database, at)
+      return operation(replay, isOpen)
     } catch (error) {
-      const { ended } = spare.database.port
+      const { ended } = replay.database.port
       if (ended === null) throw error
       return nothing({ message: `The database itself ended in the run before this: ${ended}.` })
     } finally {
-      if (!spare.isFit) this.#drop(spare)
+      if (!replay.isFit) this.#drop(replay)
     }
   }
 
-  #sourceOf(sealed: SealedRun): RunSource {
-    let source = this.#sources.get(sealed)
+  #getSource(archived: SealedRun): RunSource {
+    let source = this.#sources.get(archived)
     if (source === undefined) {
-      const { checks, metrics } = sealed.result
-      source = { reader: readerOf(sealed.trace), checks, metrics }
-      this.#sources.set(sealed, source)
+      const { checks, metrics } = archived.result
+      source = { reader: readerOf(archived.trace), checks, metrics }
+      this.#sources.set(archived, source)
     }
     return source
   }
 
-  async #spareFor({ steps }: SealedDatabase): Promise<Spare> {
+  async #getReplayDatabase({ steps }: SealedDatabase): Promise<Spare> {
     const key = Spare.keyOf(steps)
-    const spare = this.#spares.get(key) ?? (await Spare.boot(this.#image(), steps))
-    this.#spares.delete(key)
-    this.#spares.set(key, spare)
-    if (this.#spares.size > mostSpares) this.#drop([...this.#spares.values()][0]!)
-    return spare
+    const replay = this.#replayDatabases.get(key) ?? (await Spare.boot(this.#image(), steps))
+    this.#replayDatabases.delete(key)
+    this.#replayDatabases.set(key, replay)
+    if (this.#replayDatabases.size > maxReplayDatabases)
+      this.#drop([...this.#replayDatabases.values()][0]!)
+    return replay
   }
 
-  #drop(spare: Spare): void {
-    for (const [key, one] of this.#spares) if (one === spare) this.#spares.delete(key)
-    spare.close()
+  #drop(replay: Spare): void {
+    for (const [key, candidate] of this.#replayDatabases)
+      if (candidate === replay) this.#replayDatabases.delete(key)
+    replay.close()
   }
 }
 
-/** Tables of its instances are asked for by their names. */
-function keepsNone(service: string, { databases }: SealedRun): string {
-  const own = databases.flatMap(({ services }) =>
-    services.filter((it) => serviceOf(it) === service),
+/**
+ * Explains that a service has no database, or that its per-instance databases must be selected by
+ * instance name.
+ */
+function explainMissingDatabase(service: string, { databases }: SealedRun): string {
+  const instances = databases.flatMap(({ services }) =>
+    services.filter((name) => serviceOf(name) === service),
   )
-  if (own.length === 0) return `${service} keeps no tables in this run.`
-  return `Each instance of ${service} has tables of its own: ask ${own.join(', ')}.`
+  if (instances.length === 0) return `${service} keeps no tables in this run.`
+  return `Each instance of ${service} has tables of its own: ask ${instances.join(', ')}.`
 }
 
-const beyond = (cutAt: number) => ({
+const createLogLimitProblem = (cutAt: number) => ({
   message: `The run's statements are recorded up to event ${cutAt - 1}: ask about one before.`,
 })
 
-const timeOf = ({ reader }: RunSource, row: number): number => (row === 0 ? 0 : reader.time(row))
+const getTimeUs = ({ reader }: RunSource, row: number): number => (row === 0 ? 0 : reader.time(row))

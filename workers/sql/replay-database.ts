@@ -1,7 +1,6 @@
 /**
- * A database as it was at any event of a run: a Postgres of its own to which everything the run's
- * was sent is sent again, up to that event. The run's database itself is never asked: a SELECT
- * alone can change it.
+ * Reproduces an embedded database at any event of a run by replaying the run's requests on a
+ * separate instance. The run's own database is never queried, because even a SELECT can change it.
  */
 import { actAsSql } from '../../app/postgres/sql/roles.ts'
 import { bootPostgres, type Database, type Step } from '../postgres/embedded/database.ts'
@@ -10,49 +9,49 @@ import { command, lastStatus } from '../postgres/internal-query.ts'
 import type { SealedDatabase } from './archived-run.ts'
 import { messagesUpTo } from './wire-log.ts'
 
-/** States kept along a run besides its start; each holds 2.5 to 3 MB of its own. */
-const mostKept = 16
-/** Messages replayed at one go; beyond, a state is kept on the way. */
-const spacing = 4_000
-/** Memory never shrinks: above this a fresh instance is cheaper to keep. */
+/** The maximum number of checkpoints in addition to the initial one. Each uses 2.5 to 3 MB. */
+const maxCheckpoints = 16
+/** A checkpoint is taken after at most this many replayed messages. */
+const checkpointInterval = 4_000
+/** WebAssembly memory never shrinks, so a larger instance is replaced. */
 const maxMemoryBytes = 384 << 20
-/** ReadyForQuery's state outside any transaction. */
+/** The ReadyForQuery status outside a transaction. */
 const idle = 73
 
-interface Kept {
-  /** Messages of the log that are in it. */
+interface Checkpoint {
+  /** The number of log messages that the checkpoint includes. */
   readonly messages: number
   readonly state: State
   readonly random: Uint32Array
   readonly isOpen: boolean
 }
 
-/** One Postgres that follows the logs of runs whose databases begin alike. */
+/** An instance that replays the logs of runs whose databases have the same setup. */
 export class Spare {
   readonly #database: Database
   readonly #states: States
-  readonly #start: Kept
+  readonly #start: Checkpoint
   readonly #libraries: number
-  #sealed: SealedDatabase | null = null
-  #kept: Kept[] = []
-  /** Where the instance stands; null while something of a question may be in it. */
-  #at: Kept | null = null
+  #archived: SealedDatabase | null = null
+  #checkpoints: Checkpoint[] = []
+  /** The checkpoint that matches the instance, or null if a query or replay may have changed it. */
+  #current: Checkpoint | null = null
 
   private constructor(database: Database) {
     this.#database = database
     this.#states = database.states
     this.#libraries = database.port.outside.libraries.length
-    this.#start = this.#keep(0, false)
+    this.#start = this.#takeCheckpoint(0, false)
   }
 
-  /** Starts one at the beginning of such runs. */
+  /** Boots an instance and applies the setup steps. */
   static async boot(image: Uint8Array, steps: readonly Step[]): Promise<Spare> {
     const database = await bootPostgres(image)
     database.follow(steps)
     return new Spare(database)
   }
 
-  /** What must be equal for two runs to begin alike. */
+  /** Returns a key that is equal for runs with the same setup. */
   static keyOf(steps: readonly Step[]): string {
     return steps
       .map((step) =>
@@ -67,7 +66,10 @@ export class Spare {
     return this.#database
   }
 
-  /** False once it can no longer be put back: it ended, or grew too large. */
+  /**
+   * False once the instance cannot be restored because it terminated, loaded a library, or grew too
+   * large.
+   */
   get isFit(): boolean {
     const { port, instance } = this.#database
     return (
@@ -79,56 +81,53 @@ export class Spare {
   }
 
   /**
-   * Puts it to the instant at which an event has happened; answers whether a transaction was open.
-   * What that had done so far is rolled back when the session begins.
+   * Seeks to the state after an event, and returns whether a transaction was open. That transaction
+   * is rolled back before a query runs.
    */
-  seek(sealed: SealedDatabase, event: number): { isOpen: boolean } {
-    if (this.#sealed !== sealed) {
-      this.#sealed = sealed
-      this.#kept = []
+  seek(archived: SealedDatabase, event: number): { isOpen: boolean } {
+    if (this.#archived !== archived) {
+      this.#archived = archived
+      this.#checkpoints = []
     }
-    const target = messagesUpTo(sealed.log, event)
-    const nearest = this.#nearest(target)
-    if (nearest !== this.#at) this.#restore(nearest)
-    // Every run begins by having the randomness follow its seed.
-    if (nearest === this.#start) this.#database.reseed(sealed.seed)
-    let done = nearest.messages
-    let here = nearest
-    while (done < target) {
-      const to = Math.min(target, done + spacing)
-      here = this.#replay(sealed, done, to, here.isOpen)
-      done = to
+    const target = messagesUpTo(archived.log, event)
+    const nearest = this.#findNearest(target)
+    if (nearest !== this.#current) this.#restore(nearest)
+    // Every run starts by seeding the database's randomness.
+    if (nearest === this.#start) this.#database.reseed(archived.seed)
+    let replayed = nearest.messages
+    let current = nearest
+    while (replayed < target) {
+      const to = Math.min(target, replayed + checkpointInterval)
+      current = this.#replay(archived, replayed, to, current.isOpen)
+      replayed = to
     }
-    this.#at = here
-    return { isOpen: here.isOpen }
+    this.#current = current
+    return { isOpen: current.isOpen }
   }
 
-  /**
-   * Runs a question as another session would at this instant, in a service's name, where nothing
-   * may be changed; then everything is as it was before.
-   */
-  asService<T>(service: string, timeUs: number, ask: () => T): T {
-    const { isShared } = this.#sealed!
+  /** Runs a read-only query as a service, in a new session, and then restores the state. */
+  asService<T>(service: string, timeUs: number, runQuery: () => T): T {
+    const { isShared } = this.#archived!
     return this.asOwner(timeUs, () => {
       const { port } = this.#database
       command(port, actAsSql(service, isShared))
       command(port, 'begin transaction read only')
-      return ask()
+      return runQuery()
     })
   }
 
-  /** Does something in a new session of the database's owner, and takes it back. */
-  asOwner<T>(timeUs: number, act: () => T): T {
-    const here = this.#at!
-    this.#at = null
+  /** Runs an operation in a new session of the database owner, and then restores the state. */
+  asOwner<T>(timeUs: number, operation: () => T): T {
+    const current = this.#current!
+    this.#current = null
     try {
       const { port } = this.#database
       port.clock(timeUs)
-      if (here.isOpen) command(port, 'rollback')
+      if (current.isOpen) command(port, 'rollback')
       command(port, 'discard all')
-      return act()
+      return operation()
     } finally {
-      if (this.isFit) this.#restore(here)
+      if (this.isFit) this.#restore(current)
     }
   }
 
@@ -136,23 +135,24 @@ export class Spare {
     this.#database.close()
   }
 
-  #nearest(messages: number): Kept {
+  #findNearest(messages: number): Checkpoint {
     let nearest = this.#start
-    for (const kept of this.#kept) {
-      if (kept.messages <= messages && kept.messages > nearest.messages) nearest = kept
+    for (const checkpoint of this.#checkpoints) {
+      if (checkpoint.messages <= messages && checkpoint.messages > nearest.messages)
+        nearest = checkpoint
     }
     return nearest
   }
 
-  #replay({ log, seed }: SealedDatabase, from: number, to: number, wasOpen: boolean): Kept {
+  #replay({ log, seed }: SealedDatabase, from: number, to: number, wasOpen: boolean): Checkpoint {
     const { port } = this.#database
     const { bytes, ends, times } = log
-    this.#at = null
+    this.#current = null
     let isOpen = wasOpen
     for (let i = from; i < to; i++) {
       const timeUs = times[i]!
       if (ends[i] === (ends[i - 1] ?? 0)) {
-        // An empty message: the disk was lost, see `Database`.
+        // An empty message means that a fault wiped the disk.
         this.#states.restore(this.#start.state)
         this.#database.port.outside.putRandom(this.#start.random)
         this.#database.reseed(seed + timeUs)
@@ -162,34 +162,37 @@ export class Spare {
       const length = port.repeat(timeUs, bytes.subarray(ends[i - 1] ?? 0, ends[i]), timeUs >= 0)
       isOpen = lastStatus(port, length) !== idle
     }
-    const kept = this.#keep(to, isOpen)
-    this.#kept.push(kept)
-    this.#kept.sort((a, b) => a.messages - b.messages)
-    if (this.#kept.length > mostKept) this.#forget(kept)
-    return kept
+    const checkpoint = this.#takeCheckpoint(to, isOpen)
+    this.#checkpoints.push(checkpoint)
+    this.#checkpoints.sort((a, b) => a.messages - b.messages)
+    if (this.#checkpoints.length > maxCheckpoints) this.#evictCheckpoint(checkpoint)
+    return checkpoint
   }
 
-  /** Lets go of the one whose predecessor is nearest: the others lie spread over the run. */
-  #forget(but: Kept): void {
-    let least = Number.POSITIVE_INFINITY
-    let at = -1
-    for (const [i, kept] of this.#kept.entries()) {
-      const gap = kept.messages - (this.#kept[i - 1]?.messages ?? 0)
-      if (kept === but || gap >= least) continue
-      least = gap
-      at = i
+  /**
+   * Evicts the checkpoint that is closest to its predecessor, so that the rest stay spread over the
+   * run.
+   */
+  #evictCheckpoint(except: Checkpoint): void {
+    let smallestGap = Number.POSITIVE_INFINITY
+    let evictIndex = -1
+    for (const [i, checkpoint] of this.#checkpoints.entries()) {
+      const gap = checkpoint.messages - (this.#checkpoints[i - 1]?.messages ?? 0)
+      if (checkpoint === except || gap >= smallestGap) continue
+      smallestGap = gap
+      evictIndex = i
     }
-    this.#kept.splice(at, 1)
+    this.#checkpoints.splice(evictIndex, 1)
   }
 
-  #keep(messages: number, isOpen: boolean): Kept {
+  #takeCheckpoint(messages: number, isOpen: boolean): Checkpoint {
     const random = this.#database.port.outside.takeRandom()
     return { messages, state: this.#states.take(), random, isOpen }
   }
 
-  #restore(kept: Kept): void {
-    this.#states.restore(kept.state)
-    this.#database.port.outside.putRandom(kept.random)
-    this.#at = kept
+  #restore(checkpoint: Checkpoint): void {
+    this.#states.restore(checkpoint.state)
+    this.#database.port.outside.putRandom(checkpoint.random)
+    this.#current = checkpoint
   }
 }

@@ -1,21 +1,24 @@
-/** Everything a database was sent in a run, with the event and the clock of each message. */
+/** Records every request that a database received in a run, with its event and virtual time. */
 
-/** A log at rest: message `i` is `bytes[ends[i - 1]..ends[i])`. */
+/** The contents of a finished log. Message `i` is `bytes[ends[i - 1]..ends[i])`. */
 export interface WireLogData {
-  /** Trace row of the statement each message belongs to, ascending. */
+  /** The trace row of each message's statement, in ascending order. */
   readonly events: readonly number[]
-  /** Virtual µs the clock was set to before the message; -1 if it was not set anew. */
+  /**
+   * The virtual time in microseconds that was set before each message, or -1 if the clock was not
+   * set.
+   */
   readonly times: readonly number[]
   readonly ends: readonly number[]
   readonly bytes: Uint8Array
-  /** First event that is no longer in it, since it was full; Infinity if it holds the whole run. */
+  /** The first event omitted because the log was full, or Infinity if the log is complete. */
   readonly cutAt: number
 }
 
-/** A run that sends more is recorded up to here. */
+/** Recording stops when the log reaches this size. */
 const maxBytes = 64 << 20
 
-/** Grows while a run is made; about 15 bytes an event. */
+/** Collects messages during a run, at about 15 bytes per event. */
 export class WireLog {
   readonly #events: number[] = []
   readonly #times: number[] = []
@@ -24,7 +27,7 @@ export class WireLog {
   #length = 0
   #cutAt = Number.POSITIVE_INFINITY
 
-  /** Takes a copy of a message. */
+  /** Appends a copy of a message. */
   add(event: number, timeUs: number, isTimed: boolean, bytes: Uint8Array): void {
     const end = this.#length + bytes.length
     if (end > maxBytes) this.#cutAt = Math.min(this.#cutAt, event)
@@ -48,7 +51,7 @@ export class WireLog {
   }
 }
 
-/** How many messages a log holds up to and with a trace row. */
+/** Returns the number of messages up to and including a trace row. */
 export function messagesUpTo({ events }: WireLogData, event: number): number {
   let low = 0
   let high = events.length

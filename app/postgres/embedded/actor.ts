@@ -1,7 +1,9 @@
 /**
- * A database in virtual time. It has one connection: one statement at a time, and a transaction
- * holds it until it ends, so others wait. The engine tells it what arrives and when; it tells the
- * engine what was executed, when that is finished and what became visible.
+ * Runs an embedded database in virtual time. The database has one connection, which executes one
+ * statement at a time. A transaction holds the connection until it ends, so other jobs wait.
+ *
+ * The engine delivers jobs to the actor. The actor reports what it executed, when the job finishes,
+ * and which row changes became visible.
  */
 import type { RunWarning } from '../../protocol/run.ts'
 import type { TableShape } from '../../trace/format.ts'
@@ -29,17 +31,19 @@ import {
 } from './tables.ts'
 import { Remarks } from './warnings.ts'
 
-const isListen = /^\s*listen\b/i
+const listenPattern = /^\s*listen\b/i
 
-/** What a database actor is set up with. */
 export interface ActorOptions extends ConnectionOptions, ExecutionOptions {
-  /** Services that use this database. */
+  /** The services that use this database. */
   readonly services: readonly string[]
-  /** Whether the code of a service names `currval` or `lastval`. */
+  /** Whether the code of any service mentions `currval` or `lastval`. */
   readonly readsSequences?: boolean | undefined
 }
 
-/** What {@link DatabaseActor.reset} goes back to: taken at the moment of the port's snapshot. */
+/**
+ * The state that {@link DatabaseActor.reset} restores. It is captured together with the port's
+ * snapshot.
+ */
 export interface ActorState {
   readonly applied: ReadonlySet<string>
   readonly connection: ConnectionState
@@ -49,25 +53,23 @@ export interface ActorState {
   readonly catalogue: Catalogue
 }
 
-/**
- * One database: its one connection executes one statement at a time, and a transaction holds it.
- */
+/** Schedules the jobs of one embedded database on its single connection. */
 export class DatabaseActor<J extends Job> {
   readonly connection: Connection
   readonly #history: History | null
-  readonly #placeOf: (schema: string, table: string) => Place
+  readonly #locateTable: (schema: string, table: string) => Place
   readonly #host: ActorHost<J>
   readonly #port: PostgresPort
   readonly #options: ActorOptions
-  /** The job whose virtual time is passing. */
+  /** The job that has been executed and whose virtual cost has not yet elapsed. */
   #running: J | null = null
   readonly #execution: Execution
-  /** Everybody's jobs, and those of the open transaction, in the order they came. */
-  readonly #waiting = new Queue<J>()
-  readonly #inside = new Queue<J>()
-  #before: Catalogue | null = null
-  readonly #remarks = new Remarks()
-  readonly #sleepers = new Sleepers<J>()
+  /** FIFO queues: the first for all sessions, and the second for the open transaction. */
+  readonly #queue = new Queue<J>()
+  readonly #transactionQueue = new Queue<J>()
+  #initialSchema: Catalogue | null = null
+  readonly #warnings = new Remarks()
+  readonly #lockWaiters = new Sleepers<J>()
   /** When each job arrived. This is recorded only in runs that use timeouts. */
   readonly #arrivedUs = new WeakMap<J, number>()
   /** When a job began to wait for an advisory lock, and when that wait times out. */
@@ -80,26 +82,29 @@ export class DatabaseActor<J extends Job> {
     this.#host = host
     this.#options = options
     this.connection = new Connection(port, options)
-    this.#placeOf = placesOf(options.services, options.isShared)
-    this.#history = options.history ? new History(this.#placeOf) : null
+    this.#locateTable = placesOf(options.services, options.isShared)
+    this.#history = options.history ? new History(this.#locateTable) : null
     this.#execution = new Execution(this.connection, port, this.#history, options, {
       nowUs: () => host.nowUs(),
       slownessOf: (job) => host.timers?.slownessOf(job as J) ?? 1,
-      warn: (job, message) => this.#remarks.warn(job, message),
+      warn: (job, message) => this.#warnings.warn(job, message),
     })
   }
 
-  /** Migrations in the database, by `migrationKey`. */
+  /** The applied migrations, identified by `getMigrationKey`. */
   get applied(): ReadonlySet<string> {
     return this.#execution.applied
   }
 
-  /** How the database ended, for good in this run; null while it lives. */
+  /**
+   * The reason the backend terminated, or null while it is running. It does not recover within a
+   * run.
+   */
   get fatal(): string | null {
     return this.connection.fatal
   }
 
-  /** Makes the services' roles: once in a database's life, before anything else. */
+  /** Creates the roles of the services. Call this once per database, before anything else. */
   admit(): void {
     for (const service of this.#options.services) this.connection.admit(service)
     // Tracking must start before the first `nextval`, and it slows down every change of session.
@@ -108,37 +113,38 @@ export class DatabaseActor<J extends Job> {
     }
   }
 
-  /** A job has reached the database. */
+  /** Handles a job that has reached the database. */
   arrive(job: J): void {
     const { control, session, transaction } = job
     if (this.#execution.timeouts.isInUse) this.#arrivedUs.set(job, this.#host.nowUs())
-    if (control === 'gone') this.#gone(job)
+    if (control === 'gone') this.#disconnect(job)
     else if (!session.isOpen) drop(job)
-    else if (control === 'begin') this.#begins(job, transaction!)
-    else if (transaction !== null && transaction === this.#execution.holder) this.#inside.push(job)
-    else this.#waiting.push(job)
-    this.#next()
+    else if (control === 'begin') this.#enqueueBegin(job, transaction!)
+    else if (transaction !== null && transaction === this.#execution.holder)
+      this.#transactionQueue.push(job)
+    else this.#queue.push(job)
+    this.#runNext()
   }
 
-  #begins(job: J, transaction: Transaction): void {
-    this.#remarks.arrived(transaction, this.#host.nowUs())
-    this.#waiting.push(job)
+  #enqueueBegin(job: J, transaction: Transaction): void {
+    this.#warnings.arrived(transaction, this.#host.nowUs())
+    this.#queue.push(job)
   }
 
-  /** What to tell of the run, which is over at this time. */
+  /** Returns the warnings for a run that ended at `endUs`. */
   remarks(endUs: number): RunWarning[] {
-    return this.#remarks.list(this.#execution.holder, endUs)
+    return this.#warnings.list(this.#execution.holder, endUs)
   }
 
-  /** The virtual time of a job has passed. */
+  /** Completes a job whose virtual cost has elapsed. */
   finished(job: J): void {
-    // It may have run on a disk that was lost meanwhile.
+    // The job may have run before a fault wiped the disk.
     if (job !== this.#running && !job.session.isOpen) return
     if (job !== this.#running) throw new Error('a job finished that was not running')
     this.#running = null
     if (job.control !== 'gone') this.#host.answer(job)
     if (this.#execution.timeouts.isInUse) this.#applyTimeouts(job)
-    this.#next()
+    this.#runNext()
   }
 
   /** Closes the connection of a job that has finished, or starts its transaction's idle timer. */
@@ -147,7 +153,7 @@ export class DatabaseActor<J extends Job> {
     if (job.control === 'gone' || !job.session.isOpen) return
     if (closesConnection(job.error) && job.transaction?.terminatedBy == null) {
       this.#terminate(job, job.error!)
-    } else if (holder !== null && this.#inside.length === 0) {
+    } else if (holder !== null && this.#transactionQueue.length === 0) {
       const nowUs = this.#host.nowUs()
       const deadline = timeouts.get(holder.session)?.forIdleTransaction(nowUs) ?? null
       this.#idleDeadline = deadline
@@ -161,10 +167,10 @@ export class DatabaseActor<J extends Job> {
     const wait = this.#lockWaits.get(job)
     const idle = this.#idleDeadline
     if (wait !== undefined && this.isAsleep(job)) {
-      this.#sleepers.remove(job)
+      this.#lockWaiters.remove(job)
       if (closesConnection(wait.deadline.error)) {
         // The session can be reset only between transactions, so the job fails when its turn comes.
-        this.#waiting.push(job)
+        this.#queue.push(job)
       } else {
         this.#failLockWait(job, wait.deadline)
         this.#host.answer(job)
@@ -172,7 +178,7 @@ export class DatabaseActor<J extends Job> {
     } else if (idle !== null && idle.atUs <= nowUs && job.transaction === this.#execution.holder) {
       this.#terminate(job, idle.error)
     }
-    this.#next()
+    this.#runNext()
   }
 
   /** Closes the connection of a job: its transaction rolls back, and its session state is lost. */
@@ -189,122 +195,142 @@ export class DatabaseActor<J extends Job> {
   /** The database has crashed, so no job that is still waiting will run. */
   dropWaiting(): void {
     for (const job of this.waiting()) drop(job)
-    this.#waiting.replace([])
+    this.#queue.replace([])
     // The rollback of an instance that has crashed must still run.
-    this.#inside.replace(this.#inside.list().filter(({ control }) => control === 'gone'))
-    this.#sleepers.wake()
+    this.#transactionQueue.replace(
+      this.#transactionQueue.list().filter(({ control }) => control === 'gone'),
+    )
+    this.#lockWaiters.wake()
     this.#lockWaits.clear()
   }
 
-  /** Jobs that wait their turn, first come first. */
+  /** Returns the waiting jobs, in arrival order within each queue. */
   waiting(): readonly J[] {
-    return [...this.#inside.list(), ...this.#waiting.list(), ...this.#sleepers.list()]
+    return [...this.#transactionQueue.list(), ...this.#queue.list(), ...this.#lockWaiters.list()]
   }
 
-  /** True for a job that waits for another session's advisory lock, as it may for ever. */
+  /**
+   * Whether a job is waiting for another session's advisory lock, which can legitimately last
+   * forever.
+   */
   isAsleep(job: J): boolean {
-    return this.#sleepers.keeperOf(job) !== undefined
+    return this.#lockWaiters.keeperOf(job) !== undefined
   }
 
-  /** The open transaction of another body that keeps this job waiting; null if none does. */
+  /** Returns the open transaction that blocks this job, or null if there is none. */
   blockedBy(job: J): Transaction | null {
-    return this.#waiting.list().includes(job) ? this.#execution.holder : null
+    return this.#queue.list().includes(job) ? this.#execution.holder : null
   }
 
-  /** Why a job waits, as the end of a sentence; null if it does not. */
+  /**
+   * Describes why a job is waiting, as a phrase that starts with "waits". Returns null if it is not
+   * waiting.
+   */
   waitingFor(job: J): string | null {
-    const keeper = this.#sleepers.keeperOf(job)
-    if (keeper !== undefined) return `waits for an advisory lock that ${keeper.instance} holds`
+    const lockHolder = this.#lockWaiters.keeperOf(job)
+    if (lockHolder !== undefined)
+      return `waits for an advisory lock that ${lockHolder.instance} holds`
     const holder = this.blockedBy(job)
     if (holder === null) {
-      const before = this.#running
-      if (before === null || !this.waiting().includes(job)) return null
-      return `waits for the statement at line ${before.line} of ${before.session.file}`
+      const running = this.#running
+      if (running === null || !this.waiting().includes(job)) return null
+      return `waits for the statement at line ${running.line} of ${running.session.file}`
     }
     const { instance, file } = holder.session
     const where = `waits for the transaction opened at line ${holder.line} of ${file}`
     if (holder.session !== job.session) return `${where}, which ${instance} has not ended`
-    const inside = job.control === 'begin' ? 'without a second db.transaction' : 'with tx.query'
-    return `${where}, its own: inside that body, work ${inside}`
+    const hint = job.control === 'begin' ? 'without a second db.transaction' : 'with tx.query'
+    return `${where}, its own: inside that body, work ${hint}`
   }
 
   /**
-   * Refuses a job that would wait for ever; the engine calls it when nothing else can happen. The
-   * code is Postgres' for a lock not had in time, unless another says better what was wrong.
+   * Fails a job that would otherwise wait forever. The default SQLSTATE is `lock_not_available`;
+   * the caller can pass a more specific one.
    */
   giveUp(job: J, code = '55P03'): void {
-    const because = this.waitingFor(job)
-    if (because === null) throw new Error('a job was given up that does not wait')
-    this.#waiting.replace(this.#waiting.list().filter((waiting) => waiting !== job))
+    const reason = this.waitingFor(job)
+    if (reason === null) throw new Error('a job was given up that does not wait')
+    this.#queue.replace(this.#queue.list().filter((waiting) => waiting !== job))
     drop(job)
-    job.error = createPgError(code, `the statement ${because}`)
+    job.error = createPgError(code, `the statement ${reason}`)
     this.#host.answer(job)
   }
 
-  /** Forgets everything of the run; the port has been put back to the state `to` belongs to. */
-  reset(to: ActorState): void {
+  /**
+   * Discards all state of the run. The port must already have been restored to the matching
+   * snapshot.
+   */
+  reset(state: ActorState): void {
     this.#running = null
-    this.#execution.reset(to.applied)
-    this.#waiting.replace([])
-    this.#inside.replace([])
-    this.#sleepers.wake()
+    this.#execution.reset(state.applied)
+    this.#queue.replace([])
+    this.#transactionQueue.replace([])
+    this.#lockWaiters.wake()
     this.#lockWaits.clear()
     this.#idleDeadline = null
-    this.#remarks.clear()
-    this.connection.reset(to.connection)
-    this.#before = to.catalogue
-    this.#history?.start(to.tables)
+    this.#warnings.clear()
+    this.connection.reset(state.connection)
+    this.#initialSchema = state.catalogue
+    this.#history?.start(state.tables)
   }
 
-  /** The same in the middle of a run, whose disk was lost: what that changes in the tables. */
-  wipe(to: ActorState): ReturnType<History['wipe']> {
-    const changes = this.#history?.wipe(to.tables) ?? []
-    this.reset(to)
+  /**
+   * Resets the database during a run to simulate a lost disk, and returns the resulting row
+   * changes.
+   */
+  wipe(state: ActorState): ReturnType<History['wipe']> {
+    const changes = this.#history?.wipe(state.tables) ?? []
+    this.reset(state)
     return changes
   }
 
   /**
-   * What to come {@link reset} to. It reads the tables, which leaves traces in them: take it just
-   * before the port's snapshot, in every run, or runs with and without history would differ.
+   * Captures the state for {@link reset}. Reading the tables has side effects in the database, so
+   * always call this immediately before the port's snapshot. Otherwise, runs with and without
+   * history would differ.
    */
   state(): ActorState {
     this.assertQuiet()
     const catalogue = readCatalogue(this.connection)
     const tables = readTables(this.connection, catalogue)
-    const shapes = tables.map((table) => shapeOf(table, this.#placeOf))
+    const shapes = tables.map((table) => shapeOf(table, this.#locateTable))
     const connection = this.connection.state()
     return { applied: new Set(this.applied), connection, tables, shapes, catalogue }
   }
 
   /**
-   * Every table's committed rows, when the run is over; it cannot go on afterwards. Throws when the
-   * database has ended.
+   * Returns the committed rows of every table. The run cannot continue afterward. Throws if the
+   * backend has terminated.
    */
   finalTables(): FinalTables {
     this.connection.becomeOwner()
-    return readFinalTables(this.connection, this.#placeOf, this.#before)
+    return readFinalTables(this.connection, this.#locateTable, this.#initialSchema)
   }
 
-  /** Throws if a dead instance holds the database, or a job waits for nothing: an error of ours. */
+  /**
+   * Asserts that no crashed instance holds the connection and that no job is waiting for an idle
+   * database.
+   */
   assertQuiet(): void {
     const holder = this.#execution.holder
     if (holder !== null && !holder.session.isOpen && this.#running === null) {
       throw new Error(`the dead ${holder.session.instance} holds the database`)
     }
-    if (holder === null && this.#running === null && this.#waiting.length > 0) {
+    if (holder === null && this.#running === null && this.#queue.length > 0) {
       throw new Error('jobs wait for an idle database')
     }
   }
 
-  #next(): void {
+  #runNext(): void {
     while (this.#running === null) {
-      const job = this.#execution.holder === null ? this.#waiting.shift() : this.#inside.shift()
+      const job =
+        this.#execution.holder === null ? this.#queue.shift() : this.#transactionQueue.shift()
       if (job === undefined) return
       this.#run(job)
     }
   }
 
-  /** Executes at once; the job's virtual time begins. */
+  /** Executes a job immediately and schedules its completion in virtual time. */
   #run(job: J): void {
     const { holder } = this.#execution
     this.#running = job
@@ -322,17 +348,17 @@ export class DatabaseActor<J extends Job> {
     if (this.#execution.timeouts.isInUse && wait === undefined) this.#warnOfQueueing(job, nowUs)
     const changes = this.#execution.execute(job, wait?.sinceUs ?? nowUs)
     if (holder === null && this.#execution.holder !== null) {
-      this.#remarks.begun(this.#execution.holder, nowUs)
+      this.#warnings.begun(this.#execution.holder, nowUs)
     }
     if (job.error === null) {
-      if (isListen.test(job.sql)) this.#remarks.listens(job)
-      for (const message of findWarnings(job, 'embedded')) this.#remarks.warn(job, message)
+      if (listenPattern.test(job.sql)) this.#warnings.listens(job)
+      for (const message of findWarnings(job, 'embedded')) this.#warnings.warn(job, message)
     }
     if (!trackedSequences && sessions.tracksSequences) {
-      this.#remarks.warn(job, warnings.sharedSequences)
+      this.#warnings.warn(job, warnings.sharedSequences)
     }
     if (job.error?.code === sessionCodes.taken) {
-      job.error = this.#sleepers.add(job, sessions.holderOf(job.error.message))
+      job.error = this.#lockWaiters.add(job, sessions.holderOf(job.error.message))
       if (job.error === null) {
         if (wait === undefined) this.#limitLockWait(job, nowUs)
         this.#running = null
@@ -342,10 +368,10 @@ export class DatabaseActor<J extends Job> {
     if (wait !== undefined) this.#lockWaits.delete(job)
     if (job.control === 'gone') job.error ??= holder?.terminatedBy ?? null
     if (this.#execution.hasUnlocked) this.#wake()
-    if (holder !== null && this.#execution.holder === null && this.#inside.length > 0) {
-      // What was sent inside it and comes too late is answered before others have their turn.
-      this.#waiting.replace([...this.#inside.list(), ...this.#waiting.list()])
-      this.#inside.replace([])
+    if (holder !== null && this.#execution.holder === null && this.#transactionQueue.length > 0) {
+      // Statements that arrived too late for their transaction fail before other jobs run.
+      this.#queue.replace([...this.#transactionQueue.list(), ...this.#queue.list()])
+      this.#transactionQueue.replace([])
     }
     this.#host.executed(job)
     if (changes.length > 0) this.#host.changed(changes, job)
@@ -374,33 +400,36 @@ export class DatabaseActor<J extends Job> {
     const timeouts = this.#execution.timeouts.get(job.session)
     for (const name of ['lock_timeout', 'statement_timeout'] as const) {
       const limitUs = timeouts?.valueUs(name) ?? 0
-      if (limitUs > 0 && queuedUs > limitUs) this.#remarks.warn(job, warnings.queueNotLimited)
+      if (limitUs > 0 && queuedUs > limitUs) this.#warnings.warn(job, warnings.queueNotLimited)
     }
-  }
-
-  /** An advisory lock may be free: who waits for one tries again, first come first. */
-  #wake(): void {
-    const woken = this.#sleepers.wake()
-    if (woken.length > 0) this.#waiting.replace([...woken, ...this.#waiting.list()])
   }
 
   /**
-   * Disconnected: begins and statements of transactions that still wait are dropped, statements of
-   * their own that were sent before are executed, an open transaction is rolled back.
+   * Requeues the jobs that are waiting for advisory locks, in FIFO order, because a lock may be
+   * free.
    */
-  #gone(job: J): void {
+  #wake(): void {
+    const woken = this.#lockWaiters.wake()
+    if (woken.length > 0) this.#queue.replace([...woken, ...this.#queue.list()])
+  }
+
+  /**
+   * Disconnects a session. Its queued transactions are dropped, its standalone statements still
+   * run, and its open transaction is rolled back.
+   */
+  #disconnect(job: J): void {
     const { session } = job
     session.isOpen = false
-    const kept: J[] = []
-    for (const waiting of this.#waiting.list()) {
-      const isNext = waiting.transaction === null && waiting.isAnswered !== true
-      if (waiting.session === session && !isNext) drop(waiting)
-      else kept.push(waiting)
+    const remaining: J[] = []
+    for (const waiting of this.#queue.list()) {
+      const willRun = waiting.transaction === null && waiting.isAnswered !== true
+      if (waiting.session === session && !willRun) drop(waiting)
+      else remaining.push(waiting)
     }
-    this.#waiting.replace(kept)
-    this.#sleepers.forget(session)
+    this.#queue.replace(remaining)
+    this.#lockWaiters.forget(session)
     this.connection.sessions.end(session)
     this.#wake()
-    if (this.#execution.holder?.session === session) this.#inside.replace([job])
+    if (this.#execution.holder?.session === session) this.#transactionQueue.replace([job])
   }
 }

@@ -1,32 +1,37 @@
 import { expect, test } from 'vitest'
 import { History } from './change-log.ts'
 
-const told = (code: string, row: string, table = 't') => ({ code, schema: 'public', table, row })
-const insert = (row: string) => told('HISTI', row)
-const before = (row: string) => told('HISTB', row)
-const after = (row: string) => told('HISTA', row)
-const remove = (row: string) => told('HISTD', row)
-const truncate = told('HISTT', '')
+const createNotice = (code: string, row: string, table = 't') => ({
+  code,
+  schema: 'public',
+  table,
+  row,
+})
+const insert = (row: string) => createNotice('HISTI', row)
+const before = (row: string) => createNotice('HISTB', row)
+const after = (row: string) => createNotice('HISTA', row)
+const remove = (row: string) => createNotice('HISTD', row)
+const truncate = createNotice('HISTT', '')
 
-const history = () => new History((_schema, table) => ({ service: 'order', table }))
-const shown = (of: History) =>
-  of.commit().map(({ op, before, after }) => `${op} ${before ?? '·'} → ${after ?? '·'}`)
+const createChangeLog = () => new History((_schema, table) => ({ service: 'order', table }))
+const commitAndFormat = (changeLog: History) =>
+  changeLog.commit().map(({ op, before, after }) => `${op} ${before ?? '·'} → ${after ?? '·'}`)
 
-test('history: an update pairs rows before and after by their place', () => {
-  const changes = history()
+test('pairs the old and new rows of an update by position', () => {
+  const changes = createChangeLog()
   changes.add([before('(1,a)'), before('(2,b)'), after('(1,A)'), after('(2,B)'), insert('(3,c)')])
   changes.add([remove('(3,c)')])
-  expect(shown(changes)).toEqual([
+  expect(commitAndFormat(changes)).toEqual([
     'update 1,a → 1,A',
     'update 2,b → 2,B',
     'insert · → 3,c',
     'delete 3,c → ·',
   ])
-  expect(shown(changes)).toEqual([])
+  expect(commitAndFormat(changes)).toEqual([])
 })
 
-test('history: a rollback leaves nothing, one to a savepoint what was before it', () => {
-  const changes = history()
+test('discards all changes on rollback, and only later changes on rollback to a savepoint', () => {
+  const changes = createChangeLog()
   changes.add([insert('(1)')])
   changes.rollback()
   changes.add([insert('(2)')])
@@ -37,11 +42,11 @@ test('history: a rollback leaves nothing, one to a savepoint what was before it'
   changes.rollbackTo('a')
   changes.add([insert('(5)')])
   changes.rollbackTo('a')
-  expect(shown(changes)).toEqual(['insert · → 2'])
+  expect(commitAndFormat(changes)).toEqual(['insert · → 2'])
 })
 
-test('history: a released savepoint uncovers the one of the same name before it', () => {
-  const changes = history()
+test('exposes an earlier savepoint with the same name after a release', () => {
+  const changes = createChangeLog()
   changes.savepoint('a')
   changes.add([insert('(1)')])
   changes.savepoint('a')
@@ -49,17 +54,17 @@ test('history: a released savepoint uncovers the one of the same name before it'
   changes.release('a')
   changes.add([insert('(3)')])
   changes.rollbackTo('a')
-  expect(shown(changes)).toEqual([])
+  expect(commitAndFormat(changes)).toEqual([])
 })
 
-test('history: truncating removes the rows that are there, each as often as it is', () => {
-  const changes = history()
+test('reports a truncate as one delete for each row, including duplicates', () => {
+  const changes = createChangeLog()
   const table = { schema: 'public', table: 't', columns: ['a'], key: [], more: 0 }
   changes.start([{ ...table, rows: ['(1)', '(1)', '(2)'] }])
   changes.add([remove('(1)'), before('(2)'), after('(3)')])
-  expect(shown(changes)).toEqual(['delete 1 → ·', 'update 2 → 3'])
+  expect(commitAndFormat(changes)).toEqual(['delete 1 → ·', 'update 2 → 3'])
   changes.add([insert('(4)'), truncate, insert('(5)'), truncate])
-  expect(shown(changes)).toEqual([
+  expect(commitAndFormat(changes)).toEqual([
     'insert · → 4',
     'delete 1 → ·',
     'delete 3 → ·',

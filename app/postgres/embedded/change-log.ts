@@ -1,7 +1,9 @@
 /**
- * Committed row changes from what the triggers told. Rows of a transaction are kept until it
- * commits and dropped when it rolls back, to a savepoint too. Known limit: a block of plpgsql that
- * catches an exception undoes its changes without a word, so those are still told.
+ * Builds committed row changes from trigger notices. Changes are buffered until their transaction
+ * commits, and are discarded by a rollback or a rollback to a savepoint.
+ *
+ * Known limitation: a PL/pgSQL block that catches an exception undoes its changes without a notice,
+ * so those changes are still reported.
  */
 
 import type { HistoryRow } from '../job.ts'
@@ -11,52 +13,57 @@ import type { ToldRow } from '../wire/response-parser.ts'
 import type { Statement } from './statement-info.ts'
 import type { Place, TableState } from './tables.ts'
 
-/** A table's rows by content, each with the number of its copies. */
-type Rows = Map<string, number>
-/** The rows of all tables as committed, since TRUNCATE does not tell what it removes. */
-export type CommittedRows = Map<string, Rows>
+/** Maps the text of each row in a table to its number of occurrences. */
+type RowCounts = Map<string, number>
+/**
+ * The committed rows of all tables. They are tracked because TRUNCATE does not report the rows that
+ * it removes.
+ */
+export type CommittedRows = Map<string, RowCounts>
 
-/** Row changes as statements tell them, kept until their transaction commits. */
+/** Buffers the row changes of one connection until their transaction commits. */
 export class History {
-  /** Names a place by schema and table. */
-  readonly #placeOf: (schema: string, table: string) => Place
+  readonly #locateTable: (schema: string, table: string) => Place
   readonly #rows: CommittedRows
   #pending: ToldRow[] = []
   #savepoints: { readonly name: string; readonly length: number }[] = []
 
-  /** `rows`: shared by the connections of one database. */
-  constructor(placeOf: (schema: string, table: string) => Place, rows: CommittedRows = new Map()) {
-    this.#placeOf = placeOf
+  /** All connections to one database share `rows`. */
+  constructor(
+    locateTable: (schema: string, table: string) => Place,
+    rows: CommittedRows = new Map(),
+  ) {
+    this.#locateTable = locateTable
     this.#rows = rows
   }
 
-  /** Begins with these tables. */
+  /** Resets the log to the contents of these tables. */
   start(tables: readonly TableState[]): void {
     this.rollback()
     this.#rows.clear()
     for (const { schema, table, rows } of tables) {
-      for (const row of rows) this.#count(schema, table, row, 1)
+      for (const row of rows) this.#adjustCount(schema, table, row, 1)
     }
   }
 
-  /** All rows there are go, and those of these tables come. */
+  /** Replaces all rows with the contents of these tables, and returns the deletes and inserts. */
   wipe(tables: readonly TableState[]): HistoryRow[] {
     const changes: HistoryRow[] = []
     for (const key of [...this.#rows.keys()]) {
       const [schema, table] = key.split('\0') as [string, string]
-      this.#truncate(schema, table, this.#placeOf(schema, table), changes)
+      this.#truncate(schema, table, this.#locateTable(schema, table), changes)
     }
     for (const { schema, table, rows } of tables) {
-      const place = this.#placeOf(schema, table)
+      const location = this.#locateTable(schema, table)
       for (const row of rows) {
-        changes.push({ op: 'insert', before: null, after: rowCells(row), ...place })
+        changes.push({ op: 'insert', before: null, after: rowCells(row), ...location })
       }
     }
     this.start(tables)
     return changes
   }
 
-  /** Takes what a statement has done: a step of its transaction, or the rows it told of. */
+  /** Records the effect of a statement: either a savepoint operation or changed rows. */
   follow({ kind, target }: Statement, rows: readonly ToldRow[]): void {
     if (kind === 'savepoint') this.savepoint(target)
     else if (kind === 'release') this.release(target)
@@ -64,14 +71,14 @@ export class History {
     else this.add(rows)
   }
 
-  /** A transaction is over: what has become visible. */
+  /** Ends a transaction and returns the changes that became visible. */
   end(isCommitted: boolean): readonly HistoryRow[] {
     if (isCommitted) return this.commit()
     this.rollback()
     return []
   }
 
-  /** Rows told by a statement whose transaction may still end either way. */
+  /** Buffers changes whose transaction has not yet ended. */
   add(rows: readonly ToldRow[]): void {
     for (const row of rows) this.#pending.push(row)
   }
@@ -101,63 +108,71 @@ export class History {
     this.#savepoints = []
   }
 
-  /** What is pending has become visible: the changes, in order. */
+  /** Commits the buffered changes and returns them in order. */
   commit(): HistoryRow[] {
     const pending = this.#pending
     this.rollback()
     const changes: HistoryRow[] = []
     for (let i = 0; i < pending.length; i++) {
       const { code, schema, table, row } = pending[i]!
-      const place = this.#placeOf(schema, table)
+      const location = this.#locateTable(schema, table)
       if (code === told.inserted) {
-        this.#count(schema, table, row, 1)
-        changes.push({ op: 'insert', before: null, after: rowCells(row), ...place })
+        this.#adjustCount(schema, table, row, 1)
+        changes.push({ op: 'insert', before: null, after: rowCells(row), ...location })
       } else if (code === told.deleted) {
-        this.#count(schema, table, row, -1)
-        changes.push({ op: 'delete', before: rowCells(row), after: null, ...place })
+        this.#adjustCount(schema, table, row, -1)
+        changes.push({ op: 'delete', before: rowCells(row), after: null, ...location })
       } else if (code === told.truncated) {
-        this.#truncate(schema, table, place, changes)
+        this.#truncate(schema, table, location, changes)
       } else if (code === told.before) {
-        i += this.#update(pending, i, place, changes) - 1
+        i += this.#update(pending, i, location, changes) - 1
       }
     }
     return changes
   }
 
-  /** An update's rows: all of them before it, then all after it. Answers how many were told. */
-  #update(pending: readonly ToldRow[], from: number, place: Place, changes: HistoryRow[]): number {
+  /**
+   * Pairs the notices of an update, which lists all old rows and then all new rows. Returns the
+   * number of notices consumed.
+   */
+  #update(
+    pending: readonly ToldRow[],
+    from: number,
+    location: Place,
+    changes: HistoryRow[],
+  ): number {
     let count = 0
     while (pending[from + count]?.code === told.before) count++
     for (let i = from; i < from + count; i++) {
       const { schema, table, row } = pending[i]!
       const after = pending[i + count]!.row
-      this.#count(schema, table, row, -1)
-      this.#count(schema, table, after, 1)
-      changes.push({ op: 'update', before: rowCells(row), after: rowCells(after), ...place })
+      this.#adjustCount(schema, table, row, -1)
+      this.#adjustCount(schema, table, after, 1)
+      changes.push({ op: 'update', before: rowCells(row), after: rowCells(after), ...location })
     }
     return 2 * count
   }
 
-  #truncate(schema: string, table: string, place: Place, changes: HistoryRow[]): void {
-    for (const [row, copies] of this.#rows.get(keyOf(schema, table)) ?? []) {
+  #truncate(schema: string, table: string, location: Place, changes: HistoryRow[]): void {
+    for (const [row, copies] of this.#rows.get(getTableKey(schema, table)) ?? []) {
       for (let i = 0; i < copies; i++) {
-        changes.push({ op: 'delete', before: rowCells(row), after: null, ...place })
+        changes.push({ op: 'delete', before: rowCells(row), after: null, ...location })
       }
     }
-    this.#rows.delete(keyOf(schema, table))
+    this.#rows.delete(getTableKey(schema, table))
   }
 
-  #count(schema: string, table: string, row: string, by: 1 | -1): void {
-    const key = keyOf(schema, table)
+  #adjustCount(schema: string, table: string, row: string, delta: 1 | -1): void {
+    const key = getTableKey(schema, table)
     let rows = this.#rows.get(key)
     if (rows === undefined) {
       rows = new Map()
       this.#rows.set(key, rows)
     }
-    const copies = (rows.get(row) ?? 0) + by
+    const copies = (rows.get(row) ?? 0) + delta
     if (copies > 0) rows.set(row, copies)
     else rows.delete(row)
   }
 }
 
-const keyOf = (schema: string, table: string): string => `${schema}\0${table}`
+const getTableKey = (schema: string, table: string): string => `${schema}\0${table}`

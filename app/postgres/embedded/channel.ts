@@ -1,5 +1,3 @@
-/** Messages to Postgres and back, over one connection. */
-
 import { ended, explainParameterCount, mustSucceed } from '../sql/rejected-statements.ts'
 import type { DateClass, Times } from '../wire/decode-values.ts'
 import { AmbiguousJsonParam, type EncodedParams } from '../wire/encode-params.ts'
@@ -7,11 +5,14 @@ import { Wire } from '../wire/message-writer.ts'
 import type { PostgresPort } from '../wire/port.ts'
 import { Answer, type Description, Status, undescribed } from '../wire/response-parser.ts'
 
-/** Has what lies in {@link wire} executed; {@link answer} holds what came of it. */
+/**
+ * Exchanges wire protocol messages with the embedded backend. {@link answer} holds the latest
+ * response.
+ */
 export class Line {
   readonly answer: Answer
   readonly wire: Wire
-  /** How the backend ended; null while it lives. */
+  /** The reason the backend terminated, or null while it is running. */
   fatal: string | null = null
 
   constructor(port: PostgresPort, dates: DateClass) {
@@ -19,7 +20,7 @@ export class Line {
     this.wire = new Wire(port)
   }
 
-  /** Goes on after a restore of the database. */
+  /** Resets the channel after the database has been restored. */
   reset(): void {
     this.wire.clear()
     this.answer.status = Status.idle
@@ -50,7 +51,7 @@ export class Line {
     answer.error = explainParameterCount(answer.error, params.length)
   }
 
-  /** A statement of ours; answers its rows. Throws when it fails. */
+  /** Executes an internal statement and returns its rows. Throws if the statement fails. */
   command(sql: string, times?: Times): unknown[] {
     this.wire.query(sql)
     this.send(undescribed(), times)
@@ -58,7 +59,10 @@ export class Line {
     return this.answer.rows
   }
 
-  /** The same between a service's statements: that the database ends over it is theirs to hear. */
+  /**
+   * Like {@link command}, but returns no rows if the backend terminates, so that the service's next
+   * statement reports the failure.
+   */
   commandOrEnd(sql: string): unknown[] {
     try {
       return this.command(sql)
@@ -75,7 +79,7 @@ export class Line {
         this.answer.read(this.wire.send(), description, times)
         return
       } catch (thrown) {
-        // The port's error belongs to another realm: only its words may go on.
+        // The port's error belongs to another realm, so only its message is retained.
         this.fatal = String((thrown as { message?: unknown }).message ?? thrown)
       }
     }

@@ -1,6 +1,6 @@
 /**
- * One connection, used in the name of several sessions: statements are executed at once, in real
- * time; when they happen in virtual time is the actor's affair.
+ * Multiplexes several sessions over one connection. Statements execute immediately in real time;
+ * the actor determines when they happen in virtual time.
  */
 
 import type { DbSession } from '../job.ts'
@@ -22,53 +22,52 @@ import { Line } from './channel.ts'
 import { Sessions, type SessionsState } from './sessions.ts'
 import { classifyStatement, type Statement } from './statement-info.ts'
 
-/** How a connection is set up. */
 export interface ConnectionOptions {
   readonly dates: DateClass
-  /** Several services use the database, with a role and a schema each. */
+  /** Whether several services use the database, each with its own role and schema. */
   readonly isShared: boolean
-  /** Have changed rows told. */
+  /** Whether triggers report changed rows. */
   readonly history: boolean
 }
 
-/** What {@link Connection.reset} goes back to. */
+/** The state that {@link EmbeddedConnection.reset} restores. */
 export interface ConnectionState {
   readonly sessions: SessionsState
 }
 
-/** The one connection to a database, and what is open there. */
+/** The single connection to an embedded database. */
 export class Connection {
   readonly answer: Answer
   readonly port: PostgresPort
-  readonly #line: Line
+  readonly #channel: Line
   readonly #options: ConnectionOptions
   readonly sessions: Sessions
 
   constructor(port: PostgresPort, options: ConnectionOptions) {
     this.port = port
-    this.#line = new Line(port, options.dates)
+    this.#channel = new Line(port, options.dates)
     this.#options = options
-    this.answer = this.#line.answer
+    this.answer = this.#channel.answer
     this.sessions = new Sessions({
-      command: (sql) => this.#line.commandOrEnd(sql),
+      command: (sql) => this.#channel.commandOrEnd(sql),
       ...options,
     })
   }
 
-  /** How the backend ended; null while it lives. */
+  /** The reason the backend terminated, or null while it is running. */
   get fatal(): string | null {
-    return this.#line.fatal
+    return this.#channel.fatal
   }
 
-  /** True between statements that belong to no transaction. */
+  /** Whether no transaction is open. */
   get isIdle(): boolean {
     return this.answer.status === Status.idle
   }
 
   /**
-   * Executes one statement for a session; {@link answer} holds what came of it. Answers the
-   * statement, or null if it was refused before it could be executed. Beginning and ending a
-   * transaction is the actor's: `isControl`.
+   * Executes one statement for a session and stores the response in {@link answer}. Returns the
+   * classified statement, or null if it was rejected before execution. Only the actor may begin or
+   * end a transaction, which it does by setting `isControl`.
    */
   execute(
     session: DbSession,
@@ -77,54 +76,57 @@ export class Connection {
     isControl = false,
   ): Statement | null {
     const statement = this.#run(session, sql, params, isControl)
-    if (statement !== null) this.#settle(statement)
+    if (statement !== null) this.#afterStatement(statement)
     return statement
   }
 
-  /** Executes several statements at once, as one transaction: tables and first rows. */
+  /** Executes a multi-statement script, such as a migration, as one transaction. */
   executeScript(session: DbSession, sql: string): void {
     const statements = statementWords(sql)
-    const refused = refusalOfScript(sql, statements)
-    if (refused !== null) {
-      this.answer.refuse(refused)
+    const rejection = refusalOfScript(sql, statements)
+    if (rejection !== null) {
+      this.answer.refuse(rejection)
       return
     }
-    this.#setUp(session)
+    this.#enterSession(session)
     if (this.fatal !== null) return
-    this.#line.wire.query(sql)
-    this.#line.send()
-    this.#note(possessionsOf(sql, statements))
-    // A dump begins by emptying the path, which is not meant for whoever comes after it.
+    this.#channel.wire.query(sql)
+    this.#channel.send()
+    this.#trackSessionEffects(possessionsOf(sql, statements))
+    // A dump starts by clearing the search path, which must not affect later statements.
     this.sessions.upset()
     if (this.answer.error !== null || !this.isIdle) return
-    this.#install()
+    this.#installTriggers()
   }
 
-  /** Asks as the owner of the database, outside any transaction; answers the last one's rows. */
+  /**
+   * Runs SQL as the database owner, outside any transaction, and returns the rows of the last
+   * statement.
+   */
   ask(sql: string, times?: Times): unknown[] {
     this.becomeOwner()
-    return this.#line.command(sql, times)
+    return this.#channel.command(sql, times)
   }
 
   /** Rolls back any open transaction and sets aside the role and settings of the last session. */
   becomeOwner(): void {
-    if (!this.isIdle) this.#line.command('rollback')
+    if (!this.isIdle) this.#channel.command('rollback')
     this.sessions.enter(null)
   }
 
-  /** Makes a service's role, once in a database's life. */
+  /** Creates a service's role. Call this once per service and database. */
   admit(service: string): void {
     this.ask(admitSql(service, this.#options.isShared))
   }
 
   /**
-   * Asks between the statements of a session; {@link answer} stays what it was. Answers no rows
-   * where nothing can be asked: in a transaction that has failed, or of a database that has ended.
+   * Runs an internal query in a session without changing {@link answer}. Returns no rows if the
+   * transaction has failed or the backend has terminated.
    */
   askAside(session: DbSession, sql: string): readonly unknown[] {
     let rows: readonly unknown[] = []
     if (this.fatal !== null || this.answer.status === Status.failed) return rows
-    this.#aside(() => {
+    this.#preserveResponse(() => {
       this.#run(session, sql, [], false)
       rows = this.answer.rows
     })
@@ -134,10 +136,10 @@ export class Connection {
   /** Continues as a new connection after the snapshot has been restored. */
   reset({ sessions }: ConnectionState): void {
     this.sessions.reset(sessions)
-    this.#line.reset()
+    this.#channel.reset()
   }
 
-  /** What to come back to by {@link reset}; the connection must be its owner's. */
+  /** Captures the state for {@link reset}. The connection must be acting as the database owner. */
   state(): ConnectionState {
     return { sessions: this.sessions.state() }
   }
@@ -149,58 +151,61 @@ export class Connection {
     params: EncodedParams,
     isControl: boolean,
   ): Statement | null {
-    this.#setUp(session)
+    this.#enterSession(session)
     if (this.fatal !== null) return null
     const statement = classifyStatement(sql)
-    let refused = isControl ? null : refusalBefore(statement, this.isIdle)
-    if (statement.discardsTables && this.sessions.othersHaveTables) refused ??= discardRefusal
-    if (refused !== null) {
-      this.answer.refuse(refused)
+    let rejection = isControl ? null : refusalBefore(statement, this.isIdle)
+    if (statement.discardsTables && this.sessions.othersHaveTables) rejection ??= discardRefusal
+    if (rejection !== null) {
+      this.answer.refuse(rejection)
       return null
     }
     if (isControl) {
-      this.#line.wire.query(sql)
-      this.#line.send()
-    } else this.#line.execute(sql, params)
+      this.#channel.wire.query(sql)
+      this.#channel.send()
+    } else this.#channel.execute(sql, params)
     return statement
   }
 
-  #settle({ kind, upsets, isPlan, leaves }: Statement): void {
+  #afterStatement({ kind, upsets, isPlan, leaves }: Statement): void {
     if (isPlan) this.answer.rows = planWithoutOwnTriggers(this.answer.rows)
-    this.#note(leaves)
+    this.#trackSessionEffects(leaves)
     if (upsets) this.sessions.upset()
-    if (kind === 'schema' && this.answer.error === null) this.#install()
+    if (kind === 'schema' && this.answer.error === null) this.#installTriggers()
   }
 
-  /** What failed has changed no settings; a lock it took is kept all the same. */
-  #note(leaves: Possessions | null): void {
+  /**
+   * Tracks session state. A failed statement changes no settings, but it keeps any advisory lock
+   * that it acquired.
+   */
+  #trackSessionEffects(leaves: Possessions | null): void {
     const { error, session } = this.answer
     if (error === null) this.sessions.note(leaves)
     this.sessions.noteTold(session)
   }
 
-  /** Gives new tables their triggers without disturbing what the statement answered. */
-  #install(): void {
-    this.#aside(() => {
-      this.#line.wire.query(installHistorySql)
-      this.#line.send()
+  /** Adds history triggers to new tables without changing the last response. */
+  #installTriggers(): void {
+    this.#preserveResponse(() => {
+      this.#channel.wire.query(installHistorySql)
+      this.#channel.send()
     })
   }
 
-  /** Does something of ours, which must succeed, and brings the present answer back. */
-  #aside(act: () => void): void {
+  /** Runs an internal operation, which must succeed, and then restores the previous response. */
+  #preserveResponse(operation: () => void): void {
     const { rows, tag, told, session, sleptUs, error } = this.answer
-    act()
+    operation()
     if (this.fatal !== null) return
     mustSucceed(this.answer.error)
     Object.assign(this.answer, { rows, tag, told, session, sleptUs, error })
   }
 
   /**
-   * Has the connection be the session's, in messages of their own: within one with a statement, or
-   * within a transaction, the change would be undone when that fails.
+   * Switches the connection to a session. This uses separate messages, because a failed statement
+   * or transaction would otherwise roll the switch back.
    */
-  #setUp(session: DbSession): void {
+  #enterSession(session: DbSession): void {
     if (this.isIdle && this.fatal === null) this.sessions.enter(session)
   }
 }

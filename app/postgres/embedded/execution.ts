@@ -1,5 +1,3 @@
-/** One job after another against the connection, and what it costs. */
-
 import type { Costs, DbSession, HistoryRow, Job, Transaction } from '../job.ts'
 import { explained } from '../sql/error-hints.ts'
 import { sessionCodes } from '../sql/session-sql.ts'
@@ -21,10 +19,9 @@ import { PageCount } from './page-counter.ts'
 import { SessionTimeouts } from './session-timeouts.ts'
 import { classifyStatement, type Statement } from './statement-info.ts'
 
-/** What the execution of statements depends on. */
 export interface ExecutionOptions {
   readonly costs: Costs
-  /** Service by table name, of all databases of the run: for the sentence in an error. */
+  /** Maps each table in the run to the service that owns it, for error hints. */
   readonly owners: ReadonlyMap<string, string>
 }
 
@@ -36,7 +33,7 @@ export interface JobContext {
   warn(job: Job, message: string): void
 }
 
-/** Why a job is refused that Postgres itself would take otherwise. */
+/** Errors for misuse of transactions that PostgreSQL itself would handle differently. */
 export const mistakes = {
   over: createPgError(
     '25P01',
@@ -53,21 +50,24 @@ export const mistakes = {
     'db.migrate left a transaction open: leave out begin and commit',
   ),
 } as const
-const writing = /^(INSERT|UPDATE|DELETE|MERGE|COPY|TRUNCATE)/
+const writeTagPattern = /^(INSERT|UPDATE|DELETE|MERGE|COPY|TRUNCATE)/
 
 /**
  * Whether a statement is a write command. Any other statement counts as a write if PostgreSQL
  * assigned a transaction ID to it.
  */
 export const hasWritten = (statement: Statement | null, tag: string): boolean =>
-  statement !== null && (statement.kind === 'schema' || writing.test(tag))
+  statement !== null && (statement.kind === 'schema' || writeTagPattern.test(tag))
 
-/** How {@link Execution.applied} names a migration. */
+/** Returns the key that identifies a migration in {@link EmbeddedJobExecutor.applied}. */
 export const migrationKey = (service: string, sql: string): string => `${service}\0${sql}`
 
-/** Executes jobs one by one over a connection, and knows the open transaction. */
+/**
+ * Executes jobs one at a time on the connection, computes their virtual cost, and tracks the open
+ * transaction.
+ */
 export class Execution {
-  /** Migrations in the database: {@link migrationKey} of each. */
+  /** The {@link getMigrationKey} of each applied migration. */
   readonly applied = new Set<string>()
   /** The open transaction. */
   holder: Transaction | null = null
@@ -79,13 +79,13 @@ export class Execution {
   readonly #port: PostgresPort
   readonly #history: History | null
   readonly #options: ExecutionOptions
-  /** The last statement changed settings only. */
+  /** Whether the last statement changed only session settings. */
   #wasSetting = false
   /** Whether the last statement wrote. */
   #hasWritten = false
   /** The deadline of the current job, until the job has been checked against it. */
   #deadline: Deadline | null = null
-  /** Where a page costs something. */
+  /** The page counter, or null if page accesses have no cost. */
   readonly #pages: PageCount | null
 
   constructor(
@@ -104,7 +104,7 @@ export class Execution {
     this.#pages = options.costs.pageUs ? new PageCount(connection) : null
   }
 
-  /** A run begins, with these migrations in the database. */
+  /** Starts a run on a database to which these migrations have been applied. */
   reset(applied: Iterable<string>): void {
     this.holder = null
     this.applied.clear()
@@ -154,9 +154,10 @@ export class Execution {
   }
 
   #chargePages(job: Job): void {
-    // Settings of a transaction come before its first query, so ours must not.
-    const isNone = job.control === 'begin' || job.control === 'gone' || this.#wasSetting
-    if (this.#pages === null || isNone) return
+    // SET TRANSACTION must precede the first query of a transaction, so the counters are not read
+    // yet.
+    const shouldSkip = job.control === 'begin' || job.control === 'gone' || this.#wasSetting
+    if (this.#pages === null || shouldSkip) return
     const pages = this.#pages.since(job.session)
     job.pages = (job.pages ?? 0) + pages
     job.costUs += Math.round(pages * this.#options.costs.pageUs!)
@@ -194,13 +195,15 @@ export class Execution {
       case 'migrate':
         return this.#migrate(job)
       default:
-        return transaction === null ? this.#alone(job) : this.#within(job, transaction)
+        return transaction === null
+          ? this.#executeStandalone(job)
+          : this.#executeInTransaction(job, transaction)
     }
   }
 
   #begin(job: Job, transaction: Transaction): readonly HistoryRow[] {
     this.#connection.execute(job.session, 'begin', [], true)
-    this.#take(job)
+    this.#copyResponse(job)
     if (job.error !== null) {
       transaction.state = 'over'
       return []
@@ -212,30 +215,30 @@ export class Execution {
 
   #end(job: Job, transaction: Transaction): readonly HistoryRow[] {
     const { session } = job
-    const wants = job.control === 'commit' ? 'commit' : 'rollback'
-    this.#connection.execute(session, wants, [], true)
-    this.#take(job)
-    const { tag, told } = this.#connection.answer
+    const command = job.control === 'commit' ? 'commit' : 'rollback'
+    this.#connection.execute(session, command, [], true)
+    this.#copyResponse(job)
+    const { tag, told: rowNotices } = this.#connection.answer
     // Deferred triggers change rows during the commit.
-    this.#history?.add(told)
+    this.#history?.add(rowNotices)
     if (!this.#connection.isIdle) this.#connection.execute(session, 'rollback', [], true)
     this.#release(transaction)
-    const isCommitted = wants === 'commit' && job.error === null && tag === 'COMMIT'
+    const isCommitted = command === 'commit' && job.error === null && tag === 'COMMIT'
     if (isCommitted && transaction.wrote) job.costUs += this.#options.costs.commitUs
-    if (wants === 'commit' && job.error === null && !isCommitted)
+    if (command === 'commit' && job.error === null && !isCommitted)
       this.#fail(job, mistakes.rolledBack)
     return this.#history?.end(isCommitted) ?? []
   }
 
-  #within(job: Job, transaction: Transaction): readonly HistoryRow[] {
-    const statement = this.#statement(job)
+  #executeInTransaction(job: Job, transaction: Transaction): readonly HistoryRow[] {
+    const statement = this.#executeStatement(job)
     if (this.#enforceDeadline(job)) this.#connection.execute(job.session, abortSql, [], true)
     if (job.error === null && statement !== null) {
       this.#history?.follow(statement, this.#connection.answer.told)
     }
     transaction.wrote ||= this.#hasWritten
     if (this.#connection.isIdle) {
-      // A procedure ended it, or the backend itself.
+      // A procedure ended the transaction, or the backend terminated.
       this.#release(transaction)
       if (job.error === null) this.#fail(job, mistakes.endedInside)
       return this.#history?.end(false) ?? []
@@ -243,14 +246,14 @@ export class Execution {
     return []
   }
 
-  #alone(job: Job): readonly HistoryRow[] {
+  #executeStandalone(job: Job): readonly HistoryRow[] {
     const { session } = job
     if (this.#deadline !== null && canRunInBlock(classifyStatement(job.sql))) {
-      const changes = this.#aloneInBlock(job)
+      const changes = this.#executeInBlock(job)
       if (changes !== null) return changes
     }
     if (mentionsVacuum(job.sql)) this.#connection.askAside(session, flushWalSql)
-    this.#statement(job)
+    this.#executeStatement(job)
     const { answer } = this.#connection
     this.#history?.add(answer.told)
     if (!this.#connection.isIdle) {
@@ -262,12 +265,12 @@ export class Execution {
   }
 
   /** Runs a statement so that it can be rolled back. Returns null if PostgreSQL forbids that. */
-  #aloneInBlock(job: Job): readonly HistoryRow[] | null {
+  #executeInBlock(job: Job): readonly HistoryRow[] | null {
     const { session } = job
     const connection = this.#connection
     const { answer } = connection
     connection.execute(session, 'begin', [], true)
-    this.#statement(job)
+    this.#executeStatement(job)
     if (needsAutocommit(job.error)) {
       connection.execute(session, 'rollback', [], true)
       job.costUs = this.#options.costs.statementUs
@@ -291,7 +294,7 @@ export class Execution {
     }
     if (mentionsVacuum(job.sql)) this.#connection.askAside(session, flushWalSql)
     this.#connection.executeScript(session, job.sql)
-    this.#take(job)
+    this.#copyResponse(job)
     this.#history?.add(this.#connection.answer.told)
     if (!this.#connection.isIdle) {
       this.#connection.execute(session, 'rollback', [], true)
@@ -302,21 +305,21 @@ export class Execution {
     return this.#history?.end(job.error === null) ?? []
   }
 
-  #statement(job: Job): Statement | null {
+  #executeStatement(job: Job): Statement | null {
     const connection = this.#connection
     // Switching sessions can write to the catalog, which must not count as the statement's write.
     if (connection.isIdle && connection.fatal === null) connection.sessions.enter(job.session)
     const transactionId = this.#port.nextTransactionId
     const statement = connection.execute(job.session, job.sql, job.params ?? [])
-    this.#take(job)
+    this.#copyResponse(job)
     this.#hasWritten =
       hasWritten(statement, connection.answer.tag) || this.#port.nextTransactionId !== transactionId
     this.#wasSetting = statement?.kind === 'session'
     return statement
   }
 
-  /** Takes over what the connection answered, and what it cost. */
-  #take(job: Job): void {
+  /** Copies the connection's response and its cost to the job. */
+  #copyResponse(job: Job): void {
     const { answer } = this.#connection
     job.error = answer.error && explained(answer.error, job.session.service, this.#options.owners)
     job.costUs += answer.sleptUs + this.#port.waitedUs
@@ -332,8 +335,8 @@ export class Execution {
     this.holder = null
   }
 
-  #fail(job: Job, mistake: DatabaseErrorFields): void {
+  #fail(job: Job, error: DatabaseErrorFields): void {
     job.result = null
-    job.error = mistake
+    job.error = error
   }
 }

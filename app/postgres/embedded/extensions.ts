@@ -1,40 +1,41 @@
-/** Extensions that a service can create: those that come with Postgres itself. */
+/** The extensions that a service can create, all of which ship with PostgreSQL. */
 
-/** Each in a bundle of its own name. */
-const alone = `amcheck bloom btree_gin btree_gist citext cube dict_int dict_xsyn file_fdw
+/** Extensions whose bundle has the same name as the extension. */
+const standaloneExtensions =
+  `amcheck bloom btree_gin btree_gist citext cube dict_int dict_xsyn file_fdw
   fuzzystrmatch hstore intarray isn lo ltree pageinspect pg_buffercache pg_freespacemap
   pg_logicalinspect pg_stat_statements pg_surgery pg_trgm pg_visibility pg_walinspect pgcrypto seg
   tablefunc tcn tsm_system_rows tsm_system_time unaccent uuid-ossp`.split(/\s+/)
 
-/** Extension → the bundles it needs. */
+/** Maps each extension to the bundles that it needs. */
 export const extensionBundles: ReadonlyMap<string, readonly string[]> = new Map<
   string,
   readonly string[]
 >([
-  ...alone.map((name) => [name, [name]] as const),
+  ...standaloneExtensions.map((name) => [name, [name]] as const),
   ['earthdistance', ['cube', 'earthdistance']],
   ...['autoinc', 'insert_username', 'moddatetime', 'refint'].map(
     (name) => [name, ['spi']] as const,
   ),
 ])
 
-// In code a name's quotes may stand behind backslashes.
-const created = /\bcreate\s+extension\s+(?:if\s+not\s+exists\s+)?\\?"?([\w-]+)/gi
+// In source code, the quotes around a name may be escaped with backslashes.
+const createExtensionPattern = /\bcreate\s+extension\s+(?:if\s+not\s+exists\s+)?\\?"?([\w-]+)/gi
 
-/** Bundles of the extensions that a service's code creates, in the order of their names. */
+/** Returns the sorted names of the bundles for the extensions that a service's code creates. */
 export function bundlesIn(code: string): string[] {
-  const found = new Set<string>()
-  for (const [, name] of code.matchAll(created)) {
-    for (const bundle of extensionBundles.get(name!.toLowerCase()) ?? []) found.add(bundle)
+  const bundles = new Set<string>()
+  for (const [, name] of code.matchAll(createExtensionPattern)) {
+    for (const bundle of extensionBundles.get(name!.toLowerCase()) ?? []) bundles.add(bundle)
   }
-  return [...found].sort()
+  return [...bundles].sort()
 }
 
-const missing = /^extension "(.+)" is not available$/
+const unavailablePattern = /^extension "(.+)" is not available$/
 
-/** What to do about an extension that Postgres does not find; null for any other message. */
+/** Returns a hint for an "extension is not available" error, or null for any other message. */
 export function extensionAdvice(message: string): string | null {
-  const [, name] = missing.exec(message) ?? []
+  const [, name] = unavailablePattern.exec(message) ?? []
   if (name === undefined) return null
   if (extensionBundles.has(name)) {
     return "it is made ready before the run where it is named in the service's code: write out `create extension` with its name"

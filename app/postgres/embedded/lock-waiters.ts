@@ -1,63 +1,62 @@
-/** Jobs that wait for an advisory lock of another session, while others go on. */
-
 import type { DbSession, Job } from '../job.ts'
 import { createPgError, type DatabaseErrorFields } from '../wire/response-parser.ts'
 
-/** Who sleeps until a lock may be free, and whose lock it is. */
+/** Tracks the jobs that are waiting for another session's advisory lock while other jobs run. */
 export class Sleepers<J extends Job> {
-  readonly #asleep = new Map<J, DbSession>()
+  readonly #holderByJob = new Map<J, DbSession>()
 
-  /** Whose lock this job waits for; undefined if it waits for none. */
+  /** Returns the session that holds the lock that a job is waiting for, if any. */
   keeperOf(job: J): DbSession | undefined {
-    return this.#asleep.get(job)
+    return this.#holderByJob.get(job)
   }
 
   /**
-   * Has a job sleep until `keeper` gives a lock back: null for one whose end was not yet heard of,
-   * as happens inside transactions only. Answers why it cannot sleep, else null.
+   * Suspends a job until `holder` releases a lock. `holder` is null if that session has ended but
+   * has not been cleaned up, which happens only inside a transaction. Returns an error if the job
+   * cannot wait, and null otherwise.
    */
-  add(job: J, keeper: DbSession | null): DatabaseErrorFields | null {
-    if (job.transaction !== null || keeper === null) {
+  add(job: J, holder: DbSession | null): DatabaseErrorFields | null {
+    if (job.transaction !== null || holder === null) {
       const advice = 'take it before db.transaction, since nobody else is served until that ends'
-      const whose = keeper?.instance ?? 'an instance that has just ended'
-      const text = `the transaction would wait for an advisory lock that ${whose} holds`
+      const holderName = holder?.instance ?? 'an instance that has just ended'
+      const text = `the transaction would wait for an advisory lock that ${holderName} holds`
       return createPgError('55P03', `${text}: ${advice}`)
     }
-    if (this.#waitsFor(keeper, job.session)) {
+    if (this.#waitsFor(holder, job.session)) {
       const { instance } = job.session
-      const text = `deadlock detected: ${keeper.instance} waits for a lock of ${instance}`
+      const text = `deadlock detected: ${holder.instance} waits for a lock of ${instance}`
       return createPgError('40P01', text)
     }
-    this.#asleep.set(job, keeper)
+    this.#holderByJob.set(job, holder)
     return null
   }
 
-  #waitsFor(session: DbSession, keeper: DbSession): boolean {
-    return [...this.#asleep].some(
+  #waitsFor(session: DbSession, holder: DbSession): boolean {
+    return [...this.#holderByJob].some(
       ([job, other]) =>
-        job.session === session && (other === keeper || this.#waitsFor(other, keeper)),
+        job.session === session && (other === holder || this.#waitsFor(other, holder)),
     )
   }
 
-  /** All of them, first come first. */
+  /** Returns all waiting jobs in FIFO order. */
   list(): J[] {
-    return [...this.#asleep.keys()]
+    return [...this.#holderByJob.keys()]
   }
 
-  /** Wakes all: who still has to wait sleeps again. */
+  /** Removes and returns all waiting jobs. A job that is still blocked is added again. */
   wake(): J[] {
     const woken = this.list()
-    this.#asleep.clear()
+    this.#holderByJob.clear()
     return woken
   }
 
   /** Removes a job whose wait has timed out. */
   remove(job: J): void {
-    this.#asleep.delete(job)
+    this.#holderByJob.delete(job)
   }
 
-  /** A session is over, and waits for nothing. */
+  /** Removes the jobs of a session that has ended. */
   forget(session: DbSession): void {
-    for (const job of this.list()) if (job.session === session) this.#asleep.delete(job)
+    for (const job of this.list()) if (job.session === session) this.#holderByJob.delete(job)
   }
 }

@@ -1,11 +1,9 @@
-/** Pages of 8 kB that a statement touches, as Postgres counts them for every table and index. */
-
 import type { DbSession } from '../job.ts'
 import { Status } from '../wire/response-parser.ts'
 import type { Connection } from './connection.ts'
 
 /** PostgreSQL counts the current transaction separately from the earlier ones. */
-const total = (counter: string): string =>
+const buildTotalSql = (counter: string): string =>
   `(pg_stat_get_${counter}(oid) + pg_stat_get_xact_${counter}(oid))`
 
 /**
@@ -13,13 +11,13 @@ const total = (counter: string): string =>
  * which have lower OIDs, are excluded, because their use depends on earlier statements.
  */
 const countersSql = `
-select oid::int8::float8 as id, ${total('blocks_fetched')}::float8 as accesses,
-  ${total('tuples_inserted')}::float8 as inserted,
-  (${total('tuples_updated')} + ${total('tuples_deleted')})::float8 as changed,
+select oid::int8::float8 as id, ${buildTotalSql('blocks_fetched')}::float8 as accesses,
+  ${buildTotalSql('tuples_inserted')}::float8 as inserted,
+  (${buildTotalSql('tuples_updated')} + ${buildTotalSql('tuples_deleted')})::float8 as changed,
   case when relkind = 'r' then (pg_relation_size(oid) / 8192)::float8 end as size
 from pg_catalog.pg_class where oid >= 16384`
 
-const sizesSql = (ids: readonly number[]): string => `
+const buildSizesSql = (ids: readonly number[]): string => `
 select id::int8::float8, (pg_relation_size(id) / 8192)::float8 as size
 from unnest('{${ids.join(',')}}'::oid[]) id`
 
@@ -34,27 +32,29 @@ interface Counters {
   readonly size: number | null
 }
 
-/** Tells what each statement of a connection touched. */
+/**
+ * Counts the 8 kB table and index pages that each statement accesses, using PostgreSQL's
+ * statistics.
+ */
 export class PageCount {
   readonly #connection: Connection
-  /** null until a run's first statement. */
+  /** Null until the first statement of a run. */
   #counters: ReadonlyMap<number, Counters> | null = null
 
   constructor(connection: Connection) {
     this.#connection = connection
   }
 
-  /** A run begins. */
   reset(): void {
     this.#counters = null
   }
 
-  /** To be called before any statement. */
+  /** Reads the baseline counters if necessary. Call this before every statement. */
   begin(session: DbSession): void {
     this.#counters ??= this.#read(session)
   }
 
-  /** Pages touched since the last time: none in a transaction that has failed. */
+  /** Returns the pages accessed since the previous call, or 0 in a failed transaction. */
   since(session: DbSession): number {
     const before = this.#counters
     const after = this.#read(session)
@@ -74,7 +74,7 @@ export class PageCount {
    * inserted rows contribute the pages by which the table grew instead of one access each.
    */
   #estimateDistinctPages(session: DbSession, increases: readonly Counters[]): number {
-    const sql = sizesSql(increases.map(({ id }) => id))
+    const sql = buildSizesSql(increases.map(({ id }) => id))
     const rows = this.#connection.askAside(session, sql) as { id: number; size: number }[]
     const sizes = new Map(rows.map(({ id, size }) => [id, size]))
     let pages = 0

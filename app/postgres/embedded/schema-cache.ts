@@ -1,26 +1,26 @@
-/** What tables a database has. After many runs that is nearly always what it was before them. */
+/** Caches the list of tables in a database, because most runs do not change the schema. */
 
 import { ownSchema } from '../sql/bootstrap-sql.ts'
 import type { Connection } from './connection.ts'
 
-/** A table, where it lies and how its rows are told apart. */
+/** A table's name, columns, and primary key. */
 export interface Table {
   readonly schema: string
   readonly table: string
   readonly columns: readonly string[]
-  /** Of the primary key, in its order; none without one. */
+  /** The primary key columns in order. Empty if the table has no primary key. */
   readonly key: readonly string[]
-  /** Of 8 KB, as counted when an index was last made, or by `analyze`; 0 before. */
+  /** The size in 8 kB pages at the last index build or ANALYZE, or 0 if there has been none. */
   readonly pages: number
 }
 
-/** All tables, and the mark of the catalogue they were read from. */
+/** All tables, and the version marker of the system catalog from which they were read. */
 export interface Catalogue {
   readonly mark: number | undefined
   readonly tables: readonly Table[]
 }
 
-/** Partitions are left out: their rows are those of the table they belong to. */
+/** Partitions are excluded, because their rows belong to the parent table. */
 const tablesSql = `
 select s.nspname as schema, t.relname as table,
   array(
@@ -40,14 +40,14 @@ where t.relkind in ('r', 'p') and t.relpersistence <> 't' and not t.relispartiti
   and s.nspname !~ '^pg_' and s.nspname not in ('information_schema', '${ownSchema}')
 order by t.oid`
 
-/** The tables as they are now; `before` may spare the reading. */
-export function tablesOf(connection: Connection, before: Catalogue | null): readonly Table[] {
-  if (before?.mark !== undefined && connection.port.catalogueMark === before.mark)
-    return before.tables
+/** Returns the current tables, reusing `cached` if the system catalog has not changed. */
+export function tablesOf(connection: Connection, cached: Catalogue | null): readonly Table[] {
+  if (cached?.mark !== undefined && connection.port.catalogueMark === cached.mark)
+    return cached.tables
   return connection.ask(tablesSql) as Table[]
 }
 
-/** The tables with their mark, for later. */
+/** Reads the tables and the catalog's version marker for later reuse. */
 export function readCatalogue(connection: Connection): Catalogue {
   return { tables: tablesOf(connection, null), mark: connection.port.catalogueMark }
 }

@@ -1,7 +1,7 @@
 /**
- * One connection, several sessions. What a session has made its own (settings, advisory locks,
- * temporary tables, prepared statements) is taken out of the connection when a statement of another
- * comes, and put back for its own next one. Until a session has anything, nothing is done.
+ * Emulates several sessions on one connection. A session's state (settings, advisory locks,
+ * temporary tables, and prepared statements) is saved when another session runs a statement, and is
+ * restored before its own next statement. Nothing is saved until some session has such state.
  */
 
 import type { DbSession } from '../job.ts'
@@ -10,186 +10,198 @@ import { actAsSql, pathOf, roleOf } from '../sql/roles.ts'
 import type { Possessions, Thing } from '../sql/session-effects.ts'
 import { putInSql, sessionCodes, takeOutSql } from '../sql/session-sql.ts'
 
-/** What was taken out of the connection, as `orrery.take_out` answers. */
+/** The saved state of a session, as returned by `orrery.take_out`. */
 export interface Held {
   readonly settings: Readonly<Record<string, string | null>>
   readonly locks: readonly { readonly lock: string; readonly how: string; readonly times: number }[]
-  /** Names they have meanwhile → their own. */
+  /** Maps the placeholder name of each temporary table to its original name. */
   readonly tables: Readonly<Record<string, string>>
   readonly prepared: readonly string[]
   readonly channels: readonly string[]
-  /** Sequence by number → what it gave last; `last`: what any did. */
+  /** Maps each sequence OID to its `currval`. The key `last` holds `lastval`. */
   readonly sequences: Readonly<Record<string, string>>
 }
 
-/** What {@link Sessions.reset} goes back to. */
+/** The state that {@link SessionMultiplexer.reset} restores. */
 export interface SessionsState {
   readonly settings: readonly string[]
   readonly things: readonly Thing[]
-  /** What the migrations of a service left: its first session has it. */
+  /** The session state left by each service's migrations, which its first session inherits. */
   readonly left: ReadonlyMap<string, Held>
-  /** Whom the connection acts for. */
+  /** The service whose role the connection is using. */
   readonly acts: string | null
 }
 
-/** What a connection does for its sessions. */
+/** The connection that the sessions share. */
 export interface Desk {
   readonly isShared: boolean
   readonly history: boolean
-  /** Executes statements of ours; answers the last rows, none where the database ends. */
+  /**
+   * Executes internal statements and returns the last rows, or no rows if the backend terminates.
+   */
   command(sql: string): unknown[]
 }
 
-/** Stands for the database's owner among the services that a connection acts for. */
+/** The pseudo-service name that represents the database owner. */
 const owner = ''
 
-/** Whose session the one connection is at present, and what the others have. */
+/** Tracks the active session of the connection and the saved state of the other sessions. */
 export class Sessions {
-  readonly #desk: Desk
-  /** Whose things are in the connection; null for nobody's. */
-  #inside: DbSession | null = null
-  /** The service it acts for, or the database's owner; null when that is to be set up. */
-  #acts: string | null = null
-  /** What some session has or had. */
+  readonly #connection: Desk
+  /** The session whose state is loaded into the connection, if any. */
+  #active: DbSession | null = null
+  /** The service or owner whose role is active, or null if the role must be set again. */
+  #activeService: string | null = null
+  /** The settings and kinds of state that any session has used. */
   readonly #settings = new Set<string>()
-  readonly #things = new Set<Thing>()
-  readonly #outside = new Map<DbSession, Held>()
-  readonly #left = new Map<string, Held>()
-  /** Temporary tables of sessions that are over. */
-  #litter: string[] = []
-  /** A session has ended: its locks are free, and the connection does not know it. */
+  readonly #stateKinds = new Set<Thing>()
+  readonly #saved = new Map<DbSession, Held>()
+  readonly #inherited = new Map<string, Held>()
+  /** Temporary tables of ended sessions that must be dropped. */
+  #orphanedTables: string[] = []
+  /** Whether a session has ended and the connection still considers its locks to be held. */
   #isStale = false
 
-  constructor(desk: Desk) {
-    this.#desk = desk
+  constructor(connection: Desk) {
+    this.#connection = connection
   }
 
-  /** Has the connection be this session's, or its owner's. To be called outside transactions. */
+  /**
+   * Switches to a session, or to the database owner for null. Call this only outside a transaction.
+   */
   enter(session: DbSession | null): void {
-    const acts = session?.service ?? owner
-    if (session === this.#inside && acts === this.#acts && !this.#isStale) return
-    if (!this.#isPlain) this.#exchange(session)
-    else if (session === null) this.#desk.command('reset role')
-    else if (acts !== this.#acts) this.#actFor(acts)
-    this.#inside = session
-    this.#acts = acts
+    const service = session?.service ?? owner
+    if (session === this.#active && service === this.#activeService && !this.#isStale) return
+    if (!this.#isStateless) this.#swapState(session)
+    else if (session === null) this.#connection.command('reset role')
+    else if (service !== this.#activeService) this.#switchRole(service)
+    this.#active = session
+    this.#activeService = service
   }
 
-  /** No session has anything of its own. */
-  get #isPlain(): boolean {
-    return this.#settings.size + this.#things.size === 0
+  /** Whether no session has any state to save. */
+  get #isStateless(): boolean {
+    return this.#settings.size + this.#stateKinds.size === 0
   }
 
   /** Whether each session has its own `currval` and `lastval`. */
   get tracksSequences(): boolean {
-    return this.#things.has('sequences')
+    return this.#stateKinds.has('sequences')
   }
 
-  /** The session may have these from now on. */
-  note(possessions: Possessions | null): void {
-    if (possessions === null) return
-    for (const name of possessions.settings) this.#settings.add(name)
-    for (const thing of possessions.things) this.#things.add(thing)
+  /** Starts tracking the settings and state that a statement may have created. */
+  note(effects: Possessions | null): void {
+    if (effects === null) return
+    for (const name of effects.settings) this.#settings.add(name)
+    for (const kind of effects.things) this.#stateKinds.add(kind)
   }
 
-  /** What functions did to the session, as they told. */
-  noteTold(told: readonly { readonly code: string; readonly text: string }[]): void {
-    for (const { code, text } of told) {
+  /** Starts tracking the settings and locks that SQL functions reported in notices. */
+  noteTold(notices: readonly { readonly code: string; readonly text: string }[]): void {
+    for (const { code, text } of notices) {
       if (code === sessionCodes.set) this.#settings.add(text)
-      else this.#things.add('locks')
+      else this.#stateKinds.add('locks')
     }
   }
 
-  /** A statement has changed the session's role, or settings of ours. */
+  /** Forces the role to be set again, because a statement changed the role or Orrery's settings. */
   upset(): void {
-    this.#acts = null
+    this.#activeService = null
   }
 
-  /** A session is over: what it had is nobody's. */
+  /** Discards the saved state of a session that has ended. */
   end(session: DbSession): void {
-    const held = this.#outside.get(session)
+    const held = this.#saved.get(session)
     if (held === undefined) return
-    this.#outside.delete(session)
-    this.#litter.push(...Object.keys(held.tables))
+    this.#saved.delete(session)
+    this.#orphanedTables.push(...Object.keys(held.tables))
     this.#isStale = true
   }
 
-  /** Others have temporary tables, which only we keep apart from the present session's. */
+  /**
+   * Whether inactive sessions have temporary tables. These share one schema with the active
+   * session's tables.
+   */
   get othersHaveTables(): boolean {
-    return [...this.#outside.values()].some(({ tables }) => Object.keys(tables).length > 0)
+    return [...this.#saved.values()].some(({ tables }) => Object.keys(tables).length > 0)
   }
 
-  /** Who holds an advisory lock, of all but the present session. */
+  /** Returns the inactive session that holds an advisory lock, if any. */
   holderOf(lock: string): DbSession | null {
-    for (const [session, { locks }] of this.#outside) {
+    for (const [session, { locks }] of this.#saved) {
       if (locks.some((held) => held.lock === lock)) return session
     }
     return null
   }
 
-  /** What sessions left, when the connection is nobody's. */
+  /** Captures the state of all sessions. No session may be active. */
   state(): SessionsState {
-    const left = new Map([...this.#outside].map(([{ service }, held]) => [service, held]))
-    return { settings: [...this.#settings], things: [...this.#things], left, acts: this.#acts }
+    const left = new Map([...this.#saved].map(([{ service }, held]) => [service, held]))
+    return {
+      settings: [...this.#settings],
+      things: [...this.#stateKinds],
+      left,
+      acts: this.#activeService,
+    }
   }
 
   reset({ settings, things, left, acts }: SessionsState): void {
-    this.#inside = null
-    // Whether changed rows are told is set up with the role.
-    this.#acts = this.#desk.history ? null : acts
+    this.#active = null
+    // Row change reporting is enabled together with the role.
+    this.#activeService = this.#connection.history ? null : acts
     this.#settings.clear()
-    this.#things.clear()
+    this.#stateKinds.clear()
     this.note({ settings, things })
-    this.#outside.clear()
-    this.#left.clear()
-    for (const [service, held] of left) this.#left.set(service, held)
-    this.#litter = []
+    this.#saved.clear()
+    this.#inherited.clear()
+    for (const [service, held] of left) this.#inherited.set(service, held)
+    this.#orphanedTables = []
     this.#isStale = false
   }
 
-  #actFor(service: string): void {
-    const { history, isShared } = this.#desk
-    this.#desk.command(`reset role; ${historySql(history)}; ${actAsSql(service, isShared)}`)
+  #switchRole(service: string): void {
+    const { history, isShared } = this.#connection
+    this.#connection.command(`reset role; ${historySql(history)}; ${actAsSql(service, isShared)}`)
   }
 
-  #exchange(session: DbSession | null): void {
-    const { history, isShared } = this.#desk
+  #swapState(session: DbSession | null): void {
+    const { history, isShared } = this.#connection
     const settings = ['search_path', ...this.#settings]
-    if (this.#inside !== null) this.#leave(this.#inside, settings)
-    const held = this.#takeHeld(session)
+    if (this.#active !== null) this.#saveState(this.#active, settings)
+    const held = this.#takeSaved(session)
     const path = session === null ? null : pathOf(session.service, isShared)
-    const own = { ...held, settings: { search_path: path, ...held?.settings } }
-    const put = putInSql(settings, own, this.#taken(), this.#litter)
+    const state = { ...held, settings: { search_path: path, ...held?.settings } }
+    const restoreSql = putInSql(settings, state, this.#listHeldLocks(), this.#orphanedTables)
     const role = session === null ? '' : `; set role ${roleOf(session.service)}`
-    this.#desk.command(`reset role; ${historySql(history)}; ${put}${role}`)
-    this.#litter = []
+    this.#connection.command(`reset role; ${historySql(history)}; ${restoreSql}${role}`)
+    this.#orphanedTables = []
     this.#isStale = false
   }
 
-  #leave(session: DbSession, settings: readonly string[]): void {
-    if (this.#acts === null) this.#actFor(session.service)
-    const take = takeOutSql(settings, [...this.#things])
-    const [row] = this.#desk.command(`reset role; ${take}`) as { held: Held }[]
-    // The database has ended over it.
+  #saveState(session: DbSession, settings: readonly string[]): void {
+    if (this.#activeService === null) this.#switchRole(session.service)
+    const saveSql = takeOutSql(settings, [...this.#stateKinds])
+    const [row] = this.#connection.command(`reset role; ${saveSql}`) as { held: Held }[]
+    // The backend terminated during the command.
     if (row === undefined) return
     const { held } = row
     const tables = Object.keys(held.tables)
-    if (session.isOpen) this.#outside.set(session, held)
-    else this.#litter.push(...tables)
+    if (session.isOpen) this.#saved.set(session, held)
+    else this.#orphanedTables.push(...tables)
   }
 
-  #takeHeld(session: DbSession | null): Held | undefined {
+  #takeSaved(session: DbSession | null): Held | undefined {
     if (session === null) return undefined
-    const held = this.#outside.get(session) ?? this.#left.get(session.service)
-    this.#outside.delete(session)
-    this.#left.delete(session.service)
+    const held = this.#saved.get(session) ?? this.#inherited.get(session.service)
+    this.#saved.delete(session)
+    this.#inherited.delete(session.service)
     return held
   }
 
-  /** Locks of the sessions outside, each with whether it is exclusive. */
-  #taken(): Record<string, boolean> {
+  /** Maps each lock held by an inactive session to whether it is exclusive. */
+  #listHeldLocks(): Record<string, boolean> {
     const taken: Record<string, boolean> = {}
-    for (const { locks } of this.#outside.values()) {
+    for (const { locks } of this.#saved.values()) {
       for (const { lock, how } of locks) taken[lock] ||= how === ''
     }
     return taken

@@ -1,36 +1,35 @@
-/** What the text of a statement says about it. PostgreSQL itself keeps nothing between calls. */
 import { type Possessions, possessionsOf } from '../sql/session-effects.ts'
 import { kindOf, type SqlKind, statementWords } from '../sql/tokenizer.ts'
 
-/** A statement text as a service uses it. */
+/** The properties of a statement that can be derived from its text. */
 export class Statement {
   readonly sql: string
   readonly kind: SqlKind
   /** The first keyword, in lower case. */
   readonly command: string
-  /** Takes the session's role or settings with it: it is set up anew before the next statement. */
+  /** Whether it may reset the role or settings, so that the session must be set up again. */
   readonly upsets: boolean
-  /** What it may leave in its session; null for nothing, as nearly all. */
+  /** The session state that it may create. This is null for nearly all statements. */
   readonly leaves: Possessions | null
-  /** Takes every temporary table of the connection with it. */
+  /** Whether it drops every temporary table of the connection. */
   readonly discardsTables: boolean
-  /** Its rows are a plan's lines. */
+  /** Whether it returns a query plan. */
   readonly isPlan: boolean
-  /** The last word: a savepoint's name. */
+  /** The last token, which is the name in a savepoint statement. */
   readonly target: string
 
   constructor(sql: string) {
     this.sql = sql
-    const [words = []] = statementWords(sql)
-    this.kind = kindOf(words)
-    this.command = words[0] ?? ''
-    this.leaves = possessionsOf(sql, [words])
-    this.discardsTables = words[0] === 'discard' && /^(all|temp|temporary)$/.test(words[1] ?? '')
-    this.isPlan = words[0] === 'explain'
-    this.target = words.at(-1) ?? ''
+    const [tokens = []] = statementWords(sql)
+    this.kind = kindOf(tokens)
+    this.command = tokens[0] ?? ''
+    this.leaves = possessionsOf(sql, [tokens])
+    this.discardsTables = tokens[0] === 'discard' && /^(all|temp|temporary)$/.test(tokens[1] ?? '')
+    this.isPlan = tokens[0] === 'explain'
+    this.target = tokens.at(-1) ?? ''
     this.upsets =
       this.kind === 'session' &&
-      words.some((word) => word === 'role' || word === 'authorization' || word === 'all')
+      tokens.some((token) => token === 'role' || token === 'authorization' || token === 'all')
   }
 }
 

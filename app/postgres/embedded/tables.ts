@@ -1,27 +1,29 @@
-/** The tables of a database as they are now: asked before a run begins and after it has ended. */
+/** Reads the contents of a database's tables before and after a run. */
 import type { TableShape } from '../../trace/format.ts'
 import { quotedName } from '../sql/roles.ts'
 import { rowCells } from '../wire/decode-values.ts'
 import type { Connection } from './connection.ts'
 import { type Catalogue, type Table, tablesOf } from './schema-cache.ts'
 
-/** Rows of one table that a run's result holds; the rest is cut, and said so. */
+/**
+ * The maximum number of rows per table in a run's result. Longer tables are truncated and reported.
+ */
 export const finalRowsLimit = 10_000
 
 /**
- * The rows a table begins with are held, to be wound back and forth. A million would be a gigabyte:
- * of a table with more pages than this, 16 MB, only the first are.
+ * Initial rows are held in memory so that playback can seek. A million rows would take about 1 GB,
+ * so only the first rows are read from a table with more pages than this (16 MB).
  */
 const longTablePages = 2_048
 const firstRowsLimit = 20_000
 
-/** Where a table is to be found in the trace. */
+/** Identifies a table in the trace. */
 export interface Place {
   readonly service: string
   readonly table: string
 }
 
-/** Names places by schema and table, for the services that use a database. */
+/** Returns a function that maps a schema and table name to the table's identity in the trace. */
 export function placesOf(
   services: readonly string[],
   isShared: boolean,
@@ -33,39 +35,41 @@ export function placesOf(
   }
 }
 
-/** A table and its rows in Postgres' text form. */
+/** A table and its rows in PostgreSQL's text format. */
 export interface TableState {
   readonly schema: string
   readonly table: string
   readonly columns: readonly string[]
-  /** Positions of the primary key's columns. */
+  /** The positions of the primary key columns. */
   readonly key: readonly number[]
   readonly rows: readonly string[]
-  /** Rows there are besides. */
+  /** The number of rows that were omitted. */
   readonly more: number
 }
 
-/** `from "schema"."table" … order by "key"`, in the order of insertion where there is no key. */
-function fromSql({ schema, table, key }: Table): string {
+/**
+ * Builds the FROM and ORDER BY clauses. A table without a primary key is read in physical order.
+ */
+function buildFromSql({ schema, table, key }: Table): string {
   const order = key.length > 0 ? key.map(quotedName).join(', ') : 'orrery_row.ctid'
   return `from ${quotedName(schema)}.${quotedName(table)} orrery_row order by ${order}`
 }
 
-/** Every table with its first rows. */
+/** Reads the initial rows of every table. */
 export function readTables(connection: Connection, catalogue: Catalogue): TableState[] {
   return catalogue.tables.map((row) => {
     const isLong = row.pages > longTablePages
     const limit = isLong ? ` limit ${firstRowsLimit}` : ''
-    const found = connection.ask(`select orrery_row::text as row ${fromSql(row)}${limit}`)
-    const rows = (found as { row: string }[]).map((cells) => cells.row)
-    if (!isLong) return stateOf(row, rows)
+    const results = connection.ask(`select orrery_row::text as row ${buildFromSql(row)}${limit}`)
+    const rows = (results as { row: string }[]).map((cells) => cells.row)
+    if (!isLong) return toTableState(row, rows)
     const name = `${quotedName(row.schema)}.${quotedName(row.table)}`
     const [all] = connection.ask(`select count(*)::integer as count from ${name}`)
-    return stateOf(row, rows, (all as { count: number }).count - rows.length)
+    return toTableState(row, rows, (all as { count: number }).count - rows.length)
   })
 }
 
-function stateOf(
+function toTableState(
   { schema, table, columns, key }: Table,
   rows: readonly string[],
   more = 0,
@@ -73,63 +77,63 @@ function stateOf(
   return { schema, table, columns, key: key.map((name) => columns.indexOf(name)), rows, more }
 }
 
-/** The same as the trace has it. */
+/** Converts a table to its representation in the trace. */
 export function shapeOf(
   { schema, table, columns, key, rows, more }: TableState,
-  placeOf: (schema: string, table: string) => Place,
+  locateTable: (schema: string, table: string) => Place,
 ): TableShape {
-  const held = { columns, key, rows: rows.map(rowCells), ...placeOf(schema, table) }
-  return more === 0 ? held : { ...held, more }
+  const shape = { columns, key, rows: rows.map(rowCells), ...locateTable(schema, table) }
+  return more === 0 ? shape : { ...shape, more }
 }
 
-/** service → table → rows. */
+/** Rows by service and table name. */
 export type Tables = Record<string, Record<string, unknown[]>>
-/** The same, read when it is looked at; a service without tables has none. */
+/** Lazily read rows by service and table name. A service without tables maps to undefined. */
 export type TablesOnDemand = Record<string, Tables[string] | undefined>
 
-/** Rows of every table as objects, and the tables of which only the first rows are there. */
+/** The rows of every table at the end of a run, as objects. */
 export interface FinalTables {
-  /** service → table → rows, which are read when they are first looked at. */
+  /** Rows by service and table name. Each table is read on first access. */
   readonly tables: Tables
-  /** The same for a reader: times are text with their µs, which a `Date` has not. */
+  /** The same rows for display. Timestamps are strings, because a `Date` has no microseconds. */
   readonly shown: Tables
-  /** Of all tables, those made during the run too; without rows. */
+  /** The schema of every table, including tables created during the run, without rows. */
   readonly shapes: readonly TableShape[]
-  /** Those of {@link tables} that were looked at and had more rows. */
+  /** The accessed entries of {@link tables} that were truncated. */
   readonly cut: readonly Place[]
 }
 
 /**
- * The committed rows; whatever transaction is open is rolled back. `before`: the tables there were
- * when the run began, if somebody has looked.
+ * Returns the committed rows. Reading rolls back any open transaction. `initialSchema` is the
+ * schema at the start of the run, if it was read.
  */
 export function readFinalTables(
   connection: Connection,
-  placeOf: (schema: string, table: string) => Place,
-  before: Catalogue | null,
+  locateTable: (schema: string, table: string) => Place,
+  initialSchema: Catalogue | null,
 ): FinalTables {
   const tables: Tables = {}
   const shown: Tables = {}
   const shapes: TableShape[] = []
   const cut: Place[] = []
-  for (const row of tablesOf(connection, before)) {
-    const place = placeOf(row.schema, row.table)
-    const sql = `select orrery_row.* ${fromSql(row)} limit ${finalRowsLimit + 1}`
+  for (const row of tablesOf(connection, initialSchema)) {
+    const location = locateTable(row.schema, row.table)
+    const sql = `select orrery_row.* ${buildFromSql(row)} limit ${finalRowsLimit + 1}`
     const read = (times?: null) => {
       const rows = connection.ask(sql, times)
       if (rows.length > finalRowsLimit) {
         rows.length = finalRowsLimit
-        if (times !== null) cut.push(place)
+        if (times !== null) cut.push(location)
       }
       return rows
     }
-    shapes.push(shapeOf(stateOf(row, []), placeOf))
-    tables[place.service] ??= {}
-    shown[place.service] ??= {}
-    const own = tables[place.service]!
-    defineLate(own, place.table, read)
-    defineLate(shown[place.service]!, place.table, () => {
-      const rows = own[place.table]!
+    shapes.push(shapeOf(toTableState(row, []), locateTable))
+    tables[location.service] ??= {}
+    shown[location.service] ??= {}
+    const serviceTables = tables[location.service]!
+    defineLazy(serviceTables, location.table, read)
+    defineLazy(shown[location.service]!, location.table, () => {
+      const rows = serviceTables[location.table]!
       return rows.some(hasTime) ? read(null) : rows
     })
   }
@@ -138,43 +142,46 @@ export function readFinalTables(
 
 const hasTime = (row: unknown): boolean => Object.values(row as object).some(isTime)
 
-/** A `Date`, of whatever realm, or a list with one. */
+/** Whether a value is a `Date` from any realm, or an array that contains one. */
 const isTime = (value: unknown): boolean =>
   Array.isArray(value)
     ? value.some(isTime)
     : typeof (value as Partial<Date> | null)?.getTime === 'function'
 
-/** A property that is found when it is first looked at. */
-function defineLate<T>(object: Record<string, T>, name: string, find: () => T): void {
+/** Defines a property that is computed on first access. */
+function defineLazy<T>(object: Record<string, T>, name: string, compute: () => T): void {
   let found: { value: T } | null = null
   const get = () => {
-    found ??= { value: find() }
+    found ??= { value: compute() }
     return found.value
   }
   Object.defineProperty(object, name, { get, enumerable: true })
 }
 
-/** Tables of several databases, each read when one of its services is first looked at. */
+/**
+ * Combines the tables of several databases. Each database is read when one of its services is first
+ * accessed.
+ */
 export function tablesOnDemand(
   databases: readonly { readonly services: readonly string[]; readonly read: () => Tables }[],
 ): TablesOnDemand {
   const tables: TablesOnDemand = {}
   for (const { services, read } of databases) {
-    let own: Tables | null = null
-    const find = () => {
-      own ??= read()
-      return own
+    let serviceTables: Tables | null = null
+    const compute = () => {
+      serviceTables ??= read()
+      return serviceTables
     }
-    for (const service of services) defineLate(tables, service, () => find()[service])
+    for (const service of services) defineLazy(tables, service, () => compute()[service])
   }
   return tables
 }
 
-/** All of them, read now. */
+/** Reads all lazy tables immediately. */
 export function allOf(tables: TablesOnDemand): Tables {
   const all: Tables = {}
-  for (const [service, own] of Object.entries(tables)) {
-    if (own !== undefined) all[service] = { ...own }
+  for (const [service, serviceTables] of Object.entries(tables)) {
+    if (serviceTables !== undefined) all[service] = { ...serviceTables }
   }
   return all
 }

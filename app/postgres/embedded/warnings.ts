@@ -1,34 +1,36 @@
-/** What one connection makes different from a real server, where a run's code was touched by it. */
+/**
+ * Warns when the single connection made a run behave differently than it would on a real server.
+ */
 import type { RunWarning } from '../../protocol/run.ts'
 import type { Job, Transaction } from '../job.ts'
 
-/** A shorter wait than this is the database's own work, as anywhere, µs. */
+/** Shorter waits are ordinary database latency and are not reported. */
 const longWaitUs = 10_000
-/** A transaction that is open for this long at the end of a run is not just under way, µs. */
+/** A transaction that has been open this long at the end of a run is considered stuck. */
 const longOpenUs = 1_000_000
 
-/** Transactions of one line that waited. */
-interface Waits {
+/** Statistics for the transactions that were opened at one source line and had to wait. */
+interface WaitStats {
   readonly service: string
   readonly line: number
   count: number
   longestUs: number
 }
 
-/** Watches one database's transactions; what it has to say is asked for when the run is over. */
+/** Observes the transactions of one database and collects warnings for the end of the run. */
 export class Remarks {
   readonly #arrivedUs = new Map<Transaction, number>()
-  readonly #waits = new Map<string, Waits>()
+  readonly #waits = new Map<string, WaitStats>()
   readonly #listening = new Map<string, RunWarning>()
   readonly #warnings = new Map<string, RunWarning>()
   #openedUs = 0
 
-  /** A transaction's begin has reached the database. */
+  /** Records when a transaction's BEGIN reached the database. */
   arrived(transaction: Transaction, nowUs: number): void {
     this.#arrivedUs.set(transaction, nowUs)
   }
 
-  /** It has begun: nobody else is served until it ends. */
+  /** Records that a transaction has acquired the connection. */
   begun(transaction: Transaction, nowUs: number): void {
     const waitedUs = nowUs - (this.#arrivedUs.get(transaction) ?? nowUs)
     this.#arrivedUs.delete(transaction)
@@ -44,7 +46,7 @@ export class Remarks {
     this.#waits.set(key, waits)
   }
 
-  /** A statement was a LISTEN. */
+  /** Records a warning for a LISTEN statement. */
   listens({ session: { service }, line }: Job): void {
     const advice = 'use publish and subscribe, or ask for new rows now and then'
     const message = `No notification is delivered to who listens here: ${advice}.`
@@ -56,17 +58,19 @@ export class Remarks {
     this.#warnings.set(`${file} ${line} ${message}`, { message, file, line, service })
   }
 
-  /** All there is to say, `open` being the transaction that has not ended. */
+  /** Returns all warnings. `open` is the transaction that has not ended, if any. */
   list(open: Transaction | null, nowUs: number): RunWarning[] {
-    const remarks = [...this.#listening.values(), ...[...this.#waits.values()].map(waitRemark)]
-    remarks.push(...this.#warnings.values())
+    const warnings = [
+      ...this.#listening.values(),
+      ...[...this.#waits.values()].map(createWaitWarning),
+    ]
+    warnings.push(...this.#warnings.values())
     const openUs = nowUs - this.#openedUs
-    if (open === null || openUs < longOpenUs) return remarks
+    if (open === null || openUs < longOpenUs) return warnings
     const waiting = [...this.#arrivedUs.keys()].filter(({ state }) => state === 'waiting').length
-    return [neverEnded(open, openUs, waiting), ...remarks]
+    return [neverEnded(open, openUs, waiting), ...warnings]
   }
 
-  /** Forgets the run. */
   clear(): void {
     this.#arrivedUs.clear()
     this.#waits.clear()
@@ -75,14 +79,14 @@ export class Remarks {
   }
 }
 
-function waitRemark({ service, line, count, longestUs }: Waits): RunWarning {
-  const who = count === 1 ? 'A transaction' : `${count} transactions`
-  const long = `${count === 1 ? '' : 'up to '}${Math.round(longestUs / 1000)} ms`
-  const message = `${who} opened here waited for others to end, ${long}: this database runs one at a time. In a real Postgres they overlap, and may lose each other’s updates.`
+function createWaitWarning({ service, line, count, longestUs }: WaitStats): RunWarning {
+  const subject = count === 1 ? 'A transaction' : `${count} transactions`
+  const duration = `${count === 1 ? '' : 'up to '}${Math.round(longestUs / 1000)} ms`
+  const message = `${subject} opened here waited for others to end, ${duration}: this database runs one at a time. In a real Postgres they overlap, and may lose each other’s updates.`
   return { message, file: `${service}.ts`, line, service }
 }
 
-/** Of a transaction still open when the run was over. */
+/** Creates the warning for a transaction that was still open when the run ended. */
 export function neverEnded(
   { session, line }: Transaction,
   openUs: number,

@@ -1,5 +1,3 @@
-/** A connection at work: what it executes, since when it waits, what comes next on it. */
-
 import type { History } from '../embedded/change-log.ts'
 import type { HistoryRow, Job } from '../job.ts'
 import { Queue } from '../statement-queue.ts'
@@ -9,20 +7,20 @@ import { Connection, type Exchange } from './connection.ts'
 import { type Common, Execution } from './execution.ts'
 import type { ConnectionPort, ServerPort } from './port.ts'
 
-/** One connection of an instance. */
+/** A pooled connection of an instance, with its current job, lock wait, and queued statements. */
 export class ActiveConnection<J extends Job> {
   readonly line: ConnectionPort
-  /** `order#2`. */
+  /** The instance name, such as `order#2`. */
   readonly instance: string
   readonly connection: Connection
   readonly #execution: Execution
-  /** Statements of its transaction that came while one was being executed. */
+  /** Statements of its transaction that arrived while another statement was executing. */
   readonly inbox = new Queue<J>()
-  /** What it executes, or whose virtual time is passing. */
+  /** The job that is executing or whose virtual cost has not yet elapsed. */
   job: J | null = null
-  /** The rest of that; null once the server has answered it all. */
+  /** The remaining steps of the job, or null once the server has responded to all of them. */
   work: Exchange<readonly HistoryRow[]> | null = null
-  /** Waits for another's lock since, virtual µs; null if it does not. */
+  /** The virtual time at which it began to wait for a lock, or null if it is not waiting. */
   waitsSinceUs: number | null = null
   /** When its lock wait or its idle transaction times out. */
   deadline: Deadline | null = null
@@ -30,13 +28,13 @@ export class ActiveConnection<J extends Job> {
   startedUs = 0
   /** The request that opened its transaction, or 0 for code outside a request. */
   opener = 0
-  /** The wait was given up with this. */
+  /** The error with which its lock wait was canceled. */
   givenUp: DatabaseErrorFields | null = null
-  /** What whoever let it go on still took for that, µs. */
+  /** The remaining cost of the job that unblocked this connection. */
   heldUs = 0
-  /** Its transaction began at, virtual µs. */
+  /** The virtual time at which its transaction began. */
   openedUs = 0
-  /** News that the instance is gone, to be followed when nothing is under way. */
+  /** The disconnect job, which is handled when the current job has finished. */
   gone: J | null = null
 
   constructor(
@@ -44,22 +42,26 @@ export class ActiveConnection<J extends Job> {
     instance: string,
     server: ServerPort,
     history: History | null,
-    common: Common,
+    context: Common,
   ) {
     this.line = line
     this.instance = instance
     this.connection = new Connection(line, () => server.spoil())
-    const told = (error: DatabaseErrorFields) => this.givenUp ?? common.told(error)
-    const nowUs = () => common.nowUs() + this.heldUs
-    this.#execution = new Execution(this.connection, history, { ...common, told, nowUs })
+    const normalizeError = (error: DatabaseErrorFields) => this.givenUp ?? context.told(error)
+    const nowUs = () => context.nowUs() + this.heldUs
+    this.#execution = new Execution(this.connection, history, {
+      ...context,
+      told: normalizeError,
+      nowUs,
+    })
   }
 
-  /** Free for whatever its instance asks next. */
+  /** Whether the connection is available for the instance's next job. */
   get isFree(): boolean {
     return this.job === null && this.connection.transaction === null && this.gone === null
   }
 
-  /** Takes up a job at this virtual time. */
+  /** Starts a job at this virtual time. */
   begin(job: J, nowUs: number): void {
     this.job = job
     this.givenUp = null
@@ -73,7 +75,7 @@ export class ActiveConnection<J extends Job> {
     this.opener = job.request ?? 0
   }
 
-  /** It waits for a lock from now on. */
+  /** Records the start of a lock wait. */
   wait(nowUs: number): void {
     this.waitsSinceUs = nowUs
     this.deadline = this.connection.timeouts.forLockWait(this.startedUs, nowUs)

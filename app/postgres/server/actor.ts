@@ -1,7 +1,8 @@
 /**
- * A database on a real server, in virtual time. Each instance has some connections, whose
- * statements overlap: one is sent at a time, and the next only when every connection has answered
- * or waits for a lock. Who waits is answered at the instant another lets go.
+ * Runs a database on a real server in virtual time. Each instance has a connection pool, and
+ * statements on different connections overlap. One statement is sent at a time, and the next is
+ * sent only when every connection has responded or is waiting for a lock. A blocked statement
+ * resumes at the virtual time at which the lock is released.
  */
 
 import type { RunWarning } from '../../protocol/run.ts'
@@ -21,7 +22,7 @@ import type { ServerPort } from './port.ts'
 import { Stepper } from './stepper.ts'
 import { Remarks } from './warnings.ts'
 
-/** One database whose connections execute side by side. */
+/** Schedules the jobs of one database across concurrent connections. */
 export class ServerActor<J extends Job> {
   readonly #server: ServerPort
   readonly #host: ActorHost<J>
@@ -29,11 +30,11 @@ export class ServerActor<J extends Job> {
   readonly #owner: PostgresPort
   readonly #pools = new Map<DbSession, Pool<J>>()
   readonly #stepper: Stepper<J>
-  readonly #remarks: Remarks<J>
-  /** What jobs waited for when the run was over. */
+  readonly #warnings: Remarks<J>
+  /** What each blocked job was waiting for when the run ended. */
   #lastWaits: ReadonlyMap<J, string> | null = null
 
-  /** `owner`: the connection that may read everything. */
+  /** `owner` is a connection that may read all tables. */
   constructor(
     server: ServerPort,
     owner: PostgresPort,
@@ -45,81 +46,83 @@ export class ServerActor<J extends Job> {
     this.#host = host
     this.#owner = owner
     this.#options = options
-    this.#remarks = new Remarks(server.isRepeatable)
-    this.#stepper = new Stepper(server, host, options, this.#remarks, state)
+    this.#warnings = new Remarks(server.isRepeatable)
+    this.#stepper = new Stepper(server, host, options, this.#warnings, state)
   }
 
-  /** How the server ended; null while it lives. */
+  /** The reason the server terminated, or null while it is running. */
   get fatal(): string | null {
     return this.#stepper.fatal
   }
 
-  /** A job has reached the database. */
+  /** Handles a job that has reached the database. */
   arrive(job: J): void {
     const { control, session, transaction } = job
-    if (control === 'gone') this.#gone(job)
+    if (control === 'gone') this.#disconnect(job)
     else if (!session.isOpen) drop(job)
     else if (transaction === null || control === 'begin') {
-      const pool = this.#poolOf(session)
+      const pool = this.#getPool(session)
       pool.queue.push(job)
-      this.#serve(pool)
+      this.#drainQueue(pool)
     } else {
-      const { seats } = this.#poolOf(session)
-      const seat = seats.find(({ connection }) => connection.transaction === transaction)
-      if (seat === undefined) this.#stepper.refuse(job, transaction.terminatedBy ?? mistakes.over)
+      const { seats: connectionsInPool } = this.#getPool(session)
+      const active = connectionsInPool.find(
+        ({ connection }) => connection.transaction === transaction,
+      )
+      if (active === undefined) this.#stepper.refuse(job, transaction.terminatedBy ?? mistakes.over)
       else {
-        seat.inbox.push(job)
-        this.#next(seat)
+        active.inbox.push(job)
+        this.#runNext(active)
       }
     }
   }
 
-  /** The virtual time of a job has passed. */
+  /** Completes a job whose virtual cost has elapsed. */
   finished(job: J): void {
-    const seat = this.#stepper.seatOf(job)
-    if (seat !== undefined) seat.job = null
+    const active = this.#stepper.seatOf(job)
+    if (active !== undefined) active.job = null
     if (job.control !== 'gone') this.#host.answer(job)
-    if (seat === undefined) return
-    if (seat.gone === null && closesConnection(job.error)) {
-      this.#terminate(seat, job, job.error!)
+    if (active === undefined) return
+    if (active.gone === null && closesConnection(job.error)) {
+      this.#terminate(active, job, job.error!)
       return
     }
-    this.#next(seat)
-    if (seat.job !== null || seat.connection.transaction === null) return
+    this.#runNext(active)
+    if (active.job !== null || active.connection.transaction === null) return
     const nowUs = this.#host.nowUs()
-    seat.deadline = seat.connection.timeouts.forIdleTransaction(nowUs)
-    if (seat.deadline === null) return
-    this.#host.timers?.expireAfter(Math.max(0, seat.deadline.atUs - nowUs), job)
+    active.deadline = active.connection.timeouts.forIdleTransaction(nowUs)
+    if (active.deadline === null) return
+    this.#host.timers?.expireAfter(Math.max(0, active.deadline.atUs - nowUs), job)
   }
 
-  /** Nobody's transaction holds all of this database. */
+  /** Always returns null, because no transaction blocks the whole database. */
   blockedBy(): null {
     return null
   }
 
   /** Handles a timer that was started for a job. The job may have continued since then. */
   expire(job: J): void {
-    const seat = this.#stepper.seats.find(
-      (one) =>
-        one.job === job ||
-        (job.transaction !== null && one.connection.transaction === job.transaction),
+    const active = this.#stepper.seats.find(
+      (candidate) =>
+        candidate.job === job ||
+        (job.transaction !== null && candidate.connection.transaction === job.transaction),
     )
-    if (!seat?.deadline || seat.deadline.atUs > this.#host.nowUs()) return
-    if (seat.job === null) this.#terminate(seat, job, seat.deadline.error)
-    else this.#stepper.cancel(seat, seat.deadline.error)
+    if (!active?.deadline || active.deadline.atUs > this.#host.nowUs()) return
+    if (active.job === null) this.#terminate(active, job, active.deadline.error)
+    else this.#stepper.cancel(active, active.deadline.error)
   }
 
   /** Closes a connection because of a timeout. The pool opens a new one when it needs one. */
-  #terminate(seat: ActiveConnection<J>, job: J, error: DatabaseErrorFields): void {
-    const { transaction } = seat.connection
+  #terminate(active: ActiveConnection<J>, job: J, error: DatabaseErrorFields): void {
+    const { transaction } = active.connection
     if (transaction !== null) transaction.terminatedBy = error
-    const pool = this.#poolOf(job.session)
-    pool.seats.splice(pool.seats.indexOf(seat), 1)
-    for (const waiting of seat.inbox.list()) this.#stepper.refuse(waiting, error)
-    seat.inbox.replace([])
-    seat.gone = this.#host.timers!.createRollback(job)
-    this.#next(seat)
-    this.#serve(pool)
+    const pool = this.#getPool(job.session)
+    pool.seats.splice(pool.seats.indexOf(active), 1)
+    for (const waiting of active.inbox.list()) this.#stepper.refuse(waiting, error)
+    active.inbox.replace([])
+    active.gone = this.#host.timers!.createRollback(job)
+    this.#runNext(active)
+    this.#drainQueue(pool)
   }
 
   /** The database has crashed, so no statement that is queued or waiting for a lock will run. */
@@ -133,72 +136,80 @@ export class ServerActor<J extends Job> {
     const isBlocking = ({ line }: ActiveConnection<J>) =>
       waiting.some((other) => this.#server.blockersOf(other.line).includes(line))
     while (waiting.length > 0 && this.fatal === null) {
-      const [seat] = waiting.splice(
+      const [active] = waiting.splice(
         Math.max(
           0,
-          waiting.findIndex((one) => !isBlocking(one)),
+          waiting.findIndex((candidate) => !isBlocking(candidate)),
         ),
         1,
       )
-      if (seat!.waitsSinceUs !== null) this.#stepper.cancel(seat!, brokenOff)
+      if (active!.waitsSinceUs !== null) this.#stepper.cancel(active!, brokenOff)
     }
   }
 
-  /** True for a job that waits for an advisory lock, as a standby may for ever. */
+  /** Whether a job is waiting for an advisory lock, which a standby may do forever. */
   isAsleep(job: J): boolean {
     return this.waitingFor(job) !== null && /advisory/i.test(job.sql)
   }
 
-  /** Why a job waits, as the end of a sentence; null if it does not. */
+  /**
+   * Describes why a job is waiting, as a phrase that starts with "waits". Returns null if it is not
+   * waiting.
+   */
   waitingFor(job: J): string | null {
     if (this.#lastWaits !== null) return this.#lastWaits.get(job) ?? null
-    const seat = this.#stepper.seatOf(job)
-    if (seat !== undefined) return seat.waitsSinceUs === null ? null : this.#blockers(seat)
+    const active = this.#stepper.seatOf(job)
+    if (active !== undefined)
+      return active.waitsSinceUs === null ? null : this.#describeBlockers(active)
     const isQueued = this.#pools.get(job.session)?.queue.list().includes(job)
     const { connections } = this.#server
     if (!isQueued) return null
     return `waits for the connection pool of ${job.session.instance}, which has no free connection (pool size ${connections})`
   }
 
-  #blockers({ line }: ActiveConnection<J>): string {
+  #describeBlockers({ line }: ActiveConnection<J>): string {
     const names = this.#server.blockersOf(line).map((other) => {
-      const seat = this.#stepper.seats.find((one) => one.line === other)
-      const transaction = seat?.connection.transaction
-      if (!transaction) return seat?.instance ?? 'another'
-      const { session, line: at } = transaction
-      return `${session.instance} in the transaction opened at line ${at} of ${session.file}`
+      const active = this.#stepper.seats.find((candidate) => candidate.line === other)
+      const transaction = active?.connection.transaction
+      if (!transaction) return active?.instance ?? 'another'
+      const { session, line: openedLine } = transaction
+      return `${session.instance} in the transaction opened at line ${openedLine} of ${session.file}`
     })
     return `waits for a lock held by ${names.join(' and ') || 'another'}`
   }
 
-  /** What to tell of the run, which is over at this time. */
+  /** Returns the warnings for a run that ended at `endUs`. */
   remarks(endUs: number): RunWarning[] {
     const size = this.#server.connections
     const exhausted = [...this.#pools.values()].flatMap(
       (pool) => findExhaustion(pool, size, endUs) ?? [],
     )
-    // The remark about a pool replaces the remarks about each of its transactions.
-    const explained = new Set(exhausted.flatMap(({ seats }) => seats))
-    const others = this.#stepper.seats.filter((seat) => !explained.has(seat))
-    const remarks = this.#remarks.list(others, endUs, (job) => this.waitingFor(job))
-    return [...exhausted.map(({ remark }) => remark), ...remarks]
+    // The warning about a pool replaces the warnings about each of its transactions.
+    const explained = new Set(
+      exhausted.flatMap(({ seats: connectionsInPool }) => connectionsInPool),
+    )
+    const others = this.#stepper.seats.filter((active) => !explained.has(active))
+    const warnings = this.#warnings.list(others, endUs, (job) => this.waitingFor(job))
+    return [...exhausted.map(({ remark: warning }) => warning), ...warnings]
   }
 
-  /** Every table's committed rows, when the run is over; it cannot go on afterwards. */
+  /** Returns the committed rows of every table. The run cannot continue afterward. */
   finalTables(): FinalTables {
-    const jobs = [...this.#pools.values()].flatMap(({ seats, queue }) => [
-      ...seats.flatMap(({ job }) => job ?? []),
+    const jobs = [...this.#pools.values()].flatMap(({ seats: connectionsInPool, queue }) => [
+      ...connectionsInPool.flatMap(({ job }) => job ?? []),
       ...queue.list(),
     ])
     const waits = jobs.map((job) => [job, this.waitingFor(job)] as const)
-    this.#lastWaits ??= new Map(waits.flatMap(([job, why]) => (why === null ? [] : [[job, why]])))
+    this.#lastWaits ??= new Map(
+      waits.flatMap(([job, reason]) => (reason === null ? [] : [[job, reason]])),
+    )
     this.#server.rest()
     const { dates, isShared } = this.#options
     const connection = new OwnerConnection(this.#owner, { dates, isShared, history: false })
     return readFinalTables(connection, this.#stepper.placeOf, null)
   }
 
-  #poolOf(session: DbSession): Pool<J> {
+  #getPool(session: DbSession): Pool<J> {
     let pool = this.#pools.get(session)
     if (pool === undefined) {
       pool = { session, seats: [], queue: new Queue() }
@@ -207,52 +218,53 @@ export class ServerActor<J extends Job> {
     return pool
   }
 
-  /** Has what waits executed, as far as there are connections for it. */
-  #serve({ session, seats, queue }: Pool<J>): void {
+  /** Runs queued jobs while the pool has a free connection or can open one. */
+  #drainQueue({ session, seats: connectionsInPool, queue }: Pool<J>): void {
     while (queue.length > 0) {
-      let seat = seats.find(({ isFree }) => isFree)
-      if (seat === undefined) {
-        if (seats.length >= this.#server.connections) return
-        seat = this.#stepper.open(session)
-        if (seat !== undefined) seats.push(seat)
+      let active = connectionsInPool.find(({ isFree }) => isFree)
+      if (active === undefined) {
+        if (connectionsInPool.length >= this.#server.connections) return
+        active = this.#stepper.open(session)
+        if (active !== undefined) connectionsInPool.push(active)
       }
       const job = queue.shift()!
-      if (seat === undefined) this.#stepper.refuse(job)
-      else this.#stepper.run(seat, job)
+      if (active === undefined) this.#stepper.refuse(job)
+      else this.#stepper.run(active, job)
     }
   }
 
-  /** What comes next on a connection whose last job is over. */
-  #next(seat: ActiveConnection<J>): void {
-    const { connection, inbox, gone, job } = seat
+  /** Starts the next job on a connection whose previous job has finished. */
+  #runNext(active: ActiveConnection<J>): void {
+    const { connection, inbox, gone, job } = active
     if (job !== null) return
     const isOpen = connection.transaction !== null
     if (gone !== null) {
-      if (isOpen) this.#stepper.run(seat, { ...gone })
-      else this.#stepper.close(seat)
+      if (isOpen) this.#stepper.run(active, { ...gone })
+      else this.#stepper.close(active)
       return
     }
     const next = inbox.shift()
-    if (next !== undefined && isOpen) this.#stepper.run(seat, next)
+    if (next !== undefined && isOpen) this.#stepper.run(active, next)
     else if (next !== undefined) {
       this.#stepper.refuse(next, mistakes.over)
-      this.#next(seat)
+      this.#runNext(active)
     } else if (!isOpen) {
-      for (const pool of this.#pools.values()) if (pool.seats.includes(seat)) this.#serve(pool)
+      for (const pool of this.#pools.values())
+        if (pool.seats.includes(active)) this.#drainQueue(pool)
     }
   }
 
-  /** Disconnected: what was not sent yet is dropped, and an open transaction rolled back. */
-  #gone(job: J): void {
+  /** Disconnects a session. Unsent jobs are dropped, and open transactions are rolled back. */
+  #disconnect(job: J): void {
     const { session } = job
     session.isOpen = false
-    const { seats, queue } = this.#poolOf(session)
+    const { seats: connectionsInPool, queue } = this.#getPool(session)
     for (const waiting of queue.list()) drop(waiting)
     queue.replace([])
-    for (const seat of seats.splice(0)) {
-      seat.gone = job
-      seat.inbox.replace([])
-      this.#next(seat)
+    for (const active of connectionsInPool.splice(0)) {
+      active.gone = job
+      active.inbox.replace([])
+      this.#runNext(active)
     }
   }
 }

@@ -17,24 +17,26 @@ const stuckUs = 1_000_000
 
 /** Describes a pool whose connections are all held by idle transactions when the run ends. */
 export function findExhaustion<J extends Job>(
-  { session, seats, queue }: Pool<J>,
+  { session, seats: connections, queue }: Pool<J>,
   size: number,
   nowUs: number,
 ): { readonly remark: RunWarning; readonly seats: readonly ActiveConnection<J>[] } | null {
   const isIdle = ({ job, connection }: ActiveConnection<J>) =>
     job === null && connection.transaction !== null
-  if (queue.length === 0 || seats.length < size || !seats.every(isIdle)) return null
+  if (queue.length === 0 || connections.length < size || !connections.every(isIdle)) return null
   const waiting = queue.list()
   // Further transactions from the line that opened these ones are ordinary load, not nested use.
-  const nestedIn = ({ opener, connection }: ActiveConnection<J>) =>
+  const findNestedJob = ({ opener, connection }: ActiveConnection<J>) =>
     waiting.find((job) => job.request === opener && job.line !== connection.transaction!.line)
-  const isNested = seats.every(nestedIn)
-  if (!isNested && seats.some(({ startedUs }) => nowUs - startedUs < stuckUs)) return null
-  const { line } = isNested ? nestedIn(seats[0]!)! : seats[0]!.connection.transaction!
+  const isNested = connections.every(findNestedJob)
+  if (!isNested && connections.some(({ startedUs }) => nowUs - startedUs < stuckUs)) return null
+  const { line } = isNested
+    ? findNestedJob(connections[0]!)!
+    : connections[0]!.connection.transaction!
   const { instance, service, file } = session
   const state = `The connection pool of ${instance} (size ${size}) was exhausted when the run ended. Every connection was held by an idle transaction, and ${waiting.length === 1 ? '1 statement was' : `${waiting.length} statements were`} waiting for a connection.`
   const advice = isNested
     ? 'This call needs a second connection while its request holds one, so the pool deadlocks if the transaction awaits it. Inside a transaction, use tx.query instead of db.query or db.transaction.'
     : 'Keep slow calls out of the transaction that starts here.'
-  return { remark: { message: `${state} ${advice}`, file, line, service }, seats }
+  return { remark: { message: `${state} ${advice}`, file, line, service }, seats: connections }
 }

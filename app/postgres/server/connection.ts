@@ -1,5 +1,3 @@
-/** One connection to a real server. Each exchange with it may have to wait for another's lock. */
-
 import { classifyStatement, type Statement } from '../embedded/statement-info.ts'
 import type { Transaction } from '../job.ts'
 import { installHistorySql, planWithoutOwnTriggers } from '../sql/bootstrap-sql.ts'
@@ -18,49 +16,58 @@ import { Answer, Status, undescribed } from '../wire/response-parser.ts'
 import type { ConnectionPort } from './port.ts'
 import { needsProbe, probeSql } from './transaction-probe.ts'
 
-/** Goes on whenever what it has sent is answered; until then others have their turn. */
+/**
+ * A generator that yields after each request and is resumed when the server has responded. Other
+ * connections run in between.
+ */
 export type Exchange<T> = Generator<void, T, void>
 
-/** These change what the planner knows, which filling the tables again does not take back. */
-const isSpoiling = /^\s*(analyze|vacuum|cluster|reindex)\b/i
+/** These commands change planner statistics, which reloading the tables does not undo. */
+const changesStatisticsPattern = /^\s*(analyze|vacuum|cluster|reindex)\b/i
 
-/** Executes statements; {@link answer} holds what came of the last. */
+/**
+ * A connection to a real server, on which any request may block on a lock. {@link answer} holds the
+ * latest response.
+ */
 export class Connection {
   readonly line: ConnectionPort
   readonly answer: Answer
-  /** The transaction it is in; null between them. */
+  /** The open transaction, if any. */
   transaction: Transaction | null = null
   readonly timeouts = new Timeouts()
-  /** Has the connection act for its service. */
+  /** The SQL that configures the session for its service. */
   acts = ''
   readonly #wire: Wire
-  readonly #spoil: () => void
+  readonly #markDirty: () => void
 
-  constructor(line: ConnectionPort, spoil: () => void) {
+  constructor(line: ConnectionPort, markDirty: () => void) {
     this.line = line
     this.answer = new Answer(line, Date)
     this.#wire = new Wire(line)
-    this.#spoil = spoil
+    this.#markDirty = markDirty
   }
 
-  /** True between statements that belong to no transaction. */
+  /** Whether no transaction is open. */
   get isIdle(): boolean {
     return this.answer.status === Status.idle
   }
 
-  /** One statement; answers what it is, or null if it was refused before it was sent. */
+  /**
+   * Executes one statement and returns its classification, or null if it was rejected before it was
+   * sent.
+   */
   *execute(sql: string, params: EncodedParams): Exchange<Statement | null> {
     const statement = classifyStatement(sql)
-    const refused = refusalBefore(statement, this.isIdle)
-    if (refused !== null) {
-      this.answer.refuse(refused)
+    const rejection = refusalBefore(statement, this.isIdle)
+    if (rejection !== null) {
+      this.answer.refuse(rejection)
       return null
     }
-    if (this.isIdle && mentionsVacuum(sql)) yield* this.#besides(flushWalSql)
-    // Only what is written in two ways has to know for what.
-    const isOpen = params.some((param) => param instanceof AmbiguousJsonParam)
-    const types = isOpen ? yield* this.#typesOf(sql) : []
-    if (this.answer.error !== null && isOpen) return null
+    if (this.isIdle && mentionsVacuum(sql)) yield* this.#queryInternal(flushWalSql)
+    // Parameter types are needed only for values whose encoding depends on the type.
+    const needsTypes = params.some((param) => param instanceof AmbiguousJsonParam)
+    const types = needsTypes ? yield* this.#describeParamTypes(sql) : []
+    if (this.answer.error !== null && needsTypes) return null
     const wire = this.#wire
     wire.parse('', sql)
     wire.bind('', params, types)
@@ -74,11 +81,11 @@ export class Connection {
     wire.sync()
     yield* this.#exchange(undescribed(), true)
     this.answer.error = explainParameterCount(this.answer.error, params.length)
-    if (isSpoiling.test(sql)) this.#spoil()
+    if (changesStatisticsPattern.test(sql)) this.#markDirty()
     if (statement.isPlan) this.answer.rows = planWithoutOwnTriggers(this.answer.rows)
     if (this.answer.error !== null) return statement
-    if (statement.upsets) yield* this.#besides(this.acts)
-    if (statement.kind === 'schema') yield* this.#besides(installHistorySql)
+    if (statement.upsets) yield* this.#queryInternal(this.acts)
+    if (statement.kind === 'schema') yield* this.#queryInternal(installHistorySql)
     return statement
   }
 
@@ -98,25 +105,25 @@ export class Connection {
   *readTimeouts(names: Iterable<TimeoutName>, nowUs: number): Exchange<void> {
     const values = this.answer.status === Status.failed ? null : new Map<TimeoutName, number>()
     for (const name of values === null ? [] : [...names]) {
-      values!.set(name, shownTimeoutUs(yield* this.#besides(`show orrery.${name}`)))
+      values!.set(name, shownTimeoutUs(yield* this.#queryInternal(`show orrery.${name}`)))
     }
     this.timeouts.update(values, !this.isIdle, nowUs)
   }
 
-  /** Several statements at once, as one transaction: tables and first rows. */
+  /** Executes a multi-statement script, such as a migration, as one transaction. */
   *script(sql: string): Exchange<void> {
     const statements = statementWords(sql)
-    const refused = refusalOfScript(sql, statements)
-    if (refused !== null) {
-      this.answer.refuse(refused)
+    const rejection = refusalOfScript(sql, statements)
+    if (rejection !== null) {
+      this.answer.refuse(rejection)
       return
     }
     this.#wire.query(sql)
     yield* this.#exchange()
-    if (this.answer.error === null && this.isIdle) yield* this.#besides(installHistorySql)
+    if (this.answer.error === null && this.isIdle) yield* this.#queryInternal(installHistorySql)
   }
 
-  *#typesOf(sql: string): Exchange<readonly number[]> {
+  *#describeParamTypes(sql: string): Exchange<readonly number[]> {
     const description = undescribed()
     this.#wire.parse('', sql)
     this.#wire.describe('')
@@ -125,15 +132,15 @@ export class Connection {
     return description.types
   }
 
-  /** Statements of ours, which do not disturb what the last one answered. */
-  *#besides(sql: string): Exchange<readonly unknown[]> {
+  /** Runs internal statements without changing the last response. */
+  *#queryInternal(sql: string): Exchange<readonly unknown[]> {
     const { rows, tag, told, session, sleptUs } = this.answer
     this.#wire.query(sql)
     yield* this.#exchange()
     mustSucceed(this.answer.error)
-    const ownRows = this.answer.rows
+    const internalRows = this.answer.rows
     Object.assign(this.answer, { rows, tag, told, session, sleptUs })
-    return ownRows
+    return internalRows
   }
 
   *#exchange(description = undescribed(), keepsFirst = false): Exchange<void> {

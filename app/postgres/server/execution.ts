@@ -1,5 +1,3 @@
-/** What a job is to a real server, step by step, and what it costs. */
-
 import type { History } from '../embedded/change-log.ts'
 import {
   type ExecutionOptions,
@@ -28,60 +26,60 @@ import { probeCodes } from './transaction-probe.ts'
 const deadlockUs = 1_000_000
 export const deadlock = '40P01'
 
-/** What all connections of one database have together. */
+/** The state that all connections to one database share. */
 export interface Common extends ExecutionOptions, JobContext {
   readonly usedTimeouts: UsedTimeouts
-  /** Migrations in the database, by `migrationKey`. */
+  /** The applied migrations, identified by `getMigrationKey`. */
   readonly applied: Set<string>
-  /** What is told of an error: the server speaks of its processes, and of its own clock. */
+  /** Rewrites an error so that it does not depend on the server's process IDs or real clock. */
   readonly told: (error: DatabaseErrorFields) => DatabaseErrorFields
 }
 
-/** Executes the jobs of one connection; each answers the row changes it has made visible. */
+/** Executes the jobs of one server connection and computes their virtual cost. */
 export class Execution {
   readonly #connection: Connection
   readonly #history: History | null
-  readonly #common: Common
+  readonly #context: Common
   /** Whether the last statement wrote. */
   #hasWritten = false
   /** The deadline of the current job, until the job has been checked against it. */
   #deadline: Deadline | null = null
 
-  constructor(connection: Connection, history: History | null, common: Common) {
+  constructor(connection: Connection, history: History | null, context: Common) {
     this.#connection = connection
     this.#history = history
-    this.#common = common
+    this.#context = context
   }
 
-  /** Executes a job, which may wait on the way. */
+  /** Executes a job, which may block on locks, and returns the row changes that it made visible. */
   *execute(job: Job): Exchange<readonly HistoryRow[]> {
-    const common = this.#common
+    const context = this.#context
     const { timeouts } = this.#connection
-    common.usedTimeouts.addFromJob(job)
+    context.usedTimeouts.addFromJob(job)
     const isLimited = job.control === 'none' || job.control === 'migrate'
-    const startedUs = common.nowUs()
+    const startedUs = context.nowUs()
     this.#deadline = isLimited ? timeouts.forStatement(startedUs) : null
     const changes = yield* this.#execute(job)
     if (job.error?.code === deadlock) {
       job.costUs += deadlockUs
       // A timeout that is shorter than the wait for the deadlock check expires first.
-      this.#deadline = timeouts.forLockWait(startedUs, common.nowUs())
+      this.#deadline = timeouts.forLockWait(startedUs, context.nowUs())
       this.#enforceDeadline(job)
     }
-    const { names } = common.usedTimeouts
+    const { names } = context.usedTimeouts
     if (names.size === 0) return changes
-    if (job.error === null && this.#missesDeadline(job)) common.warn(job, warnings.notCanceled)
+    if (job.error === null && this.#missesDeadline(job)) context.warn(job, warnings.notCanceled)
     const wasIdleLimited = timeouts.valueUs('idle_session_timeout') > 0
-    yield* this.#connection.readTimeouts(names, common.nowUs())
+    yield* this.#connection.readTimeouts(names, context.nowUs())
     if (!wasIdleLimited && timeouts.valueUs('idle_session_timeout') > 0) {
-      common.warn(job, warnings.idleSession)
+      context.warn(job, warnings.idleSession)
     }
     return changes
   }
 
   #missesDeadline(job: Job): boolean {
     if (this.#deadline === null) return false
-    return missesDeadline(job, this.#deadline, this.#common.nowUs(), this.#common.slownessOf(job))
+    return missesDeadline(job, this.#deadline, this.#context.nowUs(), this.#context.slownessOf(job))
   }
 
   /** Makes the job fail if it took too long, and returns whether it did. */
@@ -89,14 +87,14 @@ export class Execution {
     const deadline = this.#missesDeadline(job) ? this.#deadline : null
     this.#deadline = null
     if (deadline === null) return false
-    failAtDeadline(job, deadline, this.#common.nowUs(), this.#common.slownessOf(job))
+    failAtDeadline(job, deadline, this.#context.nowUs(), this.#context.slownessOf(job))
     return true
   }
 
   *#execute(job: Job): Exchange<readonly HistoryRow[]> {
     job.result = null
     job.error = null
-    job.costUs = this.#common.costs.statementUs
+    job.costUs = this.#context.costs.statementUs
     switch (job.control) {
       case 'begin':
         return yield* this.#begin(job, job.transaction!)
@@ -108,14 +106,14 @@ export class Execution {
       case 'migrate':
         return yield* this.#migrate(job)
       default:
-        if (job.transaction === null) return yield* this.#alone(job)
-        return yield* this.#within(job, job.transaction)
+        if (job.transaction === null) return yield* this.#executeStandalone(job)
+        return yield* this.#executeInTransaction(job, job.transaction)
     }
   }
 
   *#begin(job: Job, transaction: Transaction): Exchange<readonly HistoryRow[]> {
     yield* this.#connection.control('begin')
-    this.#take(job)
+    this.#copyResponse(job)
     transaction.state = job.error === null ? 'open' : 'over'
     this.#connection.transaction = job.error === null ? transaction : null
     return []
@@ -123,59 +121,59 @@ export class Execution {
 
   *#end(
     job: Job,
-    wants: 'commit' | 'rollback',
+    command: 'commit' | 'rollback',
     transaction: Transaction,
   ): Exchange<readonly HistoryRow[]> {
     const connection = this.#connection
-    yield* connection.control(wants)
-    this.#take(job)
-    const { tag, told } = connection.answer
+    yield* connection.control(command)
+    this.#copyResponse(job)
+    const { tag, told: rowNotices } = connection.answer
     // Deferred triggers change rows during the commit.
-    this.#history?.add(told)
+    this.#history?.add(rowNotices)
     if (!connection.isIdle) yield* connection.control('rollback')
     this.#release(transaction)
-    const isCommitted = wants === 'commit' && job.error === null && tag === 'COMMIT'
-    if (isCommitted && transaction.wrote) job.costUs += this.#common.costs.commitUs
-    if (wants === 'commit' && job.error === null && !isCommitted) fail(job, mistakes.rolledBack)
+    const isCommitted = command === 'commit' && job.error === null && tag === 'COMMIT'
+    if (isCommitted && transaction.wrote) job.costUs += this.#context.costs.commitUs
+    if (command === 'commit' && job.error === null && !isCommitted) fail(job, mistakes.rolledBack)
     return this.#history?.end(isCommitted) ?? []
   }
 
-  *#within(job: Job, transaction: Transaction): Exchange<readonly HistoryRow[]> {
-    const statement = yield* this.#statement(job)
+  *#executeInTransaction(job: Job, transaction: Transaction): Exchange<readonly HistoryRow[]> {
+    const statement = yield* this.#executeStatement(job)
     if (this.#enforceDeadline(job)) yield* this.#connection.abort()
     if (job.error === null && statement !== null) {
       this.#history?.follow(statement, this.#connection.answer.told)
     }
     transaction.wrote ||= this.#hasWritten
     if (!this.#connection.isIdle) return []
-    // A procedure ended it.
+    // A procedure ended the transaction.
     this.#release(transaction)
     if (job.error === null) fail(job, mistakes.endedInside)
     return this.#history?.end(false) ?? []
   }
 
-  *#alone(job: Job): Exchange<readonly HistoryRow[]> {
+  *#executeStandalone(job: Job): Exchange<readonly HistoryRow[]> {
     if (this.#deadline !== null && canRunInBlock(classifyStatement(job.sql))) {
-      const changes = yield* this.#aloneInBlock(job)
+      const changes = yield* this.#executeInBlock(job)
       if (changes !== null) return changes
     }
-    yield* this.#statement(job)
+    yield* this.#executeStatement(job)
     this.#history?.add(this.#connection.answer.told)
     if (!this.#connection.isIdle) {
       yield* this.#connection.control('rollback')
       fail(job, mistakes.begunAlone)
     }
-    if (job.error === null && this.#hasWritten) job.costUs += this.#common.costs.commitUs
+    if (job.error === null && this.#hasWritten) job.costUs += this.#context.costs.commitUs
     return this.#history?.end(job.error === null) ?? []
   }
 
   /** Runs a statement so that it can be rolled back. Returns null if PostgreSQL forbids that. */
-  *#aloneInBlock(job: Job): Exchange<readonly HistoryRow[] | null> {
+  *#executeInBlock(job: Job): Exchange<readonly HistoryRow[] | null> {
     const connection = this.#connection
     const { answer } = connection
-    const { costs, told } = this.#common
+    const { costs, told } = this.#context
     yield* connection.control('begin')
-    yield* this.#statement(job)
+    yield* this.#executeStatement(job)
     if (needsAutocommit(job.error)) {
       yield* connection.control('rollback')
       job.costUs = costs.statementUs
@@ -191,14 +189,14 @@ export class Execution {
   }
 
   *#migrate(job: Job): Exchange<readonly HistoryRow[]> {
-    const { applied, costs } = this.#common
+    const { applied, costs } = this.#context
     const key = migrationKey(job.session.service, job.sql)
     if (applied.has(key)) {
       job.result = { rows: [], rowCount: 0 }
       return []
     }
     yield* this.#connection.script(job.sql)
-    this.#take(job)
+    this.#copyResponse(job)
     this.#history?.add(this.#connection.answer.told)
     if (!this.#connection.isIdle) {
       yield* this.#connection.control('rollback')
@@ -209,20 +207,20 @@ export class Execution {
     return this.#history?.end(job.error === null) ?? []
   }
 
-  *#statement(job: Job): Exchange<Statement | null> {
+  *#executeStatement(job: Job): Exchange<Statement | null> {
     const statement = yield* this.#connection.execute(job.sql, job.params ?? [])
-    this.#take(job)
+    this.#copyResponse(job)
     const { tag, session } = this.#connection.answer
-    const probed = (code: string) => session.some((notice) => notice.code === code)
-    this.#hasWritten = hasWritten(statement, tag) || probed(probeCodes.wrote)
-    if (probed(probeCodes.realTimeout)) this.#common.warn(job, warnings.computedTimeout)
+    const hasNotice = (code: string) => session.some((notice) => notice.code === code)
+    this.#hasWritten = hasWritten(statement, tag) || hasNotice(probeCodes.wrote)
+    if (hasNotice(probeCodes.realTimeout)) this.#context.warn(job, warnings.computedTimeout)
     return statement
   }
 
-  /** Takes over what the connection answered, and what it cost. */
-  #take(job: Job): void {
+  /** Copies the connection's response and its cost to the job. */
+  #copyResponse(job: Job): void {
     const { answer } = this.#connection
-    const { costs, told, owners } = this.#common
+    const { costs, told, owners } = this.#context
     job.error = answer.error && explained(told(answer.error), job.session.service, owners)
     job.costUs += answer.sleptUs
     if (answer.error !== null) return
@@ -237,7 +235,7 @@ export class Execution {
   }
 }
 
-function fail(job: Job, mistake: DatabaseErrorFields): void {
+function fail(job: Job, error: DatabaseErrorFields): void {
   job.result = null
-  job.error = mistake
+  job.error = error
 }

@@ -1,39 +1,44 @@
 /**
- * What the actor of a real server needs of it: several connections, of which one at a time is sent
- * something, and the knowledge of who has answered and who waits.
+ * The interface between the server actor and a real PostgreSQL server. The actor sends on one
+ * connection at a time, and then learns which connections have responded and which are blocked.
  */
 import type { PostgresPort } from '../wire/port.ts'
 
-/** One connection. `exec` only sends; {@link ServerPort.settle} waits. */
+/** One connection. `exec` only sends; {@link ServerPort.settle} waits for responses. */
 export interface ConnectionPort extends PostgresPort {
-  /** Bytes of `answer` that came back last. */
+  /** The length in bytes of the latest response in `answer`. */
   readonly answered: number
-  /** Number of the server's process, as its errors name it. */
+  /** The backend's process ID, as it appears in error messages. */
   readonly process: number
 }
 
-/** A server in whose one database all connections are. */
+/** A server whose connections all use the same database. */
 export interface ServerPort {
-  /** False where nobody can be kept from going on: who is first is then the machine's choice. */
+  /**
+   * False if backends cannot be suspended, in which case the operating system decides which one
+   * resumes first.
+   */
   readonly isRepeatable: boolean
-  /** Connections of an instance; statements beyond them queue at the instance. */
+  /** The pool size of each instance. Further statements queue at the instance. */
   readonly connections: number
   /** Opens a fresh session under the service's own login and runs `sql` in it. */
   open(service: string, sql: string): ConnectionPort
-  /** Gives up one that waits for nothing; what it had is let go, so {@link settle} comes next. */
-  leave(line: ConnectionPort): void
   /**
-   * Waits until every connection has answered or waits for a lock; the ones that have answered
-   * since the last time, in order. Of several that one commit sets free, the seed says who is
-   * first. Throws when the server is gone.
+   * Closes a connection that is not blocked. This releases its locks, so call {@link settle} next.
+   */
+  leave(connection: ConnectionPort): void
+  /**
+   * Waits until every connection has responded or is blocked on a lock, and returns the connections
+   * that responded since the last call, in order. If one commit unblocks several connections, the
+   * seed determines their order. Throws if the server has terminated.
    */
   settle(): readonly ConnectionPort[]
-  /** Gives up the statement a connection waits with; then {@link settle}. */
-  cancel(line: ConnectionPort): void
-  /** Whose locks a connection waits for. */
-  blockersOf(line: ConnectionPort): readonly ConnectionPort[]
-  /** Ends whatever is open on any connection, so that all tables can be read. */
+  /** Cancels the blocked statement of a connection. Call {@link settle} next. */
+  cancel(connection: ConnectionPort): void
+  /** Returns the connections that hold the locks that this connection is waiting for. */
+  blockersOf(connection: ConnectionPort): readonly ConnectionPort[]
+  /** Ends all open transactions and statements, so that every table can be read. */
   rest(): void
-  /** What a statement did cannot be taken back by filling the tables again. */
+  /** Records that a statement had an effect that reloading the tables does not undo. */
   spoil(): void
 }

@@ -1,6 +1,6 @@
 /**
- * Has the jobs of several connections executed, each at its virtual time: one message is sent at a
- * time, and whoever is set free by it goes on at the same instant.
+ * Executes the jobs of several connections, each at its virtual time. One message is sent at a
+ * time, and any connection that it unblocks resumes at the same virtual time.
  */
 import type { ActorOptions } from '../embedded/actor.ts'
 import { type CommittedRows, History } from '../embedded/change-log.ts'
@@ -16,100 +16,99 @@ import { type Common, deadlock } from './execution.ts'
 import type { ConnectionPort, ServerPort } from './port.ts'
 import type { Remarks } from './warnings.ts'
 
-/** The connections of one database, at work. */
 export class Stepper<J extends Job> {
-  /** How the server ended; null while it lives. */
+  /** The reason the server terminated, or null while it is running. */
   fatal: string | null = null
   readonly placeOf: (schema: string, table: string) => Place
   readonly #server: ServerPort
   readonly #host: ActorHost<J>
   readonly #options: ActorOptions
-  readonly #remarks: Remarks<J>
+  readonly #warnings: Remarks<J>
   readonly #committed: CommittedRows = new Map()
-  readonly #common: Common
-  readonly #seats = new Map<ConnectionPort, ActiveConnection<J>>()
+  readonly #context: Common
+  readonly #connections = new Map<ConnectionPort, ActiveConnection<J>>()
 
   constructor(
     server: ServerPort,
     host: ActorHost<J>,
     options: ActorOptions,
-    remarks: Remarks<J>,
+    warnings: Remarks<J>,
     { applied, tables }: { applied: ReadonlySet<string>; tables: readonly TableState[] },
   ) {
     this.#server = server
     this.#host = host
     this.#options = options
-    this.#remarks = remarks
+    this.#warnings = warnings
     this.placeOf = placesOf(options.services, options.isShared)
     const usedTimeouts = new UsedTimeouts()
     for (const migration of applied) usedTimeouts.addFromText(migration)
-    this.#common = {
+    this.#context = {
       ...options,
       applied: new Set(applied),
       usedTimeouts,
-      told: (error) => this.#told(error),
+      told: (error) => this.#normalizeError(error),
       nowUs: () => host.nowUs(),
       slownessOf: (job) => host.timers?.slownessOf(job as J) ?? 1,
-      warn: (job, message) => remarks.warn(job, message),
+      warn: (job, message) => warnings.warn(job, message),
     }
-    this.#history()?.start(tables)
+    this.#createChangeLog()?.start(tables)
   }
 
-  #history(): History | null {
+  #createChangeLog(): History | null {
     return this.#options.history ? new History(this.placeOf, this.#committed) : null
   }
 
-  /** Every connection that is open. */
+  /** All open connections. */
   get seats(): ActiveConnection<J>[] {
-    return [...this.#seats.values()]
+    return [...this.#connections.values()]
   }
 
-  /** The connection that executes a job, or whose virtual time is passing for it. */
+  /** Returns the connection whose current job this is. */
   seatOf(job: J): ActiveConnection<J> | undefined {
-    return this.seats.find((seat) => seat.job === job)
+    return this.seats.find((active) => active.job === job)
   }
 
-  /** Opens a connection of an instance; undefined when the server is gone. */
+  /** Opens a connection for an instance. Returns undefined if the server has terminated. */
   open({ service, instance }: DbSession): ActiveConnection<J> | undefined {
     const { history, isShared } = this.#options
-    const acts = `${connectAsSql(service, isShared)}; ${historySql(history)}`
-    const line = this.#attempt(() => this.#server.open(service, acts))
+    const setupSql = `${connectAsSql(service, isShared)}; ${historySql(history)}`
+    const line = this.#attempt(() => this.#server.open(service, setupSql))
     if (line === undefined) return undefined
-    const seat = new ActiveConnection<J>(
+    const active = new ActiveConnection<J>(
       line,
       instance,
       this.#server,
-      this.#history(),
-      this.#common,
+      this.#createChangeLog(),
+      this.#context,
     )
-    seat.connection.acts = acts
-    this.#seats.set(line, seat)
-    return seat
+    active.connection.acts = setupSql
+    this.#connections.set(line, active)
+    return active
   }
 
-  /** Closes a connection that is doing nothing. */
-  close(seat: ActiveConnection<J>): void {
-    this.#seats.delete(seat.line)
-    this.#attempt(() => this.#server.leave(seat.line))
-    this.#free(this.#settled() ?? [], 0)
+  /** Closes an idle connection. */
+  close(active: ActiveConnection<J>): void {
+    this.#connections.delete(active.line)
+    this.#attempt(() => this.#server.leave(active.line))
+    this.#resume(this.#settle() ?? [], 0)
   }
 
-  /** Executes a job as far as it comes; the engine hears when that is all. */
-  run(seat: ActiveConnection<J>, job: J): void {
-    seat.begin(job, this.#host.nowUs())
-    this.#advance(seat)
+  /** Executes a job until it completes or blocks. The engine is notified when it completes. */
+  run(active: ActiveConnection<J>, job: J): void {
+    active.begin(job, this.#host.nowUs())
+    this.#advance(active)
   }
 
   /** Cancels the statement with which a connection is waiting for a lock. */
-  cancel(seat: ActiveConnection<J>, error: DatabaseErrorFields): void {
-    seat.givenUp = error
-    this.#attempt(() => this.#server.cancel(seat.line))
-    const settled = this.#settled()
-    if (settled === undefined) this.#broken(seat)
-    else this.#free(settled, 0)
+  cancel(active: ActiveConnection<J>, error: DatabaseErrorFields): void {
+    active.givenUp = error
+    this.#attempt(() => this.#server.cancel(active.line))
+    const settled = this.#settle()
+    if (settled === undefined) this.#failTerminated(active)
+    else this.#resume(settled, 0)
   }
 
-  /** Answers a job without the server. */
+  /** Fails a job without sending it to the server. */
   refuse(job: J, error: DatabaseErrorFields = ended(this.fatal)): void {
     job.result = null
     job.error = error
@@ -118,74 +117,80 @@ export class Stepper<J extends Job> {
     this.#host.finishAfter(job.costUs, job)
   }
 
-  /** Goes on with a job whose last message is answered, until it is over or waits. */
-  #advance(seat: ActiveConnection<J>): void {
-    const free: ActiveConnection<J>[] = []
+  /** Resumes a job whose last message has been answered, until it completes or blocks. */
+  #advance(active: ActiveConnection<J>): void {
+    const unblocked: ActiveConnection<J>[] = []
     for (;;) {
-      const step = this.#attempt(() => seat.work!.next())
-      const settled = step?.done === false ? this.#settled() : []
+      const step = this.#attempt(() => active.work!.next())
+      const settled = step?.done === false ? this.#settle() : []
       if (step === undefined || settled === undefined) {
-        this.#broken(seat)
+        this.#failTerminated(active)
         return
       }
       if (step.done) {
-        this.#executed(seat, step.value)
+        this.#complete(active, step.value)
         break
       }
-      free.push(...settled.filter((other) => other !== seat))
-      if (!settled.includes(seat)) {
-        this.#waits(seat)
+      unblocked.push(...settled.filter((other) => other !== active))
+      if (!settled.includes(active)) {
+        this.#startLockWait(active)
         break
       }
     }
-    this.#free(free, seat.work === null ? seat.job!.costUs : 0)
+    this.#resume(unblocked, active.work === null ? active.job!.costUs : 0)
   }
 
-  #waits(seat: ActiveConnection<J>): void {
+  #startLockWait(active: ActiveConnection<J>): void {
     const nowUs = this.#host.nowUs()
-    seat.wait(nowUs)
-    this.#remarks.waits(seat.job!)
-    if (seat.deadline === null) return
-    this.#host.timers?.expireAfter(Math.max(0, seat.deadline.atUs - nowUs), seat.job!)
+    active.wait(nowUs)
+    this.#warnings.waits(active.job!)
+    if (active.deadline === null) return
+    this.#host.timers?.expireAfter(Math.max(0, active.deadline.atUs - nowUs), active.job!)
   }
 
-  /** Others go on, at the earliest when that is over by which they were set free. */
-  #free(seats: readonly ActiveConnection<J>[], heldUs: number): void {
-    for (const seat of seats) {
-      seat.waitsSinceUs = null
-      seat.deadline = null
-      seat.heldUs += heldUs
-      this.#advance(seat)
+  /**
+   * Resumes unblocked connections. `heldUs` delays them until the job that unblocked them has
+   * finished.
+   */
+  #resume(unblocked: readonly ActiveConnection<J>[], heldUs: number): void {
+    for (const active of unblocked) {
+      active.waitsSinceUs = null
+      active.deadline = null
+      active.heldUs += heldUs
+      this.#advance(active)
     }
   }
 
-  /** Connections that were answered; undefined when the server is gone. */
-  #settled(): ActiveConnection<J>[] | undefined {
-    const lines = this.#attempt(() => this.#server.settle())
-    return lines?.flatMap((line) => this.#seats.get(line) ?? [])
+  /** Returns the connections that have responded, or undefined if the server has terminated. */
+  #settle(): ActiveConnection<J>[] | undefined {
+    const ports = this.#attempt(() => this.#server.settle())
+    return ports?.flatMap((line) => this.#connections.get(line) ?? [])
   }
 
-  #executed(seat: ActiveConnection<J>, changes: readonly HistoryRow[]): void {
-    const job = seat.job!
-    seat.work = null
-    job.costUs += seat.heldUs
-    this.#remarks.executed(job)
+  #complete(active: ActiveConnection<J>, changes: readonly HistoryRow[]): void {
+    const job = active.job!
+    active.work = null
+    job.costUs += active.heldUs
+    this.#warnings.executed(job)
     this.#host.executed(job)
     if (changes.length > 0) this.#host.changed(changes, job)
     this.#host.finishAfter(job.costUs, job)
   }
 
-  /** The server is gone: what was under way has failed with it. */
-  #broken(seat: ActiveConnection<J>): void {
-    seat.work = null
-    this.refuse(seat.job!)
+  /** Fails the current job because the server has terminated. */
+  #failTerminated(active: ActiveConnection<J>): void {
+    active.work = null
+    this.refuse(active.job!)
   }
 
-  /** Undefined once the server is gone, or a statement did not come to its end. */
-  #attempt<T>(act: () => T): T | undefined {
+  /**
+   * Runs an operation. Returns undefined if the server has terminated or a statement never
+   * finished.
+   */
+  #attempt<T>(operation: () => T): T | undefined {
     if (this.fatal !== null) return undefined
     try {
-      return act()
+      return operation()
     } catch (thrown) {
       const { message, isServerEnd } = thrown as { message?: string; isServerEnd?: boolean }
       if (isServerEnd !== true) throw thrown
@@ -194,13 +199,16 @@ export class Stepper<J extends Job> {
     }
   }
 
-  /** Names instead of the server's processes and transactions, whose numbers are never the same. */
-  #told(error: DatabaseErrorFields): DatabaseErrorFields {
+  /**
+   * Removes process IDs and transaction IDs from a deadlock error, because they differ between
+   * runs.
+   */
+  #normalizeError(error: DatabaseErrorFields): DatabaseErrorFields {
     if (error.code !== deadlock || error.detail === undefined) return error
-    const nameOf = (process: string) =>
+    const findInstanceName = (process: string) =>
       this.seats.find(({ line }) => line.process === Number(process))?.instance ?? 'another'
     const detail = error.detail
-      .replaceAll(/process (\d+)/gi, (_, process: string) => nameOf(process))
+      .replaceAll(/process (\d+)/gi, (_, process: string) => findInstanceName(process))
       .replaceAll(/ on transaction \d+/g, ' on a transaction')
     return { ...createPgError(error.code, error.message), detail }
   }

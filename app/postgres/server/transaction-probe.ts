@@ -1,4 +1,4 @@
-/** A statement of Orrery's that follows a service's statement in the same transaction. */
+/** An internal statement that follows a service's statement in the same transaction. */
 import type { Statement } from '../embedded/statement-info.ts'
 
 /** The SQLSTATEs of the notices that the probe sends. */
@@ -11,10 +11,19 @@ export const probeCodes = {
 
 export const probeSql = 'select orrery.probe()'
 
-const probed = new Set(['select', 'with', 'values', 'table', 'explain', 'execute', 'do', 'call'])
+const probedCommands = new Set([
+  'select',
+  'with',
+  'values',
+  'table',
+  'explain',
+  'execute',
+  'do',
+  'call',
+])
 
 /**
  * Whether a statement can run arbitrary code. The probe takes a snapshot, so it must not follow a
  * statement such as SET or LOCK, after which the isolation level can still change.
  */
-export const needsProbe = ({ command }: Statement): boolean => probed.has(command)
+export const needsProbe = ({ command }: Statement): boolean => probedCommands.has(command)

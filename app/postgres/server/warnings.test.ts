@@ -1,4 +1,3 @@
-/** What a run on a server says of itself. */
 import { expect, test } from 'vitest'
 import { DbSession, type Job } from '../job.ts'
 import { Remarks } from './warnings.ts'
@@ -15,15 +14,15 @@ const job: Job = {
   costUs: 0,
 }
 
-test('remarks: where nobody can be stopped, a run in which somebody waited may not repeat', () => {
-  const said = (isRepeatable: boolean, waits: boolean) => {
-    const remarks = new Remarks<Job>(isRepeatable)
-    if (waits) remarks.waits(job)
-    return remarks.list([], 0, () => null).map(({ message, line }) => `${line} ${message}`)
+test('warns that a run with lock waits is not reproducible if backends cannot be suspended', () => {
+  const collectWarnings = (isRepeatable: boolean, waits: boolean) => {
+    const collector = new Remarks<Job>(isRepeatable)
+    if (waits) collector.waits(job)
+    return collector.list([], 0, () => null).map(({ message, line }) => `${line} ${message}`)
   }
-  expect(said(true, true)).toEqual([])
-  expect(said(false, false)).toEqual([])
-  expect(said(false, true)).toEqual([
+  expect(collectWarnings(true, true)).toEqual([])
+  expect(collectWarnings(false, false)).toEqual([])
+  expect(collectWarnings(false, true)).toEqual([
     '7 Statements waited here for one another. On Windows the machine chooses who is next, so this run is not repeatable.',
   ])
 })

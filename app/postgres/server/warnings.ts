@@ -1,4 +1,7 @@
-/** What to tell of a run on a real server: what never came to an end, and what may not repeat. */
+/**
+ * Warnings for a run on a real server: stuck statements and transactions, and nondeterministic
+ * ordering.
+ */
 
 import type { RunWarning } from '../../protocol/run.ts'
 import { Remarks as Heard, neverEnded } from '../embedded/warnings.ts'
@@ -6,65 +9,68 @@ import type { Job } from '../job.ts'
 import { findWarnings } from '../sql/sql-warnings.ts'
 import type { ActiveConnection } from './active-connection.ts'
 
-/** What lasts this long at the end of a run is not just under way, µs. */
-const longUs = 1_000_000
-const isListen = /^\s*listen\b/i
+/** A wait or transaction that has lasted this long at the end of a run is considered stuck. */
+const stuckUs = 1_000_000
+const listenPattern = /^\s*listen\b/i
 
-/** Watches one database; what it has to say is asked for when the run is over. */
+/** Observes one database and collects warnings for the end of the run. */
 export class Remarks<J extends Job> {
   readonly #isRepeatable: boolean
-  readonly #heard = new Heard()
+  readonly #collector = new Heard()
   #firstWait: J | null = null
 
   constructor(isRepeatable: boolean) {
     this.#isRepeatable = isRepeatable
   }
 
-  /** A job has been executed. */
+  /** Records the warnings for a job that has been executed. */
   executed(job: J): void {
     if (job.error !== null) return
-    if (isListen.test(job.sql)) this.#heard.listens(job)
+    if (listenPattern.test(job.sql)) this.#collector.listens(job)
     for (const message of findWarnings(job, 'server')) this.warn(job, message)
   }
 
   warn(job: Job, message: string): void {
-    this.#heard.warn(job, message)
+    this.#collector.warn(job, message)
   }
 
-  /** A job begins to wait for a lock. */
+  /** Records that a job has started to wait for a lock. */
   waits(job: J): void {
     this.#firstWait ??= job
   }
 
-  /** All there is to say; `because` ends a sentence about a job that waits. */
+  /**
+   * Returns all warnings. `describeWait` returns a phrase that starts with "waits" for a blocked
+   * job.
+   */
   list(
-    seats: readonly ActiveConnection<J>[],
+    connections: readonly ActiveConnection<J>[],
     nowUs: number,
-    because: (job: J) => string | null,
+    describeWait: (job: J) => string | null,
   ): RunWarning[] {
-    const remarks = this.#heard.list(null, nowUs)
+    const warnings = this.#collector.list(null, nowUs)
     const first = this.#firstWait
     if (!this.#isRepeatable && first !== null) {
       const message =
         'Statements waited here for one another. On Windows the machine chooses who is next, so this run is not repeatable.'
-      remarks.unshift(remark(message, first))
+      warnings.unshift(createWarning(message, first))
     }
-    for (const { connection, job, openedUs, waitsSinceUs } of seats) {
+    for (const { connection, job, openedUs, waitsSinceUs } of connections) {
       const { transaction } = connection
-      if (job !== null && waitsSinceUs !== null && nowUs - waitsSinceUs >= longUs) {
+      if (job !== null && waitsSinceUs !== null && nowUs - waitsSinceUs >= stuckUs) {
         const seconds = ((nowUs - waitsSinceUs) / 1e6).toFixed(1)
-        const message = `This statement still ${because(job)}, after ${seconds} s, when the run was over.`
-        remarks.push(remark(message, job))
-      } else if (transaction !== null && nowUs - openedUs >= longUs) {
-        remarks.push(neverEnded(transaction, nowUs - openedUs, 0))
+        const message = `This statement still ${describeWait(job)}, after ${seconds} s, when the run was over.`
+        warnings.push(createWarning(message, job))
+      } else if (transaction !== null && nowUs - openedUs >= stuckUs) {
+        warnings.push(neverEnded(transaction, nowUs - openedUs, 0))
       }
     }
     // Several connections can be stuck at one line in the same way.
-    const keyOf = ({ file, line, message }: RunWarning) => `${file} ${line} ${message}`
-    return [...new Map(remarks.map((one) => [keyOf(one), one])).values()]
+    const getKey = ({ file, line, message }: RunWarning) => `${file} ${line} ${message}`
+    return [...new Map(warnings.map((warning) => [getKey(warning), warning])).values()]
   }
 }
 
-function remark(message: string, { session: { service }, line }: Job): RunWarning {
+function createWarning(message: string, { session: { service }, line }: Job): RunWarning {
   return { message, file: `${service}.ts`, line, service }
 }

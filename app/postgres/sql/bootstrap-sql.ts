@@ -1,29 +1,30 @@
 /**
- * SQL that lies in every database's image: `pg_sleep` in virtual time, and triggers that tell each
- * changed row in-band, as INFO messages, since those leave no mark in the database.
+ * The SQL installed in every database image: a `pg_sleep` that uses virtual time, and triggers that
+ * report each changed row. Both report through INFO messages, which do not modify the database.
  */
 
 import { sessionSql } from './session-sql.ts'
 
-/** SQLSTATE of the messages told in-band, by what they tell. */
+/** The SQLSTATE of each kind of INFO message. */
 export const told = {
-  /** Seconds slept. */
+  /** The message is the number of seconds slept. */
   sleep: 'SLEEP',
   inserted: 'HISTI',
   deleted: 'HISTD',
-  /** Rows before an update, followed by as many rows after it. */
+  /** The old rows of an update, which are followed by the same number of new rows. */
   before: 'HISTB',
   after: 'HISTA',
   truncated: 'HISTT',
 } as const
 
-/** The schema of what is ours in a learner's database. */
+/** The schema that holds Orrery's own objects in a lab's database. */
 export const ownSchema = 'orrery'
 
 /**
- * Built-in functions are called by number, so the real one is renamed and a new one takes its name.
+ * PostgreSQL calls built-in functions by OID, so the original is renamed and a new function takes
+ * its name.
  */
-const sleep = `
+const sleepSql = `
 alter function pg_catalog.pg_sleep(double precision) rename to pg_sleep_in_real_time;
 revoke execute on function pg_catalog.pg_sleep_in_real_time(double precision) from public;
 create function pg_catalog.pg_sleep(double precision) returns void
@@ -43,14 +44,17 @@ begin
     greatest(0, extract(epoch from $1) - extract(epoch from clock_timestamp())));
 end $$;`
 
-const tell = (code: string, rows: string) => `
+const buildNoticeLoop = (code: string, rows: string) => `
     for row_text in select orrery_row::text from ${rows} orrery_row loop
       raise info using message = row_text, errcode = '${code}',
         schema = tg_table_schema, table = tg_table_name;
     end loop;`
 
-/** A row's own text form is unambiguous: see `rowCells`. It calls the types' output functions. */
-const record = `
+/**
+ * Reports each row in its unambiguous text form, which the output functions of its column types
+ * produce.
+ */
+const recordSql = `
 create schema ${ownSchema};
 grant usage on schema ${ownSchema} to public;
 create function ${ownSchema}.record() returns trigger
@@ -58,9 +62,9 @@ create function ${ownSchema}.record() returns trigger
 declare
   row_text text;
 begin
-  if tg_op = 'INSERT' then${tell(told.inserted, 'fresh')}
-  elsif tg_op = 'DELETE' then${tell(told.deleted, 'gone')}
-  elsif tg_op = 'UPDATE' then${tell(told.before, 'gone')}${tell(told.after, 'fresh')}
+  if tg_op = 'INSERT' then${buildNoticeLoop(told.inserted, 'fresh')}
+  elsif tg_op = 'DELETE' then${buildNoticeLoop(told.deleted, 'gone')}
+  elsif tg_op = 'UPDATE' then${buildNoticeLoop(told.before, 'gone')}${buildNoticeLoop(told.after, 'fresh')}
   else
     raise info using message = '', errcode = '${told.truncated}',
       schema = tg_table_schema, table = tg_table_name;
@@ -68,12 +72,14 @@ begin
   return null;
 end $$;`
 
-const trigger = (event: string, rows: string) =>
+const buildTriggerSql = (event: string, rows: string) =>
   `'create trigger ${ownSchema}_${event} after ${event} on %s ${rows} for each statement ' ||
       'when (current_setting(''${ownSchema}.history'', true) = ''on'') ' ||
       'execute function ${ownSchema}.record()'`
 
-/** Puts the triggers on every table that lacks them; `for each statement` costs least. */
+/**
+ * Adds the triggers to every table that lacks them. Statement-level triggers are the cheapest kind.
+ */
 const triggersSql = `  for place in
     select format('%I.%I', s.nspname, t.relname)
     from pg_class t join pg_namespace s on s.oid = t.relnamespace
@@ -83,15 +89,15 @@ const triggersSql = `  for place in
         select from pg_trigger g where g.tgrelid = t.oid and g.tgname = '${ownSchema}_insert')
     order by t.oid
   loop
-    execute format(${trigger('insert', 'referencing new table as fresh')}, place);
-    execute format(${trigger('delete', 'referencing old table as gone')}, place);
-    execute format(${trigger('update', 'referencing old table as gone new table as fresh')}, place);
-    execute format(${trigger('truncate', '')}, place);
+    execute format(${buildTriggerSql('insert', 'referencing new table as fresh')}, place);
+    execute format(${buildTriggerSql('delete', 'referencing old table as gone')}, place);
+    execute format(${buildTriggerSql('update', 'referencing old table as gone new table as fresh')}, place);
+    execute format(${buildTriggerSql('truncate', '')}, place);
   end loop;
 `
 
-/** What follows each change of tables. */
-const install = `
+/** Defines the function that runs after every schema change. */
+const installSql = `
 create or replace function ${ownSchema}.install() returns void
   language plpgsql security definer set search_path = pg_catalog as $$
 declare
@@ -106,24 +112,32 @@ begin
   end loop;
 ${triggersSql}end $$;`
 
-/** What the image's builder runs once. */
-export const installedSql = [sleep, record, install, sessionSql].join('\n')
+/** The SQL that the image builder runs once. */
+export const installedSql = [sleepSql, recordSql, installSql, sessionSql].join('\n')
 
-/** Gives new tables their triggers; the same in every run, whether history is told or not. */
+/**
+ * Adds triggers to new tables. It runs whether or not history is enabled, so that all runs are
+ * identical.
+ */
 export const installHistorySql = `select ${ownSchema}.install()`
 
-/** Switches the telling of changed rows. */
+/** Returns the SQL that enables or disables row change reporting. */
 export const historySql = (on: boolean): string =>
   `set ${ownSchema}.history = '${on ? 'on' : 'off'}'`
 
-/** A plan without the triggers that tell history: they are in it only when it is told. */
+/**
+ * Removes the history triggers from a query plan, because they appear only when history is enabled.
+ */
 export function planWithoutOwnTriggers(rows: readonly unknown[]): unknown[] {
-  const isOwn = (name: unknown) => String(name).startsWith(`${ownSchema}_`)
+  const isInternal = (name: unknown) => String(name).startsWith(`${ownSchema}_`)
   return rows.filter((row) => {
     const plan = (row as Record<string, unknown>)['QUERY PLAN']
     if (typeof plan === 'string') return !plan.startsWith(`Trigger ${ownSchema}_`)
-    for (const one of plan as { Triggers?: { 'Trigger Name': unknown }[] }[]) {
-      if (one.Triggers) one.Triggers = one.Triggers.filter((it) => !isOwn(it['Trigger Name']))
+    for (const entry of plan as { Triggers?: { 'Trigger Name': unknown }[] }[]) {
+      if (entry.Triggers)
+        entry.Triggers = entry.Triggers.filter(
+          (firedTrigger) => !isInternal(firedTrigger['Trigger Name']),
+        )
     }
     return true
   })

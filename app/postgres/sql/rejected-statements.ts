@@ -1,43 +1,49 @@
-/** Statements that are not sent to Postgres, and errors that are ours to mend. */
+/**
+ * Errors for statements that Orrery rejects without sending them, and other errors that Orrery
+ * generates.
+ */
 import { createPgError, type DatabaseErrorFields } from '../wire/response-parser.ts'
 import { kindOf, type SqlKind } from './tokenizer.ts'
 
-const zeroRefusal = createPgError('22021', 'a statement cannot contain a zero character')
-/** It would wait for data for ever, and end the backend. */
-const copyInRefusal = createPgError(
+const nulCharacterError = createPgError('22021', 'a statement cannot contain a zero character')
+/** The statement would wait for data forever and terminate the backend. */
+const copyInError = createPgError(
   '0A000',
   'COPY … FROM STDIN cannot be used here',
   'Insert the rows: insert into t select * from unnest($1::int[], $2::text[]).',
 )
 
-/** Postgres would take any language, and sort as in English all the same. */
-const collationRefusal = createPgError(
+/** The embedded PostgreSQL would accept any locale but still sort by English rules. */
+const collationError = createPgError(
   '0A000',
   'this Postgres has the order of English alone',
   "Sort in the service, which knows other languages: a.name.localeCompare(b.name, 'sv').",
 )
-const otherLanguage =
+const nonEnglishCollationPattern =
   /\bcreate\s+collation\b[^;]*\b(?:locale|lc_collate)\s*=\s*'(?!(?:und|root|en|c|posix)\b)/i
 
-/** Temporary tables of all sessions lie in one place, and this empties it. */
+/** All sessions share one temporary schema, which DISCARD would empty. */
 export const discardRefusal = createPgError(
   '0A000',
   'DISCARD would take other instances’ temporary tables too: drop yours by their names',
 )
 
-/** Whether a statement of this kind is never sent as it is. */
-const isRefused = (kind: SqlKind): boolean =>
+/** Whether statements of this kind are always rejected. */
+const isRejectedKind = (kind: SqlKind): boolean =>
   kind === 'begin' || kind === 'commit' || kind === 'rollback' || kind === 'copyIn'
 
-/** Why a statement is not even sent; null if it is. `isIdle`: no transaction is open. */
+/**
+ * Returns the error that prevents a statement from being sent, or null. `isIdle` means that no
+ * transaction is open.
+ */
 export function refusalBefore(
   { kind, sql }: { readonly kind: SqlKind; readonly sql: string },
   isIdle: boolean,
 ): DatabaseErrorFields | null {
-  if (sql.includes('\0')) return zeroRefusal
-  if (kind === 'copyIn') return copyInRefusal
-  if (kind === 'schema' && otherLanguage.test(sql)) return collationRefusal
-  if (!isRefused(kind)) return null
+  if (sql.includes('\0')) return nulCharacterError
+  if (kind === 'copyIn') return copyInError
+  if (kind === 'schema' && nonEnglishCollationPattern.test(sql)) return collationError
+  if (!isRejectedKind(kind)) return null
   return isIdle
     ? createPgError(
         '0A000',
@@ -49,34 +55,37 @@ export function refusalBefore(
       )
 }
 
-/** The same for several statements, given by their words too. */
+/**
+ * Returns the error that prevents a script from being sent, or null. `statements` holds the tokens
+ * of each statement.
+ */
 export function refusalOfScript(
   sql: string,
   statements: readonly (readonly string[])[],
 ): DatabaseErrorFields | null {
-  if (statements.some((words) => kindOf(words) === 'copyIn')) return copyInRefusal
-  if (otherLanguage.test(sql)) return collationRefusal
-  return sql.includes('\0') ? zeroRefusal : null
+  if (statements.some((tokens) => kindOf(tokens) === 'copyIn')) return copyInError
+  if (nonEnglishCollationPattern.test(sql)) return collationError
+  return sql.includes('\0') ? nulCharacterError : null
 }
 
 /** Rewords PostgreSQL's error about the number of parameters, and returns any other unchanged. */
 export function explainParameterCount(
   error: DatabaseErrorFields | null,
-  given: number,
+  actual: number,
 ): DatabaseErrorFields | null {
-  const wanted = error?.code === '08P01' && / requires (\d+)$/.exec(error.message)?.[1]
-  if (!wanted) return error
+  const expected = error?.code === '08P01' && / requires (\d+)$/.exec(error.message)?.[1]
+  if (!expected) return error
   return createPgError(
     '08P01',
-    `the statement has ${wanted} parameters, but ${given} values were given`,
+    `the statement has ${expected} parameters, but ${actual} values were given`,
   )
 }
 
-/** What everything is answered once the database has ended. */
-export const ended = (because: string | null): DatabaseErrorFields =>
-  createPgError('57P02', `the database has ended: ${because}`)
+/** Creates the error that every statement receives after the backend has terminated. */
+export const ended = (reason: string | null): DatabaseErrorFields =>
+  createPgError('57P02', `the database has ended: ${reason}`)
 
-/** For statements of ours, which have nothing to fail by. */
+/** Asserts that an internal statement succeeded. */
 export function mustSucceed(error: DatabaseErrorFields | null): void {
   if (error !== null) throw new Error(`a statement of ours failed: ${error.code} ${error.message}`)
 }

@@ -4,39 +4,42 @@
  * database has only one connection, so it switches roles with `SET ROLE`.
  */
 
-/** A name as it is written in SQL. */
+/** Quotes an SQL identifier. */
 export const quotedName = (name: string): string => `"${name.replaceAll('"', '""')}"`
 
 /** The name of a service's role, which is also its login on a server. */
 export const loginOf = (service: string): string => `${service}_role`
 
-/** A service's role, as it is written in SQL. */
+/** Returns the quoted name of a service's role. */
 export const roleOf = (service: string): string => quotedName(loginOf(service))
 
 /** The schema that holds a service's tables. */
 export const schemaOf = (service: string, isShared: boolean): string =>
   isShared ? service : 'public'
 
-/** Makes a service's role, and its schema where the database is shared. */
+/** Returns the SQL that creates a service's role, and its schema if the database is shared. */
 export function admitSql(service: string, isShared: boolean): string {
   const role = roleOf(service)
   const schema = quotedName(schemaOf(service, isShared))
-  const place = isShared
+  const schemaSql = isShared
     ? `create schema ${schema} authorization ${role}`
     : `alter schema ${schema} owner to ${role}; grant create on database postgres to ${role}`
-  return `create role ${role}; ${place}`
+  return `create role ${role}; ${schemaSql}`
 }
 
 /** Lets services that share a database create extensions in it. */
 export const allowExtensionsSql = 'grant create on database postgres to public'
 
-/** Where a service's names are looked for. What extensions bring is everybody's. */
+/** Returns a service's search path. It includes `public`, where extensions are installed. */
 export function pathOf(service: string, isShared: boolean): string {
   const schema = quotedName(schemaOf(service, isShared))
   return isShared ? `${schema}, public` : schema
 }
 
-/** Makes the connection act for a service. Role and path go together, or plans are made anew. */
+/**
+ * Returns the SQL that switches to a service. The role and the search path change together to avoid
+ * replanning.
+ */
 export const actAsSql = (service: string, isShared: boolean): string =>
   `set role ${roleOf(service)}; set search_path to ${pathOf(service, isShared)}`
 

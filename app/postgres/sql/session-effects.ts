@@ -1,25 +1,27 @@
 /**
- * What a statement may leave in its session, as far as its text tells. The rest is told in-band:
- * see `session-sql.ts`.
+ * Infers from a statement's text which session state it may create. Other changes are reported
+ * through notices; see `session-sql.ts`.
  */
 import { kindOf, statementWords } from './tokenizer.ts'
 
-/** What a session can have of its own besides settings. */
+/** The kinds of session state other than settings. */
 export type Thing = 'channels' | 'cursors' | 'locks' | 'prepared' | 'sequences' | 'tables'
 
-/** Settings by name, and kinds of things; too many do no harm but cost time. */
+/**
+ * The settings and kinds of state that a statement may affect. A false positive only costs time.
+ */
 export interface Possessions {
   readonly settings: readonly string[]
   readonly things: readonly Thing[]
 }
 
-const named = String.raw`set\s+(?:session\s+)?("?[a-z_][\w.$"]*)`
-const set = new RegExp(String.raw`\b${named}`, 'gi')
-/** What precedes a command in a script, in the body of a function, or in a string for EXECUTE. */
+const setSource = String.raw`set\s+(?:session\s+)?("?[a-z_][\w.$"]*)`
+const setPattern = new RegExp(String.raw`\b${setSource}`, 'gi')
+/** The text that precedes a command in a script, a function body, or a string for EXECUTE. */
 const beforeCommand = String.raw`(?:;|\$|'|\bbegin|\bthen|\belse|\bloop)\s*`
-/** In a body `set` also stands in the middle of an UPDATE. */
-const setInBody = new RegExp(`${beforeCommand}${named}`, 'gi')
-const thingsInBody: readonly (readonly [Thing, RegExp])[] = [
+/** A function body needs a stricter pattern, because SET also appears inside UPDATE. */
+const setInBodyPattern = new RegExp(`${beforeCommand}${setSource}`, 'gi')
+const stateInBodyPatterns: readonly (readonly [Thing, RegExp])[] = [
   ['prepared', new RegExp(String.raw`${beforeCommand}prepare\s`, 'i')],
   ['channels', new RegExp(String.raw`${beforeCommand}listen\s`, 'i')],
   ['cursors', /\bwith\s+hold\b/i],
@@ -28,15 +30,15 @@ const thingsInBody: readonly (readonly [Thing, RegExp])[] = [
 /** Whether SQL or service code reads the last value that a session took from a sequence. */
 export const readsSequences = (text: string): boolean => /\b(?:currval|lastval)\b/i.test(text)
 
-/** What is not called by its name behind `set`. */
-const settingsBehind: Readonly<Record<string, readonly string[]>> = {
+/** The settings changed by SET forms whose keyword is not the name of the setting. */
+const settingAliases: Readonly<Record<string, readonly string[]>> = {
   time: ['timezone'],
   names: ['client_encoding'],
   schema: ['search_path'],
   characteristics: ['isolation', 'read_only', 'deferrable'].map(
-    (it) => `default_transaction_${it}`,
+    (suffix) => `default_transaction_${suffix}`,
   ),
-  // These end with their transaction, or are the session's own: a service keeps its role.
+  // These end with the transaction, or concern the role, which a service cannot change.
   local: [],
   transaction: [],
   constraints: [],
@@ -44,25 +46,26 @@ const settingsBehind: Readonly<Record<string, readonly string[]>> = {
   authorization: [],
 }
 
-const settingsIn = (text: string, pattern: RegExp): string[] =>
+const findSettings = (text: string, pattern: RegExp): string[] =>
   [...text.matchAll(pattern)].flatMap(([, name]) => {
     const setting = name!.toLowerCase().replaceAll('"', '')
-    return Object.hasOwn(settingsBehind, setting) ? settingsBehind[setting]! : [setting]
+    return Object.hasOwn(settingAliases, setting) ? settingAliases[setting]! : [setting]
   })
 
-/** What the statements of a text may leave in their session; null for nothing, as most do. */
+/** Returns the session state that the statements may create, or null if there is none. */
 export function possessionsOf(text: string, statements = statementWords(text)): Possessions | null {
   const settings: string[] = []
   const things = new Set<Thing>()
-  for (const words of statements) {
-    const kind = kindOf(words)
-    if (kind === 'session' && words[0] === 'set') settings.push(...settingsIn(text, set))
-    else if (words[0] === 'prepare') things.add('prepared')
-    else if (words[0] === 'declare' && words.includes('hold')) things.add('cursors')
-    else if (words[0] === 'listen') things.add('channels')
+  for (const tokens of statements) {
+    const kind = kindOf(tokens)
+    if (kind === 'session' && tokens[0] === 'set') settings.push(...findSettings(text, setPattern))
+    else if (tokens[0] === 'prepare') things.add('prepared')
+    else if (tokens[0] === 'declare' && tokens.includes('hold')) things.add('cursors')
+    else if (tokens[0] === 'listen') things.add('channels')
     else if (kind === 'schema') {
-      settings.push(...settingsIn(text, setInBody))
-      for (const [thing, pattern] of thingsInBody) if (pattern.test(text)) things.add(thing)
+      settings.push(...findSettings(text, setInBodyPattern))
+      for (const [stateKind, pattern] of stateInBodyPatterns)
+        if (pattern.test(text)) things.add(stateKind)
       if (/(?:\b|pg_)temp(?:orary)?\b/i.test(text)) things.add('tables')
     }
   }

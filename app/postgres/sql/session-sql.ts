@@ -1,96 +1,98 @@
 /**
- * SQL in every database's image by which one connection serves several sessions: what a session has
- * made its own can be taken out of the connection, and another's put in its place.
+ * The SQL functions, installed in every database image, that save and restore session state so that
+ * one connection can serve several sessions.
  */
 
-/** SQLSTATEs of what these functions tell in-band, or refuse. */
+/** The SQLSTATEs of the notices and errors that these functions raise. */
 export const sessionCodes = {
-  /** Told: a setting was changed for the session; the message is its name. */
+  /** A notice that a session setting changed. The message is the name of the setting. */
   set: 'SESSS',
-  /** Told: the session takes an advisory lock, or gives one back. */
+  /** Notices that the session acquired or released an advisory lock. */
   lock: 'SESSL',
   unlock: 'SESSU',
-  /** Refused: to have the lock of the message, another session's would have to be waited for. */
+  /** An error that means another session holds the lock named in the message. */
   taken: 'SESSW',
 } as const
 
-const tell = (code: string, text = "''") =>
+const buildNoticeSql = (code: string, text = "''") =>
   `raise info using message = ${text}, errcode = '${code}';`
 
-/** Postgres' own function moves to our schema; what takes its name does something besides. */
-function replaced(name: string, types: string, returns: string, body: string): string {
+/**
+ * Moves a built-in function to the `orrery` schema and defines a wrapper under its original name.
+ */
+function wrapBuiltin(name: string, types: string, returns: string, body: string): string {
   return `
 alter function pg_catalog.${name}(${types}) set schema orrery;
 create function pg_catalog.${name}(${types}) returns ${returns}
   language plpgsql volatile parallel restricted as $$ begin ${body} end $$;`
 }
 
-/** A lock is named by one number or by two; `lock` is how it is written in a call. */
-const lockNames = [
+/** An advisory lock has a key of one or two integers. `lock` formats the key as call arguments. */
+const lockSignatures = [
   { types: 'bigint', values: '$1', lock: "format('bigint %L', $1)" },
   { types: 'integer, integer', values: '$1, $2', lock: "format('integer %L, integer %L', $1, $2)" },
 ]
 
-/** Functions that take a lock, for the session or the transaction. */
-const takingSql = lockNames.flatMap(({ types, values, lock }) =>
+/** Wrappers for the functions that acquire a session-level or transaction-level lock. */
+const lockFunctionsSql = lockSignatures.flatMap(({ types, values, lock }) =>
   ['advisory', 'try_advisory', 'advisory_xact', 'try_advisory_xact'].flatMap((kind) =>
-    ['', '_shared'].map((how) => {
-      const name = `pg_${kind}_lock${how}`
-      const tries = kind.startsWith('try')
-      const isFree = `orrery.is_free(${lock}, ${how !== ''}, ${!tries})`
-      const told = kind.endsWith('xact') ? '' : tell(sessionCodes.lock)
-      return tries
-        ? replaced(
+    ['', '_shared'].map((modeSuffix) => {
+      const name = `pg_${kind}_lock${modeSuffix}`
+      const isTry = kind.startsWith('try')
+      const isFree = `orrery.is_free(${lock}, ${modeSuffix !== ''}, ${!isTry})`
+      const noticeSql = kind.endsWith('xact') ? '' : buildNoticeSql(sessionCodes.lock)
+      return isTry
+        ? wrapBuiltin(
             name,
             types,
             'boolean',
-            `if not ${isFree} then return false; end if; ${told} return orrery.${name}(${values});`,
+            `if not ${isFree} then return false; end if; ${noticeSql} return orrery.${name}(${values});`,
           )
-        : replaced(
+        : wrapBuiltin(
             name,
             types,
             'void',
-            `if ${isFree} then perform orrery.${name}(${values}); end if; ${told}`,
+            `if ${isFree} then perform orrery.${name}(${values}); end if; ${noticeSql}`,
           )
     }),
   ),
 )
 
-const givingSql = [
-  ...lockNames.flatMap(({ types, values }) =>
+const unlockFunctionsSql = [
+  ...lockSignatures.flatMap(({ types, values }) =>
     ['pg_advisory_unlock', 'pg_advisory_unlock_shared'].map((name) =>
-      replaced(
+      wrapBuiltin(
         name,
         types,
         'boolean',
-        `${tell(sessionCodes.unlock)} return orrery.${name}(${values});`,
+        `${buildNoticeSql(sessionCodes.unlock)} return orrery.${name}(${values});`,
       ),
     ),
   ),
-  replaced(
+  wrapBuiltin(
     'pg_advisory_unlock_all',
     '',
     'void',
-    `${tell(sessionCodes.unlock)} perform orrery.pg_advisory_unlock_all();`,
+    `${buildNoticeSql(sessionCodes.unlock)} perform orrery.pg_advisory_unlock_all();`,
   ),
 ]
 
-const setConfigSql = replaced(
+const setConfigSql = wrapBuiltin(
   'set_config',
   'text, text, boolean',
   'text',
-  // Told when it is done: one that cannot be set cannot be put back either.
-  `$2 := orrery.set_config($1, $2, $3); if not $3 then ${tell(sessionCodes.set, '$1')} end if;
+  // The notice follows the change, because a setting that cannot be set cannot be restored either.
+  `$2 := orrery.set_config($1, $2, $3); if not $3 then ${buildNoticeSql(sessionCodes.set, '$1')} end if;
   return $2;`,
 )
 
-/** What a sequence gave a session last: Postgres knows it of the present one, we of the others. */
+/** Wrappers for `currval` and `lastval` that fall back to the session's saved values. */
 const sequencesSql = [
   { name: 'currval', types: 'regclass', values: '$1', key: '$1::oid::text' },
   { name: 'lastval', types: '', values: '', key: "'last'" },
 ]
   .map(({ name, types, values, key }) =>
-    replaced(
+    wrapBuiltin(
       name,
       types,
       'bigint',
@@ -102,7 +104,7 @@ const sequencesSql = [
   )
   .join('')
 
-const keptSequencesSql = `
+const savedSequencesSql = `
 create function orrery.sequences() returns jsonb language sql
   return coalesce(nullif(current_setting('orrery.sequences', true), '')::jsonb, '{}');
 create function orrery.take_sequences() returns jsonb language plpgsql as $$
@@ -124,7 +126,7 @@ begin
   return kept;
 end $$;`
 
-/** `orrery.taken`: the other sessions' locks, each with whether it is exclusive. */
+/** The setting `orrery.taken` maps each lock of another session to whether it is exclusive. */
 const isFreeSql = `
 create function orrery.is_free(lock text, shares boolean, waits boolean) returns boolean
   language plpgsql as $$
@@ -137,10 +139,10 @@ begin
 end $$;`
 
 /**
- * Takes what the present session has out of the connection. Temporary tables cannot leave it: they
- * get names that nobody uses. Cursors held open cannot be had again.
+ * Removes the active session's state from the connection and returns it. Temporary tables cannot be
+ * moved, so they are renamed. Holdable cursors are closed and cannot be restored.
  */
-const takeOutFunction = `
+const saveFunctionSql = `
 create function orrery.take_out(settings jsonb, things jsonb) returns jsonb
   language plpgsql as $$
 declare
@@ -207,8 +209,8 @@ begin
       from jsonb_array_elements_text(settings) name));
 end $$;`
 
-/** Puts in what a session had when it was taken out, and drops what nobody has any more. */
-const putInFunction = `
+/** Restores a session's saved state and drops the temporary tables of ended sessions. */
+const restoreFunctionSql = `
 create function orrery.put_in(settings jsonb, held jsonb, taken text, litter jsonb) returns void
   language plpgsql as $$
 declare
@@ -250,31 +252,36 @@ begin
   perform orrery.set_config('orrery.taken', taken, false);
 end $$;`
 
-/** What the image's builder runs once, when there is a schema for it. */
+/** The SQL that the image builder runs once, after it creates the `orrery` schema. */
 export const sessionSql = [
   isFreeSql,
-  ...takingSql,
-  ...givingSql,
+  ...lockFunctionsSql,
+  ...unlockFunctionsSql,
   setConfigSql,
   sequencesSql,
-  keptSequencesSql,
-  takeOutFunction,
-  putInFunction,
+  savedSequencesSql,
+  saveFunctionSql,
+  restoreFunctionSql,
 ].join('\n')
 
-/** A value as JSON, whatever the session takes a backslash for. */
-const json = (value: unknown): string =>
+/** Formats a value as a JSON literal that does not depend on `standard_conforming_strings`. */
+const toJsonLiteral = (value: unknown): string =>
   `E'${JSON.stringify(value).replaceAll('\\', '\\\\').replaceAll("'", "''")}'`
 
-/** Takes out what the present session has of these; answers it as `held`. */
-export const takeOutSql = (settings: readonly string[], things: readonly string[]): string =>
-  `select orrery.take_out(${json(settings)}, ${json(things)}) as held`
+/**
+ * Returns the SQL that saves the given parts of the active session's state in the column `held`.
+ */
+export const takeOutSql = (settings: readonly string[], stateKinds: readonly string[]): string =>
+  `select orrery.take_out(${toJsonLiteral(settings)}, ${toJsonLiteral(stateKinds)}) as held`
 
-/** Puts in what a session had, beside locks that others have, and drops `litter`. */
+/**
+ * Returns the SQL that restores a session's state, registers the locks of other sessions, and drops
+ * orphaned tables.
+ */
 export const putInSql = (
   settings: readonly string[],
-  held: object,
-  taken: object,
-  litter: readonly string[],
+  saved: object,
+  otherLocks: object,
+  orphanedTables: readonly string[],
 ): string =>
-  `select orrery.put_in(${json(settings)}, ${json(held)}, ${json(taken)}, ${json(litter)})`
+  `select orrery.put_in(${toJsonLiteral(settings)}, ${toJsonLiteral(saved)}, ${toJsonLiteral(otherLocks)}, ${toJsonLiteral(orphanedTables)})`

@@ -38,36 +38,39 @@ const sessionTimeout = new RegExp(
   String.raw`(?:^|;)\s*set\s+(?:session\s+)?(?:${timeoutNames.join('|')})\s*(?:=|to\b)\s*'?([^';]*)`,
   'gim',
 )
-const none: readonly string[] = []
+const noWarnings: readonly string[] = []
 
-const namesTimeout = (words: readonly string[]): boolean =>
-  timeoutNames.some((name) => words[words.indexOf(name) - 1] === 'set')
+const namesTimeout = (tokens: readonly string[]): boolean =>
+  timeoutNames.some((name) => tokens[tokens.indexOf(name) - 1] === 'set')
 
-const isRoutine = (words: readonly string[]): boolean =>
-  words[0] === 'do' || words.slice(1, 4).some((word) => word === 'function' || word === 'procedure')
+const isRoutine = (tokens: readonly string[]): boolean =>
+  tokens[0] === 'do' ||
+  tokens.slice(1, 4).some((token) => token === 'function' || token === 'procedure')
 
 /** The warnings that follow from the text of a statement or migration that has succeeded. */
 export function findWarnings(
   { sql, control }: Pick<Job, 'sql' | 'control'>,
   backend: 'embedded' | 'server',
 ): readonly string[] {
-  if (!candidate.test(sql)) return none
+  if (!candidate.test(sql)) return noWarnings
   const statements = statementWords(sql)
-  const found: string[] = []
-  const setsDefault = (words: readonly string[]) =>
-    /^alter (?:role|user|database)$/.test(words.slice(0, 2).join(' ')) && namesTimeout(words)
-  if (statements.some(setsDefault)) found.push(warnings.defaultTimeout)
-  const direct = statements.filter((words) => !isRoutine(words) && words.includes('lock_timeout'))
+  const messages: string[] = []
+  const setsDefault = (tokens: readonly string[]) =>
+    /^alter (?:role|user|database)$/.test(tokens.slice(0, 2).join(' ')) && namesTimeout(tokens)
+  if (statements.some(setsDefault)) messages.push(warnings.defaultTimeout)
+  const direct = statements.filter(
+    (tokens) => !isRoutine(tokens) && tokens.includes('lock_timeout'),
+  )
   if (statements.some(isRoutine) && [...sql.matchAll(lockTimeoutSetter)].length > direct.length) {
-    found.push(warnings.lockTimeoutInRoutine)
+    messages.push(warnings.lockTimeoutInRoutine)
   }
   if (backend === 'server') {
     const values = control === 'migrate' ? [...sql.matchAll(sessionTimeout)] : []
-    if (values.some(([, value]) => parseTimeoutMs(value!))) found.push(warnings.migrationTimeout)
-    return found
+    if (values.some(([, value]) => parseTimeoutMs(value!))) messages.push(warnings.migrationTimeout)
+    return messages
   }
-  if (backendState.test(sql)) found.push(warnings.sharedBackend)
-  if (temporaryObject.test(sql)) found.push(warnings.sharedTemporary)
-  if (settingsUpdate.test(sql)) found.push(warnings.sharedSetting)
-  return found
+  if (backendState.test(sql)) messages.push(warnings.sharedBackend)
+  if (temporaryObject.test(sql)) messages.push(warnings.sharedTemporary)
+  if (settingsUpdate.test(sql)) messages.push(warnings.sharedSetting)
+  return messages
 }

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { kindOf, statementWords } from './tokenizer.ts'
 
-const kinds = (sql: string) => statementWords(sql).map(kindOf)
+const getKinds = (sql: string) => statementWords(sql).map(kindOf)
 
-test('sql: words stand outside strings, names in quotes, comments and bodies', () => {
+test('skips strings, quoted identifiers, comments, and dollar-quoted bodies', () => {
   const sql = `
     -- begin; a comment
     Select 'it''s; begin', "a;""b", $1, E'\\'; commit', x'ff' /* ; /* begin */ ; */ from T1;
@@ -23,7 +23,7 @@ test.each([
   'select $a$unclosed',
   'select /* unclosed',
   '--',
-])('sql: ends with %s', (sql) => {
+])('tolerates input that ends with %s', (sql) => {
   expect(statementWords(sql).length).toBeLessThan(2)
 })
 
@@ -51,6 +51,6 @@ test.each([
   ['copy t (a, b) from stdin with (format csv)', 'copyIn'],
   ["copy t from 'stdin'", 'plain'],
   ['copy (select 1) to stdout', 'plain'],
-])('sql: %s is %s', (sql, kind) => {
-  expect(kinds(sql)[0]).toBe(kind)
+])('classifies %s as %s', (sql, kind) => {
+  expect(getKinds(sql)[0]).toBe(kind)
 })

@@ -1,11 +1,11 @@
-/** What can be known of a statement without Postgres: its first words, and so its kind. */
+/** A minimal SQL tokenizer that is sufficient to classify statements without PostgreSQL. */
 
-/** How a statement is treated. */
+/** The category that determines how Orrery handles a statement. */
 export type SqlKind =
   | 'plain'
-  /** Changes what tables there are, or may: cached statements are forgotten after it. */
+  /** The statement may change the schema. */
   | 'schema'
-  /** Changes the session: who it acts as, its settings. */
+  /** The statement changes the session's role or settings. */
   | 'session'
   | 'savepoint'
   | 'release'
@@ -13,98 +13,101 @@ export type SqlKind =
   | 'begin'
   | 'commit'
   | 'rollback'
-  /** Would have the connection wait for data that never come. */
+  /** COPY FROM STDIN, which would wait for data that never arrives. */
   | 'copyIn'
 
-const isWordStart = /[A-Za-z_\u0080-\uffff]/
-const word = /[\w$\u0080-\uffff]*/y
+const tokenStartPattern = /[A-Za-z_\u0080-\uffff]/
+const tokenPattern = /[\w$\u0080-\uffff]*/y
 const dollarTag = /\$(?:[A-Za-z_\u0080-\uffff][\w\u0080-\uffff]*)?\$/y
 
 /**
- * Bare words of each statement, in lower case: strings, quoted names, comments and bodies in
- * dollars are skipped.
+ * Returns the keywords and unquoted identifiers of each statement, in lowercase. Strings, quoted
+ * identifiers, comments, and dollar-quoted bodies are skipped.
  */
 export function statementWords(sql: string): string[][] {
   const statements: string[][] = []
-  let words: string[] = []
-  let at = 0
-  while (at < sql.length) {
-    const skipped = skip(sql, at)
-    if (skipped > at) {
-      at = skipped
-    } else if (sql[at] === ';') {
-      if (words.length > 0) statements.push(words)
-      words = []
-      at++
-    } else if (isWordStart.test(sql[at]!)) {
-      word.lastIndex = at
-      const [text] = word.exec(sql)!
-      at += text.length
-      // E'…' and its like are strings: the letter is no word.
-      if (sql[at] === "'" && /^e$/i.test(text)) at = stringEnd(sql, at, true)
-      else words.push(text.toLowerCase())
+  let tokens: string[] = []
+  let offset = 0
+  while (offset < sql.length) {
+    const skipped = skipQuoted(sql, offset)
+    if (skipped > offset) {
+      offset = skipped
+    } else if (sql[offset] === ';') {
+      if (tokens.length > 0) statements.push(tokens)
+      tokens = []
+      offset++
+    } else if (tokenStartPattern.test(sql[offset]!)) {
+      tokenPattern.lastIndex = offset
+      const [text] = tokenPattern.exec(sql)!
+      offset += text.length
+      // In E'…', the letter is a string prefix and not a token.
+      if (sql[offset] === "'" && /^e$/i.test(text)) offset = findStringEnd(sql, offset, true)
+      else tokens.push(text.toLowerCase())
     } else {
-      at++
+      offset++
     }
   }
-  if (words.length > 0) statements.push(words)
+  if (tokens.length > 0) statements.push(tokens)
   return statements
 }
 
-/** End of the string, quoted name, comment or dollar body that begins here; `at` if none does. */
-function skip(sql: string, at: number): number {
-  switch (sql[at]) {
+/**
+ * Returns the end of the string, quoted identifier, comment, or dollar-quoted body at `offset`, or
+ * `offset` if there is none.
+ */
+function skipQuoted(sql: string, offset: number): number {
+  switch (sql[offset]) {
     case "'":
-      return stringEnd(sql, at, false)
+      return findStringEnd(sql, offset, false)
     case '"':
-      return closed(sql, '"', at + 1)
+      return findClosing(sql, '"', offset + 1)
     case '-':
-      return sql[at + 1] === '-' ? closed(sql, '\n', at + 2) : at
+      return sql[offset + 1] === '-' ? findClosing(sql, '\n', offset + 2) : offset
     case '/':
-      return sql[at + 1] === '*' ? commentEnd(sql, at) : at
+      return sql[offset + 1] === '*' ? findCommentEnd(sql, offset) : offset
     case '$': {
-      dollarTag.lastIndex = at
+      dollarTag.lastIndex = offset
       const tag = dollarTag.exec(sql)
-      return tag === null ? at : closed(sql, tag[0], at + tag[0].length)
+      return tag === null ? offset : findClosing(sql, tag[0], offset + tag[0].length)
     }
     default:
-      return at
+      return offset
   }
 }
 
-function closed(sql: string, end: string, from: number): number {
-  const at = sql.indexOf(end, from)
-  return at < 0 ? sql.length : at + end.length
+function findClosing(sql: string, end: string, from: number): number {
+  const offset = sql.indexOf(end, from)
+  return offset < 0 ? sql.length : offset + end.length
 }
 
-function stringEnd(sql: string, from: number, escapes: boolean): number {
-  for (let at = from + 1; at < sql.length; at++) {
-    if (escapes && sql[at] === '\\') at++
-    else if (sql[at] === "'") return at + 1
+function findStringEnd(sql: string, from: number, escapes: boolean): number {
+  for (let offset = from + 1; offset < sql.length; offset++) {
+    if (escapes && sql[offset] === '\\') offset++
+    else if (sql[offset] === "'") return offset + 1
   }
   return sql.length
 }
 
-function commentEnd(sql: string, from: number): number {
+function findCommentEnd(sql: string, from: number): number {
   let depth = 0
-  for (let at = from; at < sql.length; at++) {
-    const pair = sql.slice(at, at + 2)
+  for (let offset = from; offset < sql.length; offset++) {
+    const pair = sql.slice(offset, offset + 2)
     if (pair !== '/*' && pair !== '*/') continue
     depth += pair === '/*' ? 1 : -1
-    at++
-    if (depth === 0) return at + 1
+    offset++
+    if (depth === 0) return offset + 1
   }
   return sql.length
 }
 
-const harmless = new Set(
+const plainCommands = new Set(
   `select insert update delete merge with values table show explain fetch move declare close lock
    notify listen unlisten checkpoint vacuum analyze prepare execute copy truncate`.split(/\s+/),
 )
 
-/** Kind of a statement by its words. */
-export function kindOf(words: readonly string[]): SqlKind {
-  const [first = '', second = ''] = words
+/** Classifies a statement by its tokens. */
+export function kindOf(tokens: readonly string[]): SqlKind {
+  const [first = '', second = ''] = tokens
   switch (first) {
     case 'begin':
     case 'start':
@@ -115,7 +118,7 @@ export function kindOf(words: readonly string[]): SqlKind {
     case 'abort':
       return 'rollback'
     case 'rollback':
-      return words.includes('to') ? 'rollbackTo' : 'rollback'
+      return tokens.includes('to') ? 'rollbackTo' : 'rollback'
     case 'prepare':
       return second === 'transaction' ? 'commit' : 'plain'
     case 'savepoint':
@@ -127,14 +130,14 @@ export function kindOf(words: readonly string[]): SqlKind {
     case 'deallocate':
       return 'session'
     case 'copy':
-      return isCopyIn(words) ? 'copyIn' : 'plain'
+      return isCopyIn(tokens) ? 'copyIn' : 'plain'
     case 'select':
-      return words.includes('into') ? 'schema' : 'plain'
+      return tokens.includes('into') ? 'schema' : 'plain'
     default:
-      return harmless.has(first) || first === '' ? 'plain' : 'schema'
+      return plainCommands.has(first) || first === '' ? 'plain' : 'schema'
   }
 }
 
-function isCopyIn(words: readonly string[]): boolean {
-  return words.some((text, i) => text === 'from' && words[i + 1] === 'stdin')
+function isCopyIn(tokens: readonly string[]): boolean {
+  return tokens.some((text, i) => text === 'from' && tokens[i + 1] === 'stdin')
 }

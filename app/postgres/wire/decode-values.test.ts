@@ -2,9 +2,9 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { cellOf, fromText, rowCells } from './decode-values.ts'
 
-const read = (oid: number, text: string) => fromText(cellOf(oid), text, Date)
-const iso = (oid: number, text: string) => {
-  const value = read(oid, text)
+const decode = (oid: number, text: string) => fromText(cellOf(oid), text, Date)
+const decodeToIso = (oid: number, text: string) => {
+  const value = decode(oid, text)
   return value instanceof Date ? value.toISOString() : value
 }
 
@@ -48,8 +48,8 @@ test.each([
     ['350c7ab3-4d2b-4147-9976-ba1ba02ed9bd'],
   ],
   ['jsonb[]', 3807, '{"{\\"a\\": 1}",NULL}', [{ a: 1 }, null]],
-])('cells: %s', (_what, oid, text, value) => {
-  expect(read(oid, text)).toEqual(value)
+])('decodes a value: %s', (_name, oid, text, value) => {
+  expect(decode(oid, text)).toEqual(value)
 })
 
 test.each([
@@ -63,15 +63,16 @@ test.each([
   ['five digits of years', '12026-01-01 00:00:00+00', '+012026-01-01T00:00:00.000Z'],
   ['before Christ', '0044-03-15 12:00:00+00 BC', '0044-03-15 12:00:00+00 BC'],
   ['infinity', 'infinity', 'infinity'],
-])('cells: a time, %s', (_what, text, expected) => {
-  expect(iso(1184, text)).toBe(expected)
+])('decodes a timestamp: %s', (_name, text, expected) => {
+  expect(decodeToIso(1184, text)).toBe(expected)
 })
 
-test('cells: a row keeps null, the empty string and every sign apart', () => {
+test('parses row text and distinguishes null, empty strings, and special characters', () => {
   expect(rowCells('(1,"a ""b""",,"")')).toEqual(['1', 'a "b"', null, ''])
   expect(rowCells('()')).toEqual([null])
-  // As Postgres' record_out writes: quotes where needed, quotes and backslashes doubled.
-  const written = (cells: readonly (string | null)[]) =>
+  // Mimics PostgreSQL's record_out, which quotes where necessary and doubles quotes and
+  // backslashes.
+  const formatRow = (cells: readonly (string | null)[]) =>
     `(${cells
       .map((cell) => {
         if (cell === null) return ''
@@ -82,7 +83,7 @@ test('cells: a row keeps null, the empty string and every sign apart', () => {
   const cell = fc.option(fc.string({ unit: fc.constantFrom(...'ab"\\,() \n{}é日') }))
   fc.assert(
     fc.property(fc.array(cell, { minLength: 1 }), (cells) => {
-      expect(rowCells(written(cells))).toEqual(cells)
+      expect(rowCells(formatRow(cells))).toEqual(cells)
     }),
   )
 })

@@ -1,13 +1,16 @@
-/** One cell of an answer, from Postgres' text form to a value of the services' realm. */
+/** Decodes values from PostgreSQL's text format into values of the services' realm. */
 import { fromJson } from '../../formats/json.ts'
 import type { PostgresPort } from './port.ts'
 
-/** The run's own `Date`. */
+/** The `Date` constructor of the run's realm. */
 export type DateClass = new (ms: number) => unknown
-/** What times are read as. `null`: ISO text, for a reader who is to see their µs. */
+/**
+ * The constructor for timestamps, or null to decode them as ISO strings that keep their
+ * microseconds.
+ */
 export type Times = DateClass | null
 
-/** How a column is read. */
+/** The decoder to use for a column. */
 export const Cell = {
   text: 0,
   integer: 1,
@@ -16,11 +19,11 @@ export const Cell = {
   boolean: 4,
   json: 5,
   time: 6,
-  /** Added to one of the above: an array of it. */
+  /** Added to another code to denote an array of that type. */
   array: 16,
 } as const
 
-/** Types by number, from Postgres' catalogue; whatever is not here is read as text. */
+/** The decoders by type OID. Any other type is decoded as text. */
 const scalars: readonly (readonly [oid: number, arrayOid: number, cell: number])[] = [
   [16, 1000, Cell.boolean],
   [17, 1001, Cell.text], // bytea, printed in hex
@@ -42,21 +45,21 @@ const scalars: readonly (readonly [oid: number, arrayOid: number, cell: number])
   [2950, 2951, Cell.text], // uuid
   [3802, 3807, Cell.json], // jsonb
 ]
-const cells = new Map<number, number>()
+const decoderByOid = new Map<number, number>()
 for (const [oid, arrayOid, cell] of scalars) {
-  cells.set(oid, cell)
-  cells.set(arrayOid, cell + Cell.array)
+  decoderByOid.set(oid, cell)
+  decoderByOid.set(arrayOid, cell + Cell.array)
 }
 
-/** How to read a column of this type. */
-export const cellOf = (oid: number): number => cells.get(oid) ?? Cell.text
+/** Returns the decoder for a type OID. */
+export const cellOf = (oid: number): number => decoderByOid.get(oid) ?? Cell.text
 
-/** Texts up to this length are joined here; longer ones are read by the port. */
-const shortText = 24
+/** ASCII strings up to this length are decoded inline, and longer ones by the port. */
+const maxInlineLength = 24
 const minus = 45
-const longestExactDigits = 15
+const maxExactDigits = 15
 
-/** Reads the cell in `port.answer[from..to)`. */
+/** Decodes the value in `port.answer[from..to)`. */
 export function readCell(
   cell: number,
   port: PostgresPort,
@@ -67,28 +70,28 @@ export function readCell(
   const bytes = port.answer
   switch (cell) {
     case Cell.integer:
-      return integer(bytes, from, to)
+      return parseInteger(bytes, from, to)
     case Cell.bigint:
-      if (to - from <= longestExactDigits) return integer(bytes, from, to)
+      if (to - from <= maxExactDigits) return parseInteger(bytes, from, to)
       break
     case Cell.boolean:
       return bytes[from] === 116 // t
     default:
       break
   }
-  const text = textOf(port, bytes, from, to)
+  const text = readText(port, bytes, from, to)
   return cell === Cell.text ? text : fromText(cell, text, dates)
 }
 
-function integer(bytes: Uint8Array, from: number, to: number): number {
+function parseInteger(bytes: Uint8Array, from: number, to: number): number {
   const negative = bytes[from] === minus
   let value = 0
   for (let i = negative ? from + 1 : from; i < to; i++) value = value * 10 + bytes[i]! - 48
   return negative ? -value : value
 }
 
-function textOf(port: PostgresPort, bytes: Uint8Array, from: number, to: number): string {
-  if (to - from > shortText) return port.text(from, to)
+function readText(port: PostgresPort, bytes: Uint8Array, from: number, to: number): string {
+  if (to - from > maxInlineLength) return port.text(from, to)
   let text = ''
   for (let i = from; i < to; i++) {
     const code = bytes[i]!
@@ -98,9 +101,9 @@ function textOf(port: PostgresPort, bytes: Uint8Array, from: number, to: number)
   return text
 }
 
-/** Reads a cell from its text. */
+/** Decodes a value from its text. */
 export function fromText(cell: number, text: string, dates: Times): unknown {
-  if (cell >= Cell.array) return arrayItems(cell - Cell.array, text, dates)
+  if (cell >= Cell.array) return parseArray(cell - Cell.array, text, dates)
   switch (cell) {
     case Cell.integer:
     case Cell.float:
@@ -115,24 +118,27 @@ export function fromText(cell: number, text: string, dates: Times): unknown {
     case Cell.json:
       return fromJson(text)
     case Cell.time:
-      return timeOf(text, dates)
+      return parseTimestamp(text, dates)
     default:
       return text
   }
 }
 
-const timeText =
+const timestampPattern =
   /^(\d{4,6})-(\d\d)-(\d\d) (\d\d):(\d\d):(\d\d)(?:\.(\d{1,6}))?(?:([+-])(\d\d)(?::(\d\d))?(?::(\d\d))?)?$/
 
 const fourCenturiesMs = 146_097 * 86_400_000
 
-/** A time in ISO form, its µs cut to ms; `infinity`, BC and other styles stay text. */
-function timeOf(text: string, dates: Times): unknown {
-  const parts = timeText.exec(text)
+/**
+ * Parses an ISO timestamp. A `Date` is truncated to milliseconds. `infinity`, BC dates, and other
+ * date styles remain strings.
+ */
+function parseTimestamp(text: string, dates: Times): unknown {
+  const parts = timestampPattern.exec(text)
   if (parts === null) return text
   const [, year, month, day, hour, minute, second, fraction, sign, ...offset] = parts
   const ms = fraction === undefined ? 0 : Number(fraction.padEnd(3, '0').slice(0, 3))
-  // `Date.UTC` takes a year below 100 for one of the last century; the calendar repeats in 400.
+  // `Date.UTC` maps years below 100 to the 1900s, so shift by the calendar's 400-year cycle.
   const years = +year! + 400
   const local =
     Date.UTC(years, +month! - 1, +day!, +hour!, +minute!, +second!, ms) - fourCenturiesMs
@@ -144,62 +150,62 @@ function timeOf(text: string, dates: Times): unknown {
   return new Date(time).toISOString().replace('Z', `${micros}Z`)
 }
 
-/** Items of `{1,NULL,"a \"b\"",{…}}`; bounds before an equals sign are dropped. */
-function arrayItems(cell: number, text: string, dates: Times): unknown[] {
-  let at = text.indexOf('{')
-  const list = (): unknown[] => {
+/** Parses an array such as `{1,NULL,"a \"b\"",{…}}`, ignoring any bounds prefix. */
+function parseArray(cell: number, text: string, dates: Times): unknown[] {
+  let position = text.indexOf('{')
+  const parseList = (): unknown[] => {
     const items: unknown[] = []
-    at++ // {
-    while (text[at] !== '}') {
-      if (text[at] === ',') at++
-      else if (text[at] === '{') items.push(list())
-      else if (text[at] === '"') items.push(fromText(cell, quoted(), dates))
-      else items.push(bare())
+    position++ // {
+    while (text[position] !== '}') {
+      if (text[position] === ',') position++
+      else if (text[position] === '{') items.push(parseList())
+      else if (text[position] === '"') items.push(fromText(cell, parseQuoted(), dates))
+      else items.push(parseUnquoted())
     }
-    at++ // }
+    position++ // }
     return items
   }
-  const quoted = (): string => {
+  const parseQuoted = (): string => {
     let value = ''
-    for (at++; text[at] !== '"'; at++) {
-      if (text[at] === '\\') at++
-      value += text[at]
+    for (position++; text[position] !== '"'; position++) {
+      if (text[position] === '\\') position++
+      value += text[position]
     }
-    at++
+    position++
     return value
   }
-  const bare = (): unknown => {
-    const from = at
-    while (text[at] !== ',' && text[at] !== '}') at++
-    const value = text.slice(from, at)
+  const parseUnquoted = (): unknown => {
+    const from = position
+    while (text[position] !== ',' && text[position] !== '}') position++
+    const value = text.slice(from, position)
     return value === 'NULL' ? null : fromText(cell, value, dates)
   }
-  return list()
+  return parseList()
 }
 
 /**
- * Cells of a row in Postgres' text form of a row: `(1,"a ""b""",,"")`. Nothing between commas is
- * null, an empty string is quoted, so the form is unambiguous.
+ * Parses the text form of a row, such as `(1,"a ""b""",,"")`. An empty field is null and an empty
+ * string is quoted, so the form is unambiguous.
  */
 export function rowCells(text: string): (string | null)[] {
   const row: (string | null)[] = []
-  let at = 1
+  let position = 1
   for (;;) {
-    if (text[at] === ',' || text[at] === ')') row.push(null)
-    else row.push(rowCell())
-    if (text[at++] === ')') return row
+    if (text[position] === ',' || text[position] === ')') row.push(null)
+    else row.push(parseField())
+    if (text[position++] === ')') return row
   }
-  function rowCell(): string {
+  function parseField(): string {
     let value = ''
     let isQuoted = false
-    for (; isQuoted || (text[at] !== ',' && text[at] !== ')'); at++) {
-      if (text[at] === '"') {
+    for (; isQuoted || (text[position] !== ',' && text[position] !== ')'); position++) {
+      if (text[position] === '"') {
         // A doubled quote inside quotes is one quote.
-        if (isQuoted && text[at + 1] === '"') value += text[++at]
+        if (isQuoted && text[position + 1] === '"') value += text[++position]
         else isQuoted = !isQuoted
       } else {
-        if (text[at] === '\\') at++
-        value += text[at]
+        if (text[position] === '\\') position++
+        value += text[position]
       }
     }
     return value

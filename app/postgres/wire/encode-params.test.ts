@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { AmbiguousJsonParam, encodeParams } from './encode-params.ts'
 
-const one = (value: unknown) => {
+const encode = (value: unknown) => {
   const result = encodeParams([value])
   return result.ok ? result.params[0] : result.message
 }
-const both = (value: unknown) => {
-  const param = one(value)
+const encodeBoth = (value: unknown) => {
+  const param = encode(value)
   return param instanceof AmbiguousJsonParam ? [param.text, param.json] : param
 }
 
@@ -26,27 +26,27 @@ test.each([
     '{"n":12345678901234567890,"d":"1970-01-01T00:00:00.000Z"}',
   ],
   [Uint8Array.of(0, 255), '\\x00ff'],
-])('values: %o', (value, encoded) => {
-  expect(one(value)).toBe(encoded)
+])('encodes %o', (value, encoded) => {
+  expect(encode(value)).toBe(encoded)
 })
 
-test('values: what the parameter’s type decides is encoded both ways', () => {
-  expect(both(new Date(1_767_225_600_123))).toEqual([
+test('encodes a value in both forms if the parameter type determines the format', () => {
+  expect(encodeBoth(new Date(1_767_225_600_123))).toEqual([
     '2026-01-01T00:00:00.123Z',
     '"2026-01-01T00:00:00.123Z"',
   ])
-  expect(both(['a"b\\', null, 1, true, [2n], { c: 1 }])).toEqual([
+  expect(encodeBoth(['a"b\\', null, 1, true, [2n], { c: 1 }])).toEqual([
     '{"a\\"b\\\\",NULL,1,true,{2},"{\\"c\\":1}"}',
     '["a\\"b\\\\",null,1,true,[2],{"c":1}]',
   ])
-  expect(both([])).toEqual(['{}', '[]'])
-  expect(both(new Date(-70_000_000_000_000))).toEqual([
+  expect(encodeBoth([])).toEqual(['{}', '[]'])
+  expect(encodeBoth(new Date(-70_000_000_000_000))).toEqual([
     '0250-10-15T19:33:20.000Z BC',
     '"-000249-10-15T19:33:20.000Z"',
   ])
 })
 
-test('values: later changes of an object do not change what is sent', () => {
+test('ignores changes made to an object after encoding', () => {
   const order = { id: 1, tags: ['a'] }
   const result = encodeParams([order, order.tags])
   order.id = 2
@@ -54,9 +54,9 @@ test('values: later changes of an object do not change what is sent', () => {
   expect(result).toMatchObject({ ok: true, params: ['{"id":1,"tags":["a"]}', { text: '{"a"}' }] })
 })
 
-test('values: what cannot be encoded is named by its number', () => {
-  const circle: { self?: unknown } = {}
-  circle.self = [circle]
+test('identifies an invalid parameter by its number', () => {
+  const circular: { self?: unknown } = {}
+  circular.self = [circular]
   const thrower = {
     toJSON: () => {
       throw new Error('not today')
@@ -65,7 +65,7 @@ test('values: what cannot be encoded is named by its number', () => {
   const messages = [
     [1, function later() {}],
     [Symbol('x')],
-    [circle],
+    [circular],
     [new Date(Number.NaN)],
     [[1, () => 1]],
     [thrower],

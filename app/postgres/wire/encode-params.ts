@@ -1,10 +1,11 @@
 /**
- * Parameters as Postgres reads them. They are encoded at the call, in the caller's stack: an object
- * that changes later must not change what was sent, and one that cannot be encoded fails there.
+ * Encodes query parameters for PostgreSQL. Encoding is synchronous with the call, so that a later
+ * change to an object does not affect the query, and an invalid value fails in the caller's stack.
  */
 
 /**
- * A value whose text depends on whether its parameter turns out to be json; only Postgres knows.
+ * A value whose encoding depends on whether the parameter has a JSON type, which only PostgreSQL
+ * knows.
  */
 export class AmbiguousJsonParam {
   readonly text: string
@@ -16,9 +17,9 @@ export class AmbiguousJsonParam {
   }
 }
 
-/** Parameters ready to be sent; null is SQL's null. */
+/** Encoded parameters. `null` is SQL NULL. */
 export type EncodedParams = readonly (string | AmbiguousJsonParam | null)[]
-/** A parameter as Postgres takes it, or the sentence that says why it cannot be sent. */
+/** The encoded parameters, or the reason they cannot be encoded. */
 export type EncodeResult = { ok: true; params: EncodedParams } | { ok: false; message: string }
 
 const jsonType = 114
@@ -26,20 +27,23 @@ const jsonbType = 3802
 /** The protocol counts parameters in 16 bits. */
 const maxParams = 65_535
 
-/** True for the types whose parameters are sent as JSON. */
+/** Whether parameters of this type are sent as JSON. */
 export const isJsonType = (type: number): boolean => type === jsonType || type === jsonbType
 
-const none: EncodeResult = { ok: true, params: [] }
+const noParams: EncodeResult = { ok: true, params: [] }
 
 /**
- * Encodes `$1, $2, …`: text as it is, numbers, bigints and booleans printed, dates in ISO, arrays
- * as Postgres arrays (or JSON), bytes as bytea, other objects as JSON. The message of a failure
- * names the parameter.
+ * Encodes `$1, $2, …`. Strings are unchanged; numbers, bigints, and booleans are printed; dates use
+ * ISO format; arrays become PostgreSQL arrays or JSON; bytes become bytea; and other objects become
+ * JSON. An error message identifies the parameter.
  */
 export function encodeParams(values: unknown): EncodeResult {
-  if (values === undefined || values === null) return none
+  if (values === undefined || values === null) return noParams
   if (!Array.isArray(values)) {
-    return { ok: false, message: `parameters are given as an array, not as ${named(values)}` }
+    return {
+      ok: false,
+      message: `parameters are given as an array, not as ${describeValue(values)}`,
+    }
   }
   if (values.length > maxParams) {
     return { ok: false, message: `${values.length} parameters are too many: at most ${maxParams}` }
@@ -47,16 +51,16 @@ export function encodeParams(values: unknown): EncodeResult {
   const params: (string | AmbiguousJsonParam | null)[] = []
   for (let i = 0; i < values.length; i++) {
     try {
-      params.push(encoded(values[i]))
+      params.push(encodeValue(values[i]))
     } catch (error) {
-      return { ok: false, message: `parameter $${i + 1} ${reasonOf(error)}` }
+      return { ok: false, message: `parameter $${i + 1} ${getReason(error)}` }
     }
   }
   return { ok: true, params }
 }
 
-/** What is wrong with a value, to be read after "parameter $n". */
-class Unfit {
+/** An invalid value. `reason` completes a sentence that starts with "parameter $n". */
+class InvalidValue {
   readonly reason: string
 
   constructor(reason: string) {
@@ -64,13 +68,13 @@ class Unfit {
   }
 }
 
-function reasonOf(error: unknown): string {
-  if (error instanceof Unfit) return error.reason
+function getReason(error: unknown): string {
+  if (error instanceof InvalidValue) return error.reason
   const message = error instanceof Error ? error.message : String(error)
   return `cannot be turned into JSON: ${message}`
 }
 
-function encoded(value: unknown): string | AmbiguousJsonParam | null {
+function encodeValue(value: unknown): string | AmbiguousJsonParam | null {
   switch (typeof value) {
     case 'string':
       return value
@@ -81,31 +85,32 @@ function encoded(value: unknown): string | AmbiguousJsonParam | null {
     case 'undefined':
       return null
     case 'object':
-      return value === null ? null : encodedObject(value)
+      return value === null ? null : encodeObject(value)
     default:
-      throw new Unfit(`is ${named(value)}, which no column can hold`)
+      throw new InvalidValue(`is ${describeValue(value)}, which no column can hold`)
   }
 }
 
-function encodedObject(value: object): string | AmbiguousJsonParam {
-  if (value instanceof Date) return new AmbiguousJsonParam(isoText(value), JSON.stringify(value))
-  if (ArrayBuffer.isView(value)) return byteaText(value)
-  const json = jsonText(value)
-  return Array.isArray(value) ? new AmbiguousJsonParam(arrayText(value), json) : json
+function encodeObject(value: object): string | AmbiguousJsonParam {
+  if (value instanceof Date) return new AmbiguousJsonParam(formatDate(value), JSON.stringify(value))
+  if (ArrayBuffer.isView(value)) return formatBytea(value)
+  const json = formatJson(value)
+  return Array.isArray(value) ? new AmbiguousJsonParam(formatArray(value), json) : json
 }
 
-function isoText(date: Date): string {
+function formatDate(date: Date): string {
   const ms = date.getTime()
-  if (Number.isNaN(ms)) throw new Unfit('is an invalid date')
+  if (Number.isNaN(ms)) throw new InvalidValue('is an invalid date')
   const iso = date.toISOString()
-  // Beyond four digits JavaScript writes +012026 or -000043, Postgres 12026 or 0044 BC.
+  // For years outside four digits, JavaScript writes +012026 or -000043, and PostgreSQL expects
+  // 12026 or 0044 BC.
   if (iso[0] === '+') return iso.slice(1)
   if (iso[0] !== '-') return iso
   const year = String(1 + Number(iso.slice(1, 7))).padStart(4, '0')
   return `${year}${iso.slice(7)} BC`
 }
 
-function byteaText({ buffer, byteOffset, byteLength }: ArrayBufferView): string {
+function formatBytea({ buffer, byteOffset, byteLength }: ArrayBufferView): string {
   let hex = '\\x'
   for (const byte of new Uint8Array(buffer, byteOffset, byteLength)) {
     hex += byte.toString(16).padStart(2, '0')
@@ -113,59 +118,62 @@ function byteaText({ buffer, byteOffset, byteLength }: ArrayBufferView): string 
   return hex
 }
 
-function jsonText(value: object): string {
+function formatJson(value: object): string {
   let text: string | undefined
   try {
     text = JSON.stringify(value)
   } catch {
-    // A bigint, a circle, or a `toJSON` that throws: the slow way knows each.
-    text = writtenJson(value, [])
+    // The slow path handles a bigint, a circular reference, and a `toJSON` that throws.
+    text = stringifySlow(value, [])
   }
-  if (text === undefined) throw new Unfit('becomes nothing as JSON')
+  if (text === undefined) throw new InvalidValue('becomes nothing as JSON')
   return text
 }
 
-/** As `JSON.stringify`, but a bigint is a number with all its digits; refuses circles by name. */
-function writtenJson(given: unknown, above: readonly object[]): string | undefined {
-  const { toJSON } = (given ?? {}) as { toJSON?: unknown }
-  const value: unknown = typeof toJSON === 'function' ? toJSON.call(given) : given
+/**
+ * Like `JSON.stringify`, but writes a bigint with all its digits and rejects circular references
+ * with a specific error.
+ */
+function stringifySlow(input: unknown, ancestors: readonly object[]): string | undefined {
+  const { toJSON } = (input ?? {}) as { toJSON?: unknown }
+  const value: unknown = typeof toJSON === 'function' ? toJSON.call(input) : input
   if (typeof value === 'bigint') return String(value)
   if (typeof value !== 'object' || value === null) return JSON.stringify(value)
-  if (above.includes(value)) throw new Unfit('refers to itself, so it cannot be sent')
-  const here = [...above, value]
+  if (ancestors.includes(value)) throw new InvalidValue('refers to itself, so it cannot be sent')
+  const path = [...ancestors, value]
   if (Array.isArray(value)) {
-    return `[${value.map((item) => writtenJson(item, here) ?? 'null').join(',')}]`
+    return `[${value.map((item) => stringifySlow(item, path) ?? 'null').join(',')}]`
   }
   const members: string[] = []
   for (const [key, item] of Object.entries(value)) {
-    const text = writtenJson(item, here)
+    const text = stringifySlow(item, path)
     if (text !== undefined) members.push(`${JSON.stringify(key)}:${text}`)
   }
   return `{${members.join(',')}}`
 }
 
-/** The text form of a Postgres array: `{1,NULL,"a \"b\""}`. */
-function arrayText(values: readonly unknown[]): string {
+/** Formats a PostgreSQL array, such as `{1,NULL,"a \"b\""}`. */
+function formatArray(values: readonly unknown[]): string {
   const items: string[] = []
   for (let i = 0; i < values.length; i++) {
     const value = values[i]
     if (Array.isArray(value)) {
-      items.push(arrayText(value))
+      items.push(formatArray(value))
       continue
     }
-    const item = encoded(value)
+    const item = encodeValue(value)
     if (item === null) items.push('NULL')
     else {
       const text = item instanceof AmbiguousJsonParam ? item.text : item
-      items.push(typeof value === 'string' || typeof value === 'object' ? quoted(text) : text)
+      items.push(typeof value === 'string' || typeof value === 'object' ? quote(text) : text)
     }
   }
   return `{${items.join(',')}}`
 }
 
-const quoted = (text: string): string => `"${text.replace(/["\\]/g, '\\$&')}"`
+const quote = (text: string): string => `"${text.replace(/["\\]/g, '\\$&')}"`
 
-function named(value: unknown): string {
+function describeValue(value: unknown): string {
   if (typeof value === 'function') return `a function (${value.name || 'without a name'})`
   if (typeof value === 'object') return 'an object'
   return `a ${typeof value}`

@@ -3,8 +3,8 @@ import { AmbiguousJsonParam } from './encode-params.ts'
 import { Wire } from './message-writer.ts'
 import type { PostgresPort } from './port.ts'
 
-/** A port that keeps what it is sent, as text with bytes outside ASCII in hex. */
-function recordingPort(bytes: number): PostgresPort & { sent: string[] } {
+/** Creates a port that records each request as text, with nonprintable bytes in hex. */
+function createRecordingPort(bytes: number): PostgresPort & { sent: string[] } {
   return {
     sent: [],
     out: new Uint8Array(bytes),
@@ -12,15 +12,15 @@ function recordingPort(bytes: number): PostgresPort & { sent: string[] } {
     waitedUs: 0,
     rewind: () => false,
     exec(length) {
-      const shown = Array.from(this.out.subarray(0, length), (byte) =>
+      const characters = Array.from(this.out.subarray(0, length), (byte) =>
         byte > 32 && byte < 127 ? String.fromCharCode(byte) : `\\${byte.toString(16)}`,
       )
-      this.sent.push(shown.join(''))
+      this.sent.push(characters.join(''))
       return 0
     },
-    grow(wanted) {
-      if (this.out.length >= wanted) return
-      const larger = new Uint8Array(wanted)
+    grow(minBytes) {
+      if (this.out.length >= minBytes) return
+      const larger = new Uint8Array(minBytes)
       larger.set(this.out)
       this.out = larger
     },
@@ -32,8 +32,8 @@ function recordingPort(bytes: number): PostgresPort & { sent: string[] } {
   }
 }
 
-test('wire: messages, byte by byte', () => {
-  const port = recordingPort(1024)
+test('writes the exact bytes of each message', () => {
+  const port = createRecordingPort(1024)
   const wire = new Wire(port)
   wire.parse('s1', 'select $1')
   wire.describe('s1')
@@ -58,8 +58,8 @@ test('wire: messages, byte by byte', () => {
   `)
 })
 
-test('wire: the buffer grows as long as the texts need, whatever they are written in', () => {
-  const port = recordingPort(16)
+test('grows the buffer to fit long strings, including multibyte text', () => {
+  const port = createRecordingPort(16)
   const wire = new Wire(port)
   const long = '日本'.repeat(5_000)
   wire.parse('s1', long)
@@ -68,7 +68,7 @@ test('wire: the buffer grows as long as the texts need, whatever they are writte
   const hex = Array.from(new TextEncoder().encode(long), (byte) => `\\${byte.toString(16)}`).join(
     '',
   )
-  const size = (n: number) =>
+  const formatInt32 = (n: number) =>
     [24, 16, 8, 0]
       .map((bits) => {
         const byte = (n >>> bits) & 255
@@ -76,8 +76,8 @@ test('wire: the buffer grows as long as the texts need, whatever they are writte
       })
       .join('')
   expect(port.sent[0]).toBe(
-    `P${size(4 + 3 + 30_000 + 1 + 2)}s1\\0${hex}\\0\\0\\0` +
-      `B${size(4 + 1 + 3 + 2 + 2 + 4 + 30_000 + 4 + 70_000 + 2)}\\0s1\\0\\0\\0\\0\\2` +
-      `${size(30_000)}${hex}${size(70_000)}${'x'.repeat(70_000)}\\0\\0`,
+    `P${formatInt32(4 + 3 + 30_000 + 1 + 2)}s1\\0${hex}\\0\\0\\0` +
+      `B${formatInt32(4 + 1 + 3 + 2 + 2 + 4 + 30_000 + 4 + 70_000 + 2)}\\0s1\\0\\0\\0\\0\\2` +
+      `${formatInt32(30_000)}${hex}${formatInt32(70_000)}${'x'.repeat(70_000)}\\0\\0`,
   )
 })

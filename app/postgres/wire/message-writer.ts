@@ -1,10 +1,10 @@
-/** Postgres' wire protocol, version 3: messages written straight into a port's buffer. */
+/** Writes messages of the PostgreSQL wire protocol, version 3, directly into a port's buffer. */
 
 import type { EncodedParams } from './encode-params.ts'
 import { AmbiguousJsonParam, isJsonType } from './encode-params.ts'
 import type { PostgresPort } from './port.ts'
 
-/** First byte of each message, as in the protocol's table. */
+/** The type byte of each protocol message. */
 export const message = {
   bind: 66,
   describe: 68,
@@ -12,7 +12,7 @@ export const message = {
   parse: 80,
   query: 81,
   sync: 83,
-  // What comes back. `D` and `E` mean other things in this direction.
+  // Backend messages. `D` and `E` have different meanings in this direction.
   commandComplete: 67,
   dataRow: 68,
   error: 69,
@@ -23,33 +23,33 @@ export const message = {
   rowDescription: 84,
 } as const
 
-/** Strings shorter than this are written by hand, longer ones by the port. */
-const shortText = 64
-/** Bytes of a message beside its texts. */
+/** ASCII strings shorter than this are written inline, and longer ones by the port. */
+const maxInlineLength = 64
+/** The space reserved for a message in addition to its strings, in bytes. */
 const headroom = 64
 const statementByte = 83
 const portalByte = 80
 
-/** Writes messages one after another; {@link send} executes them. */
+/** Buffers a sequence of messages until {@link send} executes them. */
 export class Wire {
   readonly #port: PostgresPort
-  #at = 0
-  #from = 0
+  #offset = 0
+  #messageStart = 0
 
   constructor(port: PostgresPort) {
     this.#port = port
   }
 
-  /** Has what was written since the last time executed; answers the length of the answer. */
+  /** Executes the buffered messages and returns the length of the response. */
   send(): number {
-    const length = this.#at
-    this.#at = 0
+    const length = this.#offset
+    this.#offset = 0
     return this.#port.exec(length)
   }
 
-  /** Forgets what was written and not sent. */
+  /** Discards the buffered messages. */
   clear(): void {
-    this.#at = 0
+    this.#offset = 0
   }
 
   parse(name: string, sql: string): void {
@@ -60,7 +60,7 @@ export class Wire {
     this.#end()
   }
 
-  /** Asks for a named statement's parameter and column types. */
+  /** Requests the parameter and column types of a named statement. */
   describe(name: string): void {
     this.#begin(message.describe, name.length)
     this.#byte(statementByte)
@@ -68,7 +68,7 @@ export class Wire {
     this.#end()
   }
 
-  /** Asks for the column types of the unnamed portal. */
+  /** Requests the column types of the unnamed portal. */
   describePortal(): void {
     this.#begin(message.describe, 0)
     this.#byte(portalByte)
@@ -76,7 +76,7 @@ export class Wire {
     this.#end()
   }
 
-  /** Binds parameters, as text, to a named statement, for the unnamed portal. */
+  /** Binds text parameters to a named statement, creating the unnamed portal. */
   bind(name: string, params: EncodedParams, types: readonly number[]): void {
     this.#begin(message.bind, name.length + 6 * params.length)
     this.#text('')
@@ -88,7 +88,7 @@ export class Wire {
     this.#end()
   }
 
-  /** Executes the unnamed portal to its end, or as far as the next so many rows. */
+  /** Executes the unnamed portal and fetches at most `rows` rows, or all rows for 0. */
   execute(rows = 0): void {
     this.#begin(message.execute, 0)
     this.#text('')
@@ -101,7 +101,10 @@ export class Wire {
     this.#end()
   }
 
-  /** The simple protocol: several statements as one transaction, no parameters. */
+  /**
+   * Writes a simple query, which can run several statements as one transaction but has no
+   * parameters.
+   */
   query(sql: string): void {
     this.#begin(message.query, 3 * sql.length)
     this.#text(sql)
@@ -115,42 +118,42 @@ export class Wire {
     }
     const text =
       param instanceof AmbiguousJsonParam ? (isJsonType(type) ? param.json : param.text) : param
-    this.#room(3 * text.length)
-    const lengthAt = this.#at
-    this.#at += 4
+    this.#reserve(3 * text.length)
+    const lengthAt = this.#offset
+    this.#offset += 4
     this.#text(text)
-    this.#at-- // values are not closed by a zero
-    this.#int32At(lengthAt, this.#at - lengthAt - 4)
+    this.#offset-- // Parameter values are not null-terminated.
+    this.#int32At(lengthAt, this.#offset - lengthAt - 4)
   }
 
-  #room(bytes: number): void {
-    this.#port.grow(this.#at + bytes + headroom)
+  #reserve(bytes: number): void {
+    this.#port.grow(this.#offset + bytes + headroom)
   }
 
   #begin(kind: number, bytes: number): void {
-    this.#room(bytes)
+    this.#reserve(bytes)
     this.#byte(kind)
-    this.#from = this.#at
-    this.#at += 4
+    this.#messageStart = this.#offset
+    this.#offset += 4
   }
 
   #end(): void {
-    this.#int32At(this.#from, this.#at - this.#from)
+    this.#int32At(this.#messageStart, this.#offset - this.#messageStart)
   }
 
   #byte(value: number): void {
-    this.#port.out[this.#at++] = value
+    this.#port.out[this.#offset++] = value
   }
 
   #int16(value: number): void {
     const { out } = this.#port
-    out[this.#at++] = value >>> 8
-    out[this.#at++] = value
+    out[this.#offset++] = value >>> 8
+    out[this.#offset++] = value
   }
 
   #int32(value: number): void {
-    this.#int32At(this.#at, value)
-    this.#at += 4
+    this.#int32At(this.#offset, value)
+    this.#offset += 4
   }
 
   #int32At(at: number, value: number): void {
@@ -164,16 +167,16 @@ export class Wire {
   #text(text: string): void {
     const { out } = this.#port
     const { length } = text
-    const from = this.#at
+    const from = this.#offset
     let i = 0
-    if (length < shortText) {
+    if (length < maxInlineLength) {
       for (; i < length; i++) {
         const code = text.charCodeAt(i)
         if (code > 127) break
         out[from + i] = code
       }
     }
-    this.#at = i === length ? from + length : from + this.#port.write(text, from)
-    out[this.#at++] = 0
+    this.#offset = i === length ? from + length : from + this.#port.write(text, from)
+    out[this.#offset++] = 0
   }
 }

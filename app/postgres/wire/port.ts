@@ -1,33 +1,35 @@
 /**
- * The one thing the database actor needs from a Postgres: bytes in, bytes out, at once. The lab
- * process implements it over PGlite's WebAssembly; the actor lives in the services' realm.
+ * A synchronous byte channel to PostgreSQL, which is all that a database actor needs. The lab
+ * process implements it on PGlite's WebAssembly, and the actor runs in the services' realm.
  */
 export interface PostgresPort {
-  /** The actor writes wire messages here before {@link exec}; may be replaced by a larger one. */
+  /** The request buffer, which the actor fills before {@link exec}. Growing replaces it. */
   out: Uint8Array
-  /** Answer of the last {@link exec}; may be replaced when it grows. */
+  /** The response to the last {@link exec}. Growing replaces this buffer. */
   answer: Uint8Array
   /**
-   * Executes `out[0..length)` and returns the number of bytes in `answer`. Throws when the backend
-   * is gone.
+   * Executes `out[0..length)` and returns the number of bytes in `answer`. Throws if the backend
+   * has terminated.
    */
   exec(length: number): number
-  /** Makes `out` hold at least `bytes`, keeping what is written. */
+  /** Grows `out` to at least `bytes`, preserving its contents. */
   grow(bytes: number): void
-  /** UTF-8 in `answer[from..to)`. */
+  /** Decodes `answer[from..to)` as UTF-8. */
   text(from: number, to: number): string
-  /** Writes UTF-8 at `out[at]`, returns its length in bytes. */
+  /** Writes UTF-8 at `out[at]` and returns its length in bytes. */
   write(text: string, at: number): number
-  /** Sets the clock Postgres sees: virtual µs since the run's start. */
+  /** Sets PostgreSQL's clock, in virtual microseconds since the start of the run. */
   clock(timeUs: number): void
   /**
-   * Puts the database back to where runs begin, as a disk that was lost is replaced; its chance
-   * goes on from this time. False where that cannot be done.
+   * Restores the database to its initial state to simulate the replacement of a lost disk, and
+   * reseeds its randomness from `timeUs`. Returns false if the database cannot be restored.
    */
   rewind(timeUs: number): boolean
-  /** Virtual µs let pass since {@link clock} by statements that read the clock over and over. */
+  /** The virtual time that statements have spent polling the clock since {@link clock}. */
   readonly waitedUs: number
-  /** Another number after each committed change of the catalogue, where that can be told. */
+  /**
+   * A version marker that changes with each committed catalog change, if the port can detect that.
+   */
   readonly catalogueMark?: number
   /** The next transaction ID, if the port can read it. PostgreSQL assigns one at a first write. */
   readonly nextTransactionId?: number

@@ -5,17 +5,17 @@ import { Answer, type Description, Status } from './response-parser.ts'
 const utf8 = new TextEncoder()
 const int16 = (value: number) => [(value >> 8) & 255, value & 255]
 const int32 = (value: number) => [...int16(value >> 16), ...int16(value)]
-const zeroed = (text: string) => [...utf8.encode(text), 0]
+const encodeCString = (text: string) => [...utf8.encode(text), 0]
 const message = (kind: string, body: number[]) => [
   kind.charCodeAt(0),
   ...int32(body.length + 4),
   ...body,
 ]
-const columns = (...given: [name: string, oid: number][]) =>
+const columns = (...specs: [name: string, oid: number][]) =>
   message('T', [
-    ...int16(given.length),
-    ...given.flatMap(([name, oid]) => [
-      ...zeroed(name),
+    ...int16(specs.length),
+    ...specs.flatMap(([name, oid]) => [
+      ...encodeCString(name),
       ...int32(0),
       ...int16(0),
       ...int32(oid),
@@ -31,13 +31,16 @@ const row = (...cells: (string | null)[]) =>
       cell === null ? int32(-1) : [...int32(utf8.encode(cell).length), ...utf8.encode(cell)],
     ),
   ])
-const fields = (kind: 'E' | 'N', of: Record<string, string>) =>
-  message(kind, [...Object.entries(of).flatMap(([k, v]) => [k.charCodeAt(0), ...zeroed(v)]), 0])
-const done = (tag: string) => message('C', zeroed(tag))
+const fields = (kind: 'E' | 'N', values: Record<string, string>) =>
+  message(kind, [
+    ...Object.entries(values).flatMap(([k, v]) => [k.charCodeAt(0), ...encodeCString(v)]),
+    0,
+  ])
+const commandComplete = (tag: string) => message('C', encodeCString(tag))
 const ready = (status: string) => message('Z', [status.charCodeAt(0)])
 
-/** Reads what Postgres is made to say. */
-function read(...messages: number[][]) {
+/** Parses the given backend messages as one response. */
+function parse(...messages: number[][]) {
   const bytes = Uint8Array.from(messages.flat())
   const port = {
     answer: bytes,
@@ -49,12 +52,12 @@ function read(...messages: number[][]) {
   return { answer, description }
 }
 
-test('answer: rows are plain objects, in the order of the columns', () => {
-  const { answer } = read(
+test('returns rows as plain objects in column order', () => {
+  const { answer } = parse(
     columns(['id', 23], ['name', 25], ['paid', 16], ['total', 20], ['note', 25]),
     row('-12', 'é and a text of more than twenty-four bytes', 't', '9007199254740993', null),
     row('7', '', 'f', '12', 'short'),
-    done('SELECT 2'),
+    commandComplete('SELECT 2'),
     ready('I'),
   )
   expect(answer.rows).toEqual([
@@ -70,11 +73,15 @@ test('answer: rows are plain objects, in the order of the columns', () => {
   expect(answer.rowCount).toBe(2)
 })
 
-test('answer: a column named __proto__ is a column', () => {
-  const { answer } = read(columns(['__proto__', 3802]), row('{"evil": 1}'), done('SELECT 1'))
-  const [only] = answer.rows as Record<string, unknown>[]
-  expect(Object.getPrototypeOf(only)).toBe(Object.prototype)
-  expect(Object.entries(only!)).toEqual([['__proto__', { evil: 1 }]])
+test('treats __proto__ as an ordinary column name', () => {
+  const { answer } = parse(
+    columns(['__proto__', 3802]),
+    row('{"evil": 1}'),
+    commandComplete('SELECT 1'),
+  )
+  const [firstRow] = answer.rows as Record<string, unknown>[]
+  expect(Object.getPrototypeOf(firstRow)).toBe(Object.prototype)
+  expect(Object.entries(firstRow!)).toEqual([['__proto__', { evil: 1 }]])
 })
 
 test.each([
@@ -84,16 +91,18 @@ test.each([
   ['COPY 12', 12],
   ['CREATE TABLE', 0],
   ['BEGIN', 0],
-])('answer: %s counts %i', (tag, count) => {
-  expect(read(done(tag)).answer.rowCount).toBe(count)
+])('parses the tag %s as a row count of %i', (tag, count) => {
+  expect(parse(commandComplete(tag)).answer.rowCount).toBe(count)
 })
 
-test('answer: rows that no tag counts are counted', () => {
-  expect(read(columns(['TimeZone', 25]), row('UTC'), done('SHOW')).answer.rowCount).toBe(1)
+test('counts the returned rows if the tag has no count', () => {
+  expect(
+    parse(columns(['TimeZone', 25]), row('UTC'), commandComplete('SHOW')).answer.rowCount,
+  ).toBe(1)
 })
 
-test('answer: of an error every field, and no rows', () => {
-  const { answer } = read(
+test('returns every field of an error and discards the rows', () => {
+  const { answer } = parse(
     columns(['id', 23]),
     row('1'),
     fields('E', {
@@ -128,22 +137,22 @@ test('answer: of an error every field, and no rows', () => {
   })
 })
 
-test('answer: the first error stays, the last state counts', () => {
+test('keeps the first error and the last transaction status', () => {
   const first = fields('E', { C: '42601', M: 'first' })
   const second = fields('E', { C: '25P02', M: 'second' })
-  const { answer } = read(first, ready('E'), second, ready('I'))
+  const { answer } = parse(first, ready('E'), second, ready('I'))
   expect(answer.error?.message).toBe('first')
   expect(answer.status).toBe(Status.idle)
 })
 
-test('answer: seconds slept and rows told; other notices are passed over', () => {
-  const { answer } = read(
+test('collects sleep and row change notices, and ignores other notices', () => {
+  const { answer } = parse(
     fields('N', { C: 'SLEEP', M: '1.5' }),
     fields('N', { C: 'SLEEP', M: 'Infinity' }),
     fields('N', { C: 'SLEEP', M: '-3' }),
     fields('N', { C: '00000', M: 'table does not exist, skipping' }),
     fields('N', { C: 'HISTI', s: 'public', t: 'orders', M: '(1,"")' }),
-    done('INSERT 0 1'),
+    commandComplete('INSERT 0 1'),
     ready('T'),
   )
   expect(answer.sleptUs).toBe(1_500_000 + 1e15)
@@ -151,7 +160,7 @@ test('answer: seconds slept and rows told; other notices are passed over', () =>
   expect(answer.error).toBeNull()
 })
 
-test('answer: parameter types of a description', () => {
-  const { description } = read(message('t', [...int16(2), ...int32(23), ...int32(3802)]))
+test('parses parameter types', () => {
+  const { description } = parse(message('t', [...int16(2), ...int32(23), ...int32(3802)]))
   expect(description.types).toEqual([23, 3802])
 })

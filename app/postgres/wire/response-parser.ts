@@ -1,20 +1,20 @@
-/** What Postgres answered: rows as plain objects, counts, errors and what was told in-band. */
+/** Parses PostgreSQL responses into rows, counts, errors, and Orrery's own notices. */
 
 import { told } from '../sql/bootstrap-sql.ts'
 import { cellOf, type DateClass, readCell, type Times } from './decode-values.ts'
 import { message } from './message-writer.ts'
 import type { PostgresPort } from './port.ts'
 
-/** A statement Postgres refused, by the protocol's fields. */
+/** The fields of a PostgreSQL error response. */
 export interface DatabaseErrorFields {
-  /** `ERROR`, or `FATAL` when the connection is over. */
+  /** `ERROR`, or `FATAL` if the connection is closed. */
   readonly severity: string
-  /** SQLSTATE. */
+  /** The SQLSTATE. */
   readonly code: string
   readonly message: string
   readonly detail?: string
   readonly hint?: string
-  /** Character in the statement, from 1. */
+  /** The 1-based character position in the statement. */
   readonly position?: number
   readonly schema?: string
   readonly table?: string
@@ -22,19 +22,22 @@ export interface DatabaseErrorFields {
   readonly constraint?: string
 }
 
-/** An error of ours, in the form of Postgres' own. */
+/** Creates an error in the same form as PostgreSQL's errors. */
 export function createPgError(code: string, text: string, hint?: string): DatabaseErrorFields {
   const fields = { severity: 'ERROR', code, message: text }
   return hint === undefined ? fields : { ...fields, hint }
 }
 
-/** What a statement answers: see `orrery.d.ts`. */
+/** The result of a query, as declared in `orrery.d.ts`. */
 export interface QueryResult {
   rows: unknown[]
   rowCount: number
 }
 
-/** A changed row as a trigger told it: `code` says which change, `row` is its text form. */
+/**
+ * A row change reported by a trigger. `code` is the kind of change, and `row` is the row's text
+ * form.
+ */
 export interface ToldRow {
   readonly code: string
   readonly schema: string
@@ -42,32 +45,32 @@ export interface ToldRow {
   readonly row: string
 }
 
-/** Names and readers of an answer's columns; types of the parameters. */
+/** The column names, column decoders, and parameter types of a statement. */
 export interface Description {
   columns: readonly string[]
   cells: readonly number[]
   types: readonly number[]
 }
 
-/** For answers that describe themselves, or nothing. */
+/** Creates an empty description, which a response fills in if it returns rows. */
 export const undescribed = (): Description => ({ columns: [], cells: [], types: [] })
 
-/** ReadyForQuery's states. */
+/** The transaction status bytes of ReadyForQuery. */
 export const Status = { idle: 73, open: 84, failed: 69 } as const
 
 const maxSleepS = 1e9
 
-/** Reads the answers of one connection; fields hold what the last {@link read} found. */
+/** Parses the responses of one connection. The fields hold the result of the last {@link read}. */
 export class Answer {
   rows: unknown[] = []
-  /** `SELECT 3`, `INSERT 0 1`, …; empty if the statement failed. */
+  /** The command tag, such as `SELECT 3` or `INSERT 0 1`. Empty if the statement failed. */
   tag = ''
   error: DatabaseErrorFields | null = null
-  /** One of {@link Status}, after the last message. */
+  /** The {@link PgTransactionStatus} after the last message. */
   status: number = Status.idle
   sleptUs = 0
   told: ToldRow[] = []
-  /** What statements did to their session, by `sessionCodes`. */
+  /** The notices about changes to session state. */
   session: { readonly code: string; readonly text: string }[] = []
   readonly #port: PostgresPort
   readonly #dates: DateClass
@@ -77,17 +80,17 @@ export class Answer {
     this.#dates = dates
   }
 
-  /** Rows returned or touched, as the tag says; those returned where it says nothing. */
+  /** The row count from the command tag, or the number of returned rows if the tag has none. */
   get rowCount(): number {
-    const blank = this.tag.lastIndexOf(' ')
-    const count = Number(this.tag.slice(blank + 1))
-    return blank > 0 && !Number.isNaN(count) ? count : this.rows.length
+    const spaceIndex = this.tag.lastIndexOf(' ')
+    const count = Number(this.tag.slice(spaceIndex + 1))
+    return spaceIndex > 0 && !Number.isNaN(count) ? count : this.rows.length
   }
 
   /**
-   * Reads `answer[0..length)`. Rows are read as `description` says until the answer brings a
-   * description of its own, which is kept there. Of several statements the last one's rows stay,
-   * or the first one's if `keepsFirst` is true.
+   * Parses `answer[0..length)`. Rows are decoded with `description`, which is updated if the
+   * response contains a new one. For several statements, the rows of the last one are retained, or
+   * those of the first if `keepsFirst` is true.
    */
   read(
     length: number,
@@ -98,13 +101,14 @@ export class Answer {
     const port = this.#port
     const bytes = port.answer
     this.#clear(null)
-    let at = 0
-    while (at < length) {
-      const end = at + 1 + int32(bytes, at + 1)
-      const body = at + 5
-      switch (bytes[at]) {
+    let offset = 0
+    while (offset < length) {
+      const end = offset + 1 + int32(bytes, offset + 1)
+      const body = offset + 5
+      switch (bytes[offset]) {
         case message.dataRow:
-          if (!keepsFirst || this.tag === '') this.rows.push(this.#row(body, description, times))
+          if (!keepsFirst || this.tag === '')
+            this.rows.push(this.#readRow(body, description, times))
           break
         case message.commandComplete:
           if (!keepsFirst || this.tag === '') this.tag = port.text(body, end - 1)
@@ -113,27 +117,27 @@ export class Answer {
           this.status = bytes[body]!
           break
         case message.error:
-          this.error ??= errorOf(fieldsAt(port, body))
+          this.error ??= toError(readFields(port, body))
           break
         case message.notice:
-          this.#notice(fieldsAt(port, body))
+          this.#handleNotice(readFields(port, body))
           break
         case message.rowDescription:
           this.rows = []
-          this.#describe(body, description)
+          this.#readDescription(body, description)
           break
         case message.parameterTypes:
-          description.types = ints(bytes, body)
+          description.types = readInt32List(bytes, body)
           break
         default:
           break
       }
-      at = end
+      offset = end
     }
     if (this.error !== null) this.rows = []
   }
 
-  /** Stands for a statement that was never sent. */
+  /** Records an error for a statement that was never sent. */
   refuse(error: DatabaseErrorFields): void {
     this.#clear(error)
   }
@@ -147,40 +151,41 @@ export class Answer {
     this.session = []
   }
 
-  #row(from: number, { columns, cells }: Description, times: Times): unknown {
+  #readRow(from: number, { columns, cells }: Description, times: Times): unknown {
     const port = this.#port
     const bytes = port.answer
     const row: Record<string, unknown> = {}
-    let at = from + 2
+    let offset = from + 2
     for (let i = 0; i < columns.length; i++) {
-      const length = int32(bytes, at)
-      at += 4
+      const length = int32(bytes, offset)
+      offset += 4
       const name = columns[i]!
-      const value = length < 0 ? null : readCell(cells[i]!, port, at, at + length, times)
-      if (length > 0) at += length
-      if (name === '__proto__') define(row, name, value)
+      const value = length < 0 ? null : readCell(cells[i]!, port, offset, offset + length, times)
+      if (length > 0) offset += length
+      if (name === '__proto__') defineColumn(row, name, value)
       else row[name] = value
     }
     return row
   }
 
-  #describe(from: number, description: Description): void {
+  #readDescription(from: number, description: Description): void {
     const bytes = this.#port.answer
     const columns: string[] = []
     const cells: number[] = []
-    let at = from + 2
-    for (let left = int16(bytes, from); left > 0; left--) {
-      const end = bytes.indexOf(0, at)
-      columns.push(this.#port.text(at, end))
-      // Behind the name: table (4), column (2), type (4), size (2), modifier (4), format (2).
+    let offset = from + 2
+    for (let remaining = int16(bytes, from); remaining > 0; remaining--) {
+      const end = bytes.indexOf(0, offset)
+      columns.push(this.#port.text(offset, end))
+      // The name is followed by table (4 bytes), column (2), type (4), size (2), modifier (4), and
+      // format (2).
       cells.push(cellOf(int32(bytes, end + 7)))
-      at = end + 19
+      offset = end + 19
     }
     description.columns = columns
     description.cells = cells
   }
 
-  #notice(fields: Map<string, string>): void {
+  #handleNotice(fields: Map<string, string>): void {
     const code = fields.get('C') ?? ''
     const text = fields.get('M') ?? ''
     if (code === told.sleep) {
@@ -195,8 +200,8 @@ export class Answer {
   }
 }
 
-/** Names of the optional fields, by their letter in the protocol. */
-const optional = [
+/** The optional error fields by their protocol code. */
+const optionalFields = [
   ['D', 'detail'],
   ['H', 'hint'],
   ['s', 'schema'],
@@ -205,46 +210,51 @@ const optional = [
   ['n', 'constraint'],
 ] as const
 
-/** Fields of an error or a notice, by their letter. */
-function fieldsAt(port: PostgresPort, from: number): Map<string, string> {
+/** Reads the fields of an error or a notice, keyed by protocol code. */
+function readFields(port: PostgresPort, from: number): Map<string, string> {
   const bytes = port.answer
   const fields = new Map<string, string>()
-  for (let at = from; bytes[at] !== 0; ) {
-    const end = bytes.indexOf(0, at)
-    fields.set(String.fromCharCode(bytes[at]!), port.text(at + 1, end))
-    at = end + 1
+  for (let offset = from; bytes[offset] !== 0; ) {
+    const end = bytes.indexOf(0, offset)
+    fields.set(String.fromCharCode(bytes[offset]!), port.text(offset + 1, end))
+    offset = end + 1
   }
   return fields
 }
 
-/** The error whose message's body begins at a place of a port's answer. */
+/** Parses the error message whose body starts at `from` in the port's response. */
 export const errorAt = (port: PostgresPort, from: number): DatabaseErrorFields =>
-  errorOf(fieldsAt(port, from))
+  toError(readFields(port, from))
 
-function errorOf(fields: Map<string, string>): DatabaseErrorFields {
+function toError(fields: Map<string, string>): DatabaseErrorFields {
   const error: Record<string, unknown> = {
     severity: fields.get('V') ?? 'ERROR',
     code: fields.get('C') ?? 'XX000',
     message: fields.get('M') ?? '',
   }
-  for (const [letter, name] of optional) {
+  for (const [letter, name] of optionalFields) {
     if (fields.has(letter)) error[name] = fields.get(letter)
   }
   if (fields.has('P')) error.position = Number(fields.get('P'))
   return error as unknown as DatabaseErrorFields
 }
 
-function define(row: object, name: string, value: unknown): void {
+function defineColumn(row: object, name: string, value: unknown): void {
   Object.defineProperty(row, name, { value, enumerable: true, writable: true, configurable: true })
 }
 
-const int16 = (bytes: Uint8Array, at: number): number => (bytes[at]! << 8) | bytes[at + 1]!
+const int16 = (bytes: Uint8Array, offset: number): number =>
+  (bytes[offset]! << 8) | bytes[offset + 1]!
 
-const int32 = (bytes: Uint8Array, at: number): number =>
-  (bytes[at]! << 24) | (bytes[at + 1]! << 16) | (bytes[at + 2]! << 8) | bytes[at + 3]!
+const int32 = (bytes: Uint8Array, offset: number): number =>
+  (bytes[offset]! << 24) |
+  (bytes[offset + 1]! << 16) |
+  (bytes[offset + 2]! << 8) |
+  bytes[offset + 3]!
 
-function ints(bytes: Uint8Array, at: number): number[] {
+function readInt32List(bytes: Uint8Array, offset: number): number[] {
   const values: number[] = []
-  for (let i = int16(bytes, at); i > 0; i--) values.push(int32(bytes, at + 2 + 4 * values.length))
+  for (let i = int16(bytes, offset); i > 0; i--)
+    values.push(int32(bytes, offset + 2 + 4 * values.length))
   return values
 }

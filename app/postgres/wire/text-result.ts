@@ -1,44 +1,47 @@
-/** What Postgres answers to a statement that is only shown: names, types and cells as text. */
+/** Executes a statement for display, returning its column names, types, and cells as text. */
 
 import { message, type Wire } from './message-writer.ts'
 import type { PostgresPort } from './port.ts'
 import { type DatabaseErrorFields, errorAt } from './response-parser.ts'
 
-/** A column by its name and type, as the protocol names the type. */
+/** A column's name, type OID, and type modifier. */
 export interface TextColumn {
   readonly name: string
   readonly type: number
   readonly modifier: number
 }
 
-/** How much of an answer is wanted. */
+/** Limits on the size of a result. */
 export interface TextLimits {
   readonly rows: number
-  /** Of all cells together. */
+  /** The limit for all cells together. */
   readonly bytes: number
-  /** Of one cell; the rest of it is left out and an ellipsis put in its place. */
+  /** The limit for one cell. A longer cell is truncated and ends with an ellipsis. */
   readonly cellBytes: number
 }
 
-/** An answer as text. */
+/** A query result whose cells are text. */
 export interface TextAnswer {
   columns: TextColumn[]
   rows: (string | null)[][]
-  /** `SELECT 3`, `SHOW`, …; empty where there was more than was wanted. */
+  /** The command tag, such as `SELECT 3` or `SHOW`. Empty if the query was not read to its end. */
   tag: string
   error: DatabaseErrorFields | null
-  /** Which limit left something out; empty if nothing was. */
+  /** The limit that truncated the result, or an empty string. */
   cut: 'rows' | 'bytes' | ''
-  /** A cell was shortened. */
+  /** Whether any cell was truncated. */
   shortened: boolean
 }
 
-/** Rows asked for at once: a wide row's neighbours do not all come before the limit is seen. */
+/**
+ * The number of rows per fetch. Batching stops a result with wide rows soon after it reaches the
+ * byte limit.
+ */
 const batchRows = 100
 
 /**
- * Executes one statement, in the transaction that is open, as far as the limits allow.
- * Throws what the port throws when the backend ends.
+ * Executes one statement in the open transaction and reads rows up to the limits. Rethrows the
+ * port's error if the backend terminates.
  */
 export function executeText(
   port: PostgresPort,
@@ -46,19 +49,19 @@ export function executeText(
   sql: string,
   limits: TextLimits,
 ): TextAnswer {
-  const reading = new Reading(port, limits)
+  const reader = new TextResultReader(port, limits)
   wire.parse('', sql)
   wire.describe('')
   wire.bind('', [], [])
-  for (let left = limits.rows + 1; ; left -= batchRows) {
-    wire.execute(Math.min(left, batchRows))
+  for (let remaining = limits.rows + 1; ; remaining -= batchRows) {
+    wire.execute(Math.min(remaining, batchRows))
     wire.sync()
-    reading.read(wire.send())
-    if (!reading.isSuspended || reading.answer.cut !== '') return reading.answer
+    reader.read(wire.send())
+    if (!reader.isSuspended || reader.answer.cut !== '') return reader.answer
   }
 }
 
-class Reading {
+class TextResultReader {
   readonly answer: TextAnswer = {
     columns: [],
     rows: [],
@@ -80,25 +83,25 @@ class Reading {
   read(length: number): void {
     const { answer } = this.#port
     this.isSuspended = false
-    let at = 0
-    while (at < length) {
-      this.#take(answer[at]!, at + 5)
-      at += 1 + int32(answer, at + 1)
-      if (answer[at] === message.ready) return
+    let offset = 0
+    while (offset < length) {
+      this.#handleMessage(answer[offset]!, offset + 5)
+      offset += 1 + int32(answer, offset + 1)
+      if (answer[offset] === message.ready) return
     }
   }
 
-  #take(kind: number, body: number): void {
+  #handleMessage(kind: number, body: number): void {
     const { answer } = this
     switch (kind) {
       case message.rowDescription:
-        answer.columns = this.#columns(body)
+        answer.columns = this.#readColumns(body)
         break
       case message.dataRow:
-        this.#row(body)
+        this.#readRow(body)
         break
       case message.commandComplete:
-        answer.tag = this.#text(body)
+        answer.tag = this.#readString(body)
         break
       case message.suspended:
         this.isSuspended = true
@@ -111,52 +114,57 @@ class Reading {
     }
   }
 
-  #columns(from: number): TextColumn[] {
+  #readColumns(from: number): TextColumn[] {
     const bytes = this.#port.answer
     const columns: TextColumn[] = []
-    let at = from + 2
-    for (let left = int16(bytes, from); left > 0; left--) {
-      const end = bytes.indexOf(0, at)
-      // Behind the name: table (4), column (2), type (4), size (2), modifier (4), format (2).
+    let offset = from + 2
+    for (let remaining = int16(bytes, from); remaining > 0; remaining--) {
+      const end = bytes.indexOf(0, offset)
+      // The name is followed by table (4 bytes), column (2), type (4), size (2), modifier (4), and
+      // format (2).
       const type = int32(bytes, end + 7)
-      columns.push({ name: this.#port.text(at, end), type, modifier: int32(bytes, end + 13) })
-      at = end + 19
+      columns.push({ name: this.#port.text(offset, end), type, modifier: int32(bytes, end + 13) })
+      offset = end + 19
     }
     return columns
   }
 
-  #row(from: number): void {
+  #readRow(from: number): void {
     const { answer } = this
-    const { rows, bytes: most, cellBytes } = this.#limits
+    const { rows, bytes: maxBytes, cellBytes } = this.#limits
     if (answer.rows.length >= rows) answer.cut ||= 'rows'
-    else if (this.#bytes > most) answer.cut ||= 'bytes'
+    else if (this.#bytes > maxBytes) answer.cut ||= 'bytes'
     if (answer.cut !== '') return
     const { answer: bytes } = this.#port
     const row: (string | null)[] = []
-    let at = from + 2
-    for (let left = int16(bytes, from); left > 0; left--) {
-      const length = int32(bytes, at)
-      at += 4
-      row.push(length < 0 ? null : this.#cell(at, length, cellBytes))
-      if (length > 0) at += length
+    let offset = from + 2
+    for (let remaining = int16(bytes, from); remaining > 0; remaining--) {
+      const length = int32(bytes, offset)
+      offset += 4
+      row.push(length < 0 ? null : this.#readCell(offset, length, cellBytes))
+      if (length > 0) offset += length
     }
     answer.rows.push(row)
   }
 
-  #cell(at: number, length: number, most: number): string {
-    this.#bytes += Math.min(length, most)
-    if (length <= most) return this.#port.text(at, at + length)
+  #readCell(offset: number, length: number, maxBytes: number): string {
+    this.#bytes += Math.min(length, maxBytes)
+    if (length <= maxBytes) return this.#port.text(offset, offset + length)
     this.answer.shortened = true
-    // A character cut in two at the end is left out.
-    return `${this.#port.text(at, at + most).replace(/\ufffd$/, '')}…`
+    // Drop a multibyte character that the limit split.
+    return `${this.#port.text(offset, offset + maxBytes).replace(/\ufffd$/, '')}…`
   }
 
-  #text(from: number): string {
+  #readString(from: number): string {
     return this.#port.text(from, this.#port.answer.indexOf(0, from))
   }
 }
 
-const int16 = (bytes: Uint8Array, at: number): number => (bytes[at]! << 8) | bytes[at + 1]!
+const int16 = (bytes: Uint8Array, offset: number): number =>
+  (bytes[offset]! << 8) | bytes[offset + 1]!
 
-const int32 = (bytes: Uint8Array, at: number): number =>
-  (bytes[at]! << 24) | (bytes[at + 1]! << 16) | (bytes[at + 2]! << 8) | bytes[at + 3]!
+const int32 = (bytes: Uint8Array, offset: number): number =>
+  (bytes[offset]! << 24) |
+  (bytes[offset + 1]! << 16) |
+  (bytes[offset + 2]! << 8) |
+  bytes[offset + 3]!

@@ -4,8 +4,8 @@ import { crash, delay, drop, partition } from '../../../tests/engine/lab-words.t
 import type { Fault } from '../../sdk/orrery.d.ts'
 import { percentile, viewRun } from './run-view.ts'
 
-/** A run as checks see it. */
-async function viewOf(setup: Setup, tables = {}) {
+/** Runs a simulation and returns the view that checks receive. */
+async function runAndView(setup: Setup, tables = {}) {
   const { trace: reader, sim } = await run(setup)
   const measures = () => ({ totals: sim.metrics.totals(1_000), series: sim.metrics.series() })
   return viewRun({ reader, tables, knobs: {}, scenario: 'calm', endMs: 1_000, measures })
@@ -25,17 +25,17 @@ const shop: Setup['services'] = {
 }
 const links = [{ from: '*', to: '*', latencyMs: 1 }]
 
-test('run view: calls with their outcomes, times and answers', async () => {
-  const view = await viewOf({
+test('lists calls with their outcomes, times, and results', async () => {
+  const view = await runAndView({
     links,
     services: shop,
     loads: [once('web', 'page', { size: 2, startMs: 5 })],
   })
   const rows = view
     .calls('store', 'get')
-    .map((one) => [
-      ...[one.from, one.to, one.payload, one.outcome, one.result, one.error],
-      ...[one.sentMs, one.startedMs, one.endMs, one.latencyMs],
+    .map((call) => [
+      ...[call.from, call.to, call.payload, call.outcome, call.result, call.error],
+      ...[call.sentMs, call.startedMs, call.endMs, call.latencyMs],
     ])
   expect(rows).toEqual([
     ['web', 'store', 1, 'ok', 10, undefined, 6, 7, 18, 12],
@@ -49,9 +49,9 @@ test('run view: calls with their outcomes, times and answers', async () => {
   expect(view.calls('web').length).toBe(2)
 })
 
-test('run view: refused, lost, timed out and unanswered calls', async () => {
+test('reports refused, lost, timed-out, and pending calls', async () => {
   const outcomes = async (faults: Setup['faults']) => {
-    const view = await viewOf({
+    const view = await runAndView({
       links,
       services: shop,
       faults: faults!,
@@ -65,16 +65,16 @@ test('run view: refused, lost, timed out and unanswered calls', async () => {
   expect(await outcomes([crash('web').at(5)])).toEqual([['pending', undefined]])
 })
 
-test('run view: an answer to the load ends its request when it gets there', async () => {
+test('ends a client request when its response arrives', async () => {
   const outcomes = async (fault: Fault) => {
-    const view = await viewOf({
+    const view = await runAndView({
       services: shop,
       loads: [once('web', 'page'), once('web', 'page', { timeoutMs: 40 })],
       faults: [fault],
     })
     return view.requests().map(({ outcome, endMs }) => [outcome, endMs])
   }
-  // The connection tries again after 0.2 s.
+  // The connection retransmits after 0.2 s.
   expect(await outcomes(partition('clients', 'web').from(5).until(100))).toEqual([
     ['ok', 210],
     ['timeout', 40],
@@ -89,8 +89,8 @@ test('run view: an answer to the load ends its request when it gets there', asyn
   ])
 })
 
-test('run view: messages taken by the broker, and each delivery', async () => {
-  const view = await viewOf({
+test('lists accepted messages and each delivery', async () => {
+  const view = await runAndView({
     services: {
       web: ({ handle, publish }) => {
         handle('page', ({ n }) => publish('seen', { n }, { id: `page-${n}`, key: 'home' }))
@@ -113,8 +113,8 @@ test('run view: messages taken by the broker, and each delivery', async () => {
   expect(view.published('nothing')).toEqual([])
 })
 
-test('run view: whose a call is, also through stored work, and how large', async () => {
-  const view = await viewOf({
+test("reports a call's parent, including through a resumed trace, and its size", async () => {
+  const view = await runAndView({
     services: {
       ...shop,
       web: ({ handle, call, traceContext, resumeTrace, sleep }) => {
@@ -129,27 +129,27 @@ test('run view: whose a call is, also through stored work, and how large', async
     loads: [once('web', 'page', { startMs: 5 })],
   })
   const [page] = view.requests()
-  const made = view.calls('store').map(({ payload, parent }) => [payload, parent?.method])
-  expect(made).toEqual([
+  const calls = view.calls('store').map(({ payload, parent }) => [payload, parent?.method])
+  expect(calls).toEqual([
     [9, undefined],
     [1, 'page'],
     [7, 'page'],
   ])
   expect(page!.parent).toBe(undefined)
   expect(view.calls('store')[1]!.parent).toBe(page)
-  // A number takes five bytes; an object five, its key three, and the number.
+  // A number takes 5 bytes. The object takes 5, plus 3 for its key and 5 for the number.
   expect(page!.payloadBytes).toBe(13)
   expect(view.calls('store').map(({ resultBytes }) => resultBytes)).toEqual([5, 5, 5])
 })
 
-test('run view: a call is of the handler that made it, whoever settled what that waited for', async () => {
-  const view = await viewOf({
+test('attributes a call to the handler that made it, regardless of what resolved the awaited promise', async () => {
+  const view = await runAndView({
     services: {
       ...shop,
-      web: (words) => {
-        const { handle, call } = words
-        // What the compiler writes around an await.
-        const { $g, $r } = words as unknown as {
+      web: (sdk) => {
+        const { handle, call } = sdk
+        // The compiler inserts these calls around each await.
+        const { $g, $r } = sdk as unknown as {
           $g: () => number
           $r: (value: unknown, context: number) => unknown
         }
@@ -173,10 +173,10 @@ test('run view: a call is of the handler that made it, whoever settled what that
     },
     loads: [once('web', 'waits', { size: 2, startMs: 5 }), once('web', 'opens', { startMs: 9 })],
   })
-  const made = view
+  const calls = view
     .calls('store')
     .map(({ payload, parent }) => `${payload} ${parent?.method} ${parent?.payload.n}`)
-  expect(made.sort()).toEqual([
+  expect(calls.sort()).toEqual([
     '10 undefined undefined',
     '11 undefined undefined',
     '20 waits 1',
@@ -187,8 +187,8 @@ test('run view: a call is of the handler that made it, whoever settled what that
   ])
 })
 
-test('run view: state at an instant and at the end, and after a crash', async () => {
-  const view = await viewOf({
+test('returns the state at a given time, at the end, and after a crash', async () => {
+  const view = await runAndView({
     services: {
       web: async ({ state, sleep }) => {
         state.carts = { 'o.1': { paid: false }, o2: {} }
@@ -210,8 +210,8 @@ test('run view: state at an instant and at the end, and after a crash', async ()
   expect(() => view.state('shop')).toThrow("There is no instance 'shop' (there are: web, store)")
 })
 
-test('run view: what was measured, by step and in all', async () => {
-  const view = await viewOf({
+test('returns metric series and totals', async () => {
+  const view = await runAndView({
     services: {
       web: ({ handle, metric, work }) => {
         handle('page', async ({ n }) => {
@@ -229,9 +229,9 @@ test('run view: what was measured, by step and in all', async () => {
   expect(view.metric('web.returned')).toEqual({ count: 0, rate: 0, points: [] })
 })
 
-test('run view: events of a kind, and a table; what is not there is named', async () => {
+test('returns events and tables, and reports unknown names', async () => {
   const services = { web: ({ log }: { log: (text: string) => void }) => log('born') }
-  const view = await viewOf({ services }, { web: { orders: [{ id: 1 }] } })
+  const view = await runAndView({ services }, { web: { orders: [{ id: 1 }] } })
   expect(view.events('log')).toMatchObject([{ kind: 'log', instance: 'web', payload: 'born' }])
   expect(() => view.events('logg')).toThrow("There is no kind of event 'logg'")
   expect(view.table('web', 'orders')).toEqual([{ id: 1 }])
@@ -240,7 +240,7 @@ test('run view: events of a kind, and a table; what is not there is named', asyn
   )
 })
 
-test('run view: percentiles by nearest rank', () => {
+test('computes nearest-rank percentiles', () => {
   const values = [15, 20, 35, 40, 50]
   expect([0.05, 0.3, 0.4, 0.5, 1].map((p) => percentile(values, p))).toEqual([15, 20, 20, 35, 50])
   expect(percentile([], 0.5)).toBe(0)

@@ -1,4 +1,6 @@
-/** A finished run as checks see it: calls, messages and tables made of the trace's rows. */
+/**
+ * Builds the view of a finished run that checks receive: its calls, messages, events, and tables.
+ */
 
 import type { MetricTotal } from '../../protocol/run.ts'
 import type {
@@ -20,8 +22,8 @@ import { type Rest, withLate } from './untraced-request.ts'
 type Tables = Readonly<Record<string, Readonly<Record<string, readonly unknown[]>> | undefined>>
 
 /**
- * A class, since V8 keeps an object with a getter of its own, and the run behind it, until it
- * collects all of its memory: a sweep spent a third of its time on that.
+ * This is a class because V8 retains an object literal with its own getter, and the whole run that
+ * it references, until a major garbage collection. That once took a third of a sweep's time.
  */
 class EventRecord implements EventView {
   readonly #reader: TraceReader
@@ -50,13 +52,12 @@ class EventRecord implements EventView {
   }
 }
 
-/** What a run measured, by name. */
+/** The metrics of a run, by name. */
 export interface Measures {
   readonly totals: Readonly<Record<string, MetricTotal>>
   readonly series: readonly MetricSeries[]
 }
 
-/** What a run view is made of. */
 export interface RunViewInput {
   readonly reader: TraceReader
   readonly tables: Tables
@@ -65,12 +66,12 @@ export interface RunViewInput {
   readonly endMs: number
   /** Called when a check reads a metric. Returns null if the run recorded none. */
   readonly measures?: () => Measures | null
-  /** Of a cut trace; null where it is whole. */
+  /** What happened after a truncated trace ended, or null if the trace is complete. */
   readonly rest?: Rest | null
 }
 
-/** Answers of a kind of question, each found once. A list is a copy: whoever asks may sort it. */
-function remembered<T>(find: (key: string) => T[]): (key: string) => T[] {
+/** Memoizes a lookup. Each call returns a copy, so the caller may sort it. */
+function memoize<T>(find: (key: string) => T[]): (key: string) => T[] {
   const known = new Map<string, T[]>()
   return (key) => {
     let found = known.get(key)
@@ -82,8 +83,8 @@ function remembered<T>(find: (key: string) => T[]): (key: string) => T[] {
   }
 }
 
-/** What the trace answers; what nobody asks for is not even looked for. */
-function questions(reader: TraceReader, rest: Rest | null) {
+/** Creates lazy queries over the trace. Nothing is computed until a check requests it. */
+function createQueries(reader: TraceReader, rest: Rest | null) {
   let calls: Calls | undefined
   let published: Map<string, MessageView[]> | undefined
   let delivered: Map<string, MessageView[]> | undefined
@@ -93,11 +94,11 @@ function questions(reader: TraceReader, rest: Rest | null) {
   }
   const isLoad = ({ event }: CallView) => reader.lane(reader.instance(event)).kind === 'load'
   return {
-    requests: remembered((): CallView[] => {
-      const kept = allCalls().filter(isLoad)
-      return rest === null ? kept : withLate(kept, reader, rest)
+    requests: memoize((): CallView[] => {
+      const recorded = allCalls().filter(isLoad)
+      return rest === null ? recorded : withLate(recorded, reader, rest)
     }),
-    callsTo: remembered((service) => allCalls().filter((call) => call.service === service)),
+    callsTo: memoize((service) => allCalls().filter((call) => call.service === service)),
     published: (name: string) => {
       published ??= messagesOf(reader, EventKind.accept)
       return published.get(name) ?? []
@@ -106,7 +107,7 @@ function questions(reader: TraceReader, rest: Rest | null) {
       delivered ??= messagesOf(reader, EventKind.deliver)
       return delivered.get(name) ?? []
     },
-    events: remembered((kind) => {
+    events: memoize((kind) => {
       const code = kindNames.indexOf(kind)
       if (code < 0) throw new TypeError(`There is no kind of event '${kind}'`)
       return rowsOf(reader, code).map((row) => new EventRecord(reader, row))
@@ -114,38 +115,39 @@ function questions(reader: TraceReader, rest: Rest | null) {
   }
 }
 
-/** A metric that nobody wrote has counted nothing. */
-function metricOf(measures: Measures | null, name: string): MetricView {
+/** Returns a metric. A metric that was never recorded has a count of zero. */
+function getMetric(measures: Measures | null, name: string): MetricView {
   if (measures === null) throw new Error('metrics are kept for checks that call run.metric(…)')
-  const points = measures.series.find((one) => one.name === name)?.points ?? []
+  const points = measures.series.find((series) => series.name === name)?.points ?? []
   return { count: 0, rate: 0, ...measures.totals[name], points }
 }
 
-/** What has a name that something in the run does not have. */
-const missing = (message: string) => Object.assign(new TypeError(message), { isMissing: true })
+/** Creates the error for a name that does not exist in the run. */
+const createMissingError = (message: string) =>
+  Object.assign(new TypeError(message), { isMissing: true })
 
-/** Answers what the `state` of an instance was. */
-function states(reader: TraceReader): Run['state'] {
-  const laneOf = (instance: string): number => {
-    // The first of several goes by its service's name if it was once the only one.
+/** Creates the function that returns an instance's `state` at a given time. */
+function createStateReader(reader: TraceReader): Run['state'] {
+  const findLane = (instance: string): number => {
+    // The first instance uses its service's name if it was once the only instance.
     const names = [instance, instance.replace(/#1$/, '')]
     const own = reader.lanes.filter(({ kind }) => kind === 'service')
     const found = own.find(({ name }) => names.includes(name))
     if (found !== undefined) return reader.lanes.indexOf(found)
     const known = own.map(({ name }) => name).filter((name) => name !== '')
-    throw missing(`There is no instance '${instance}' (there are: ${known.join(', ')})`)
+    throw createMissingError(`There is no instance '${instance}' (there are: ${known.join(', ')})`)
   }
-  const rowsOfLane = remembered((lane) => stateRows(reader, Number(lane)))
+  const rowsOfLane = memoize((lane) => stateRows(reader, Number(lane)))
   return (instance, atMs) => {
     const last = atMs === undefined ? reader.count : reader.rowAt(Math.round(atMs * 1000))
-    return stateAt(reader, rowsOfLane(String(laneOf(instance))), last)
+    return stateAt(reader, rowsOfLane(String(findLane(instance))), last)
   }
 }
 
-/** Makes the view that checks are given. */
+/** Creates the view that checks receive. */
 export function viewRun(input: RunViewInput): Run {
   const { reader, tables, knobs, scenario, endMs, measures, rest = null } = input
-  const { requests, callsTo, published, delivered, events } = questions(reader, rest)
+  const { requests, callsTo, published, delivered, events } = createQueries(reader, rest)
   return {
     knobs,
     scenario,
@@ -159,20 +161,20 @@ export function viewRun(input: RunViewInput): Run {
     published,
     deliveries: delivered,
     events,
-    state: states(reader),
-    metric: (name) => metricOf(measures?.() ?? null, name),
+    state: createStateReader(reader),
+    metric: (name) => getMetric(measures?.() ?? null, name),
     table: <Row>(service: string, table: string) => {
       const own = tables[service]
       const rows = own?.[table]
       if (rows !== undefined) return rows as readonly Row[]
       const known = Object.keys(own ?? {}).join(', ') || 'none'
-      const apart = Object.keys(tables).find(
+      const instanceName = Object.keys(tables).find(
         (name) => name !== service && serviceOf(name) === service,
       )
-      throw missing(
-        apart === undefined
+      throw createMissingError(
+        instanceName === undefined
           ? `Service '${service}' has no table '${table}' (it has: ${known})`
-          : `Each instance of '${service}' has tables of its own: run.table('${apart}', '${table}')`,
+          : `Each instance of '${service}' has tables of its own: run.table('${instanceName}', '${table}')`,
       )
     },
     percentile,

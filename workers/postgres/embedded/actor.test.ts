@@ -1,4 +1,4 @@
-/** The actor over a real Postgres: turns, transactions, crashes, what things cost. */
+/** Tests the actor on a real embedded database: ordering, transactions, crashes, and costs. */
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import type { ActorState } from '../../../app/postgres/embedded/actor.ts'
 import { DbSession } from '../../../app/postgres/job.ts'
@@ -7,55 +7,55 @@ import { testImage } from './test-fixtures.ts'
 import { Timeline } from './test-scheduler.ts'
 
 let database: Database
-let time: Timeline
+let scheduler: Timeline
 let state: ActorState
-let one: DbSession
-let two: DbSession
+let sessionA: DbSession
+let sessionB: DbSession
 
 beforeAll(async () => {
   database = await bootPostgres(await testImage())
-  time = new Timeline(database, { owners: new Map([['stock', 'warehouse']]) })
-  state = time.prepared(database, {
+  scheduler = new Timeline(database, { owners: new Map([['stock', 'warehouse']]) })
+  state = scheduler.prepared(database, {
     order: `create table orders (id int primary key, item text not null default 'tea');
       create table lines (id int references orders deferrable initially deferred)`,
   })
 })
 beforeEach(() => {
-  time.restart(database, state)
-  one = new DbSession('order', 'order#1')
-  two = new DbSession('order', 'order#2')
+  scheduler.restart(database, state)
+  sessionA = new DbSession('order', 'order#1')
+  sessionB = new DbSession('order', 'order#2')
 })
 afterAll(() => database.close())
 
 const insert = 'insert into orders values ($1)'
 const count = 'select count(*)::int as n from orders'
 
-test('actor: one statement at a time, in the order they came', () => {
-  time.send(1, one, insert, [1])
-  time.send(1, two, count)
-  time.send(1.1, one, insert, [1])
-  const shown = time.run()
-  // 0.2 for a statement, 0.002 a row, 0.8 where changes are made to last.
-  expect(shown).toEqual([
+test('executes one statement at a time in arrival order', () => {
+  scheduler.send(1, sessionA, insert, [1])
+  scheduler.send(1, sessionB, count)
+  scheduler.send(1.1, sessionA, insert, [1])
+  const log = scheduler.run()
+  // A statement costs 0.2 ms, a row 0.002 ms, and a durable commit 0.8 ms.
+  expect(log).toEqual([
     '1.0 order#1: insert into orders values ($1) → 1 (1.0)',
     '2.0 order#2: select count(*)::int as n from orders → 1 (0.2)',
     '2.2 order#1: insert into orders values ($1) → 23505 (0.2)',
   ])
-  time.actor.assertQuiet()
+  scheduler.actor.assertQuiet()
 })
 
-test('actor: a transaction holds the database until it ends, and pays when it commits', () => {
-  time.transaction(one, 12, [
+test('holds the connection for a whole transaction and charges for the commit', () => {
+  scheduler.transaction(sessionA, 12, [
     [1, 'begin'],
     [1.5, insert, [1]],
     [5, 'commit'],
   ])
-  const { jobs } = time.transaction(two, 30, [
+  const { jobs } = scheduler.transaction(sessionB, 30, [
     [2, 'begin'],
     [7, count],
     [8, 'commit'],
   ])
-  expect(time.run()).toEqual([
+  expect(scheduler.run()).toEqual([
     '1.0 order#1: begin → 0 (0.2)',
     '1.5 order#1: insert into orders values ($1) → 1 (0.2)',
     '5.0 order#1: commit → 0 (1.0)',
@@ -66,48 +66,48 @@ test('actor: a transaction holds the database until it ends, and pays when it co
   expect(jobs[1]!.result?.rows).toEqual([{ n: 1 }])
 })
 
-test('actor: a rollback leaves nothing', () => {
-  time.transaction(one, 12, [
+test('discards changes on rollback', () => {
+  scheduler.transaction(sessionA, 12, [
     [1, 'begin'],
     [2, insert, [1]],
     [3, 'rollback'],
   ])
-  time.run()
-  expect(time.ask(two, count)).toEqual([{ n: 0 }])
+  scheduler.run()
+  expect(scheduler.ask(sessionB, count)).toEqual([{ n: 0 }])
 })
 
-// Rule 2: a disconnection is an event behind what was sent.
-test('actor: crash while its begin is queued (the holder commits later)', () => {
-  // order#2's begin waits from 2; it dies at 3; order#1 commits at 5; nothing of order#2 runs.
-  time.transaction(one, 12, [
+// A disconnect arrives after everything that the instance sent before it.
+test('drops a queued transaction when its instance crashes', () => {
+  // order#2's BEGIN waits from 2 ms, and order#2 crashes at 3 ms. order#1 commits at 5 ms.
+  scheduler.transaction(sessionA, 12, [
     [1, 'begin'],
     [5, 'commit'],
   ])
-  const { transaction, jobs } = time.transaction(two, 30, [[2, 'begin']])
-  const plain = time.send(2.5, two, insert, [7])
-  time.crash(3, two)
-  expect(time.run()).toEqual([
+  const { transaction, jobs } = scheduler.transaction(sessionB, 30, [[2, 'begin']])
+  const standalone = scheduler.send(2.5, sessionB, insert, [7])
+  scheduler.crash(3, sessionB)
+  expect(scheduler.run()).toEqual([
     '1.0 order#1: begin → 0 (0.2)',
     '5.0 order#1: commit → 0 (0.2)',
     '5.2 order#2: insert into orders values ($1) → 1 (1.0)',
   ])
   expect(transaction.state).toBe('over')
   expect(jobs[0]!.isAnswered).toBe(false)
-  // A statement of its own had been sent, so it happened.
-  expect(plain.executedMs).toBe(5.2)
-  time.actor.assertQuiet()
+  // The standalone statement had already been sent, so it runs.
+  expect(standalone.executedMs).toBe(5.2)
+  scheduler.actor.assertQuiet()
 })
 
-test('actor: crash with an open transaction (a statement running, one waiting)', () => {
-  const { transaction, jobs } = time.transaction(one, 12, [
+test('rolls back an open transaction and drops its waiting statement on a crash', () => {
+  const { transaction, jobs } = scheduler.transaction(sessionA, 12, [
     [1, 'begin'],
     [2, insert, [1]],
     [2.1, insert, [2]],
   ])
-  time.crash(2.1, one)
-  time.send(2.15, two, count)
-  const late = time.transaction(one, 40, [[3, 'begin']])
-  expect(time.run()).toEqual([
+  scheduler.crash(2.1, sessionA)
+  scheduler.send(2.15, sessionB, count)
+  const late = scheduler.transaction(sessionA, 40, [[3, 'begin']])
+  expect(scheduler.run()).toEqual([
     '1.0 order#1: begin → 0 (0.2)',
     '2.0 order#1: insert into orders values ($1) → 1 (0.2)',
     '2.2 order#1: gone → 0 (0.2)',
@@ -116,97 +116,102 @@ test('actor: crash with an open transaction (a statement running, one waiting)',
   expect(transaction.state).toBe('over')
   expect(jobs[2]!.executedMs).toBe(-1)
   expect(late.transaction.state).toBe('over')
-  expect(time.ask(two, count)).toEqual([{ n: 0 }])
-  time.actor.assertQuiet()
+  expect(scheduler.ask(sessionB, count)).toEqual([{ n: 0 }])
+  scheduler.actor.assertQuiet()
 })
 
-test('actor: crash when the commit is executed but not yet answered: it is committed', () => {
-  const { jobs } = time.transaction(one, 12, [
+test('keeps a commit that executed before the crash but was not acknowledged', () => {
+  const { jobs } = scheduler.transaction(sessionA, 12, [
     [1, 'begin'],
     [2, insert, [1]],
     [3, 'commit'],
   ])
-  time.crash(3.5, one)
-  time.run()
+  scheduler.crash(3.5, sessionA)
+  scheduler.run()
   expect(jobs[2]!.error).toBeNull()
-  expect(time.ask(two, count)).toEqual([{ n: 1 }])
+  expect(scheduler.ask(sessionB, count)).toEqual([{ n: 1 }])
 })
 
-// Rule 3: what can never go on says why.
-test('actor: a statement beside its own transaction waits for it, and says so', () => {
-  time.transaction(one, 12, [[1, 'begin']])
-  const beside = time.send(2, one, insert, [1], { line: 14 })
-  const second = time.transaction(one, 15, [[2, 'begin']])
-  const other = time.send(3, two, count, [], { line: 50 })
-  time.run()
-  const { actor } = time
+test('explains that a statement is waiting for its own transaction', () => {
+  scheduler.transaction(sessionA, 12, [[1, 'begin']])
+  const outsideTransaction = scheduler.send(2, sessionA, insert, [1], { line: 14 })
+  const second = scheduler.transaction(sessionA, 15, [[2, 'begin']])
+  const other = scheduler.send(3, sessionB, count, [], { line: 50 })
+  scheduler.run()
+  const { actor } = scheduler
   const where = 'waits for the transaction opened at line 12 of order.ts'
-  expect(actor.waiting()).toEqual([beside, second.jobs[0], other])
-  expect(actor.blockedBy(beside)?.line).toBe(12)
-  expect(actor.waitingFor(beside)).toBe(`${where}, its own: inside that body, work with tx.query`)
+  expect(actor.waiting()).toEqual([outsideTransaction, second.jobs[0], other])
+  expect(actor.blockedBy(outsideTransaction)?.line).toBe(12)
+  expect(actor.waitingFor(outsideTransaction)).toBe(
+    `${where}, its own: inside that body, work with tx.query`,
+  )
   expect(actor.waitingFor(second.jobs[0]!)).toBe(
     `${where}, its own: inside that body, work without a second db.transaction`,
   )
   expect(actor.waitingFor(other)).toBe(`${where}, which order#1 has not ended`)
-  actor.giveUp(beside)
-  expect(beside.isAnswered).toBe(true)
-  expect(beside.error).toMatchObject({ code: '55P03', message: expect.stringContaining(where) })
+  actor.giveUp(outsideTransaction)
+  expect(outsideTransaction.isAnswered).toBe(true)
+  expect(outsideTransaction.error).toMatchObject({
+    code: '55P03',
+    message: expect.stringContaining(where),
+  })
   actor.giveUp(second.jobs[0]!)
   expect(second.transaction.state).toBe('over')
-  time.transaction(one, 12, [])
+  scheduler.transaction(sessionA, 12, [])
   expect(actor.waiting()).toEqual([other])
-  expect(() => actor.giveUp(beside)).toThrow()
+  expect(() => actor.giveUp(outsideTransaction)).toThrow()
 })
 
-test('actor: what waits for a statement says whose', () => {
-  time.send(1, one, insert, [1], { line: 8 })
-  const waiting = time.send(1, two, count)
-  let said: string | null = null
-  time.send(1.5, two, count)
-  const { arrive } = time.actor
-  time.actor.arrive = (job) => {
-    arrive.call(time.actor, job)
-    said ??= time.actor.waitingFor(waiting)
+test('identifies the statement that a job is waiting for', () => {
+  scheduler.send(1, sessionA, insert, [1], { line: 8 })
+  const waiting = scheduler.send(1, sessionB, count)
+  let reason: string | null = null
+  scheduler.send(1.5, sessionB, count)
+  const { arrive } = scheduler.actor
+  scheduler.actor.arrive = (job) => {
+    arrive.call(scheduler.actor, job)
+    reason ??= scheduler.actor.waitingFor(waiting)
   }
-  time.run()
-  time.actor.arrive = arrive
-  expect(said).toBe('waits for the statement at line 8 of order.ts')
-  expect(time.actor.waitingFor(waiting)).toBeNull()
+  scheduler.run()
+  scheduler.actor.arrive = arrive
+  expect(reason).toBe('waits for the statement at line 8 of order.ts')
+  expect(scheduler.actor.waitingFor(waiting)).toBeNull()
 })
 
-test('actor: a dead instance that holds the database is an error of ours', () => {
-  time.transaction(one, 12, [[1, 'begin']])
-  time.run()
-  one.isOpen = false
-  expect(() => time.actor.assertQuiet()).toThrow('the dead order#1 holds the database')
+test('fails an assertion if a crashed instance holds the connection', () => {
+  scheduler.transaction(sessionA, 12, [[1, 'begin']])
+  scheduler.run()
+  sessionA.isOpen = false
+  expect(() => scheduler.actor.assertQuiet()).toThrow('the dead order#1 holds the database')
 })
 
-// Rule 6: ReadyForQuery's state decides.
-test('actor: transactions are not begun or ended by statements', () => {
-  const refused = ['begin', 'START TRANSACTION', 'commit', '/* a */ rollback', 'begin; select 1']
-  for (const sql of refused) expect(time.ask(one, sql)).toMatch(/^0A000 .*use db\.transaction$/)
-  const { transaction, jobs } = time.transaction(one, 12, [
+// The transaction status comes from ReadyForQuery.
+test('rejects statements that begin or end a transaction', () => {
+  const rejected = ['begin', 'START TRANSACTION', 'commit', '/* a */ rollback', 'begin; select 1']
+  for (const sql of rejected)
+    expect(scheduler.ask(sessionA, sql)).toMatch(/^0A000 .*use db\.transaction$/)
+  const { transaction, jobs } = scheduler.transaction(sessionA, 12, [
     [10, 'begin'],
     [11, insert, [1]],
     [12, 'end'],
     [13, 'commit'],
   ])
-  time.run()
+  scheduler.run()
   expect(jobs[2]!.error).toMatchObject({ code: '2D000' })
   expect(jobs[3]!.error).toBeNull()
   expect(transaction.state).toBe('over')
-  expect(time.ask(one, count)).toEqual([{ n: 1 }])
+  expect(scheduler.ask(sessionA, count)).toEqual([{ n: 1 }])
 })
 
-test('actor: commit after a failed statement is an error, as the rollback it is', () => {
-  const { jobs } = time.transaction(one, 12, [
+test('reports an error for a commit after a failed statement', () => {
+  const { jobs } = scheduler.transaction(sessionA, 12, [
     [1, 'begin'],
     [2, insert, [1]],
     [3, 'select 1/0'],
     [4, count],
     [5, 'commit'],
   ])
-  time.run()
+  scheduler.run()
   expect(jobs.map(({ error }) => error?.code)).toEqual([
     undefined,
     undefined,
@@ -215,30 +220,30 @@ test('actor: commit after a failed statement is an error, as the rollback it is'
     '25P02',
   ])
   expect(jobs[4]!.error?.message).toContain('rolled it back')
-  expect(time.ask(one, count)).toEqual([{ n: 0 }])
+  expect(scheduler.ask(sessionA, count)).toEqual([{ n: 0 }])
 })
 
-test('actor: a constraint checked at the commit refuses it', () => {
-  const { jobs } = time.transaction(one, 12, [
+test('fails a commit that violates a deferred constraint', () => {
+  const { jobs } = scheduler.transaction(sessionA, 12, [
     [1, 'begin'],
     [2, 'insert into lines values (5)'],
     [3, 'commit'],
   ])
-  time.run()
+  scheduler.run()
   expect(jobs[2]!.error).toMatchObject({ code: '23503', table: 'lines' })
-  time.actor.assertQuiet()
-  expect(time.ask(one, 'select * from lines')).toEqual([])
+  scheduler.actor.assertQuiet()
+  expect(scheduler.ask(sessionA, 'select * from lines')).toEqual([])
 })
 
-test('actor: statements after the end of their transaction are refused, in turn', () => {
-  const { jobs } = time.transaction(one, 12, [
+test('rejects statements that follow the end of their transaction, before other jobs run', () => {
+  const { jobs } = scheduler.transaction(sessionA, 12, [
     [1, 'begin'],
     [1.05, 'commit'],
     [1.1, count],
     [9, count],
   ])
-  const other = time.send(1.02, two, count)
-  time.run()
+  const other = scheduler.send(1.02, sessionB, count)
+  scheduler.run()
   expect(jobs.slice(2).map(({ error }) => error?.code)).toEqual(['25P01', '25P01'])
   expect(other.executedMs).toBeGreaterThan(jobs[2]!.executedMs)
 })

@@ -1,6 +1,7 @@
-/** The buffers of a connection, as the realm writes and reads them. */
-
-/** What is sent lies in `out`, what came back in `answer`; how it gets there is others' affair. */
+/**
+ * The request (`out`) and response (`answer`) buffers of a connection. Subclasses provide the
+ * transport.
+ */
 export class Buffers {
   out: Uint8Array
   answer: Buffer

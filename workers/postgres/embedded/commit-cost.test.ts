@@ -1,4 +1,4 @@
-/** Which statements pay for a commit, and what VACUUM does. */
+/** Tests which statements are charged for a commit, and the effect of VACUUM. */
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import type { ActorState } from '../../../app/postgres/embedded/actor.ts'
 import { DbSession } from '../../../app/postgres/job.ts'
@@ -14,17 +14,17 @@ const migration = `
   create procedure put_too() language sql as 'insert into t values (0)'`
 
 let database: Database
-let time: Timeline
+let scheduler: Timeline
 let state: ActorState
 let session: DbSession
 
 beforeAll(async () => {
   database = await bootPostgres(await testImage())
-  time = new Timeline(database, { costs: { statementUs: 0, rowUs: 0, commitUs } })
-  state = time.prepared(database, { order: migration })
+  scheduler = new Timeline(database, { costs: { statementUs: 0, rowUs: 0, commitUs } })
+  state = scheduler.prepared(database, { order: migration })
 })
 beforeEach(() => {
-  time.restart(database, state)
+  scheduler.restart(database, state)
   session = new DbSession('order', 'order#1')
 })
 afterAll(() => database.close())
@@ -46,36 +46,38 @@ test.each([
   ["with words as (select 'insert into t') select * from words", 0],
   ['select put() where false', 0],
 ])('the commit of `%s` costs %i µs', (sql, expected) => {
-  const alone = time.send(0, session, sql)
-  time.run()
-  expect([alone.error, alone.costUs]).toEqual([null, expected])
-  time.restart(database, state)
-  const { jobs } = time.transaction(session, 1, [
+  const standalone = scheduler.send(0, session, sql)
+  scheduler.run()
+  expect([standalone.error, standalone.costUs]).toEqual([null, expected])
+  scheduler.restart(database, state)
+  const { jobs } = scheduler.transaction(session, 1, [
     [0, 'begin'],
     [1, sql],
     [2, 'commit'],
   ])
-  time.run()
+  scheduler.run()
   expect(jobs.map(({ costUs }) => costUs)).toEqual([0, 0, expected])
 })
 
-test('a read does not pay for the catalog changes of a session switch', () => {
-  time.ask(session, 'create temp table mine (v int)')
-  const read = time.send(10, new DbSession('order', 'order#2'), 'select count(*) from t')
-  time.run()
+test('does not charge a read for the catalog changes of a session switch', () => {
+  scheduler.ask(session, 'create temp table mine (v int)')
+  const read = scheduler.send(10, new DbSession('order', 'order#2'), 'select count(*) from t')
+  scheduler.run()
   expect(read.costUs).toBe(0)
 })
 
 test.each(['none', 'migrate'] as const)('VACUUM marks pages as all-visible (%s)', (control) => {
-  time.ask(session, 'insert into t select generate_series(2001, 4000)')
-  time.send(10, session, 'vacuum analyze t', [], { control })
-  time.run()
+  scheduler.ask(session, 'insert into t select generate_series(2001, 4000)')
+  scheduler.send(10, session, 'vacuum analyze t', [], { control })
+  scheduler.run()
   const sql = "select relpages, relallvisible from pg_class where relname = 't'"
-  expect(time.ask(session, sql)).toEqual([{ relpages: 18, relallvisible: 18 }])
+  expect(scheduler.ask(session, sql)).toEqual([{ relpages: 18, relallvisible: 18 }])
 })
 
 test('VACUUM among the other statements of a migration fails with an explanation', () => {
-  const job = time.send(0, session, 'create table u (v int); vacuum u', [], { control: 'migrate' })
-  time.run()
+  const job = scheduler.send(0, session, 'create table u (v int); vacuum u', [], {
+    control: 'migrate',
+  })
+  scheduler.run()
   expect(job.error).toMatchObject({ code: '25001', message: expect.stringContaining('db.query') })
 })

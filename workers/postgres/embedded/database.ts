@@ -1,6 +1,6 @@
 /**
- * A Postgres for simulations: made from the image, prepared, put back to a snapshot, replaced when
- * it dies.
+ * The lifecycle of an embedded database: it boots from the image, is prepared, is restored to a
+ * snapshot, and is rebuilt if it cannot be restored.
  */
 
 import { Wire } from '../../../app/postgres/wire/message-writer.ts'
@@ -13,99 +13,114 @@ import { bareInstance, type Instance } from './pglite-module.ts'
 import { PglitePort } from './port.ts'
 import { type State, States } from './snapshots.ts'
 
-/** Memory never shrinks: above this a fresh instance is cheaper to keep than the old one. */
+/** WebAssembly memory never shrinks, so a larger instance is replaced instead of restored. */
 const maxMemoryBytes = 256 << 20
 const seedSteps = 2 ** 31
 
-/** What happened between start and snapshot, so that a fresh instance can be brought there. */
+/**
+ * An operation between boot and the snapshot. Replaying the steps brings a new instance to the same
+ * state.
+ */
 export type Step =
   | { readonly timeUs: number; readonly bytes: Uint8Array }
   | { readonly seed: number }
   | { readonly extension: string }
 
-/** A state of the whole, with what of it lies outside Postgres. */
-interface Moment {
+/** A snapshot together with the state that is held outside PostgreSQL. */
+interface Checkpoint {
   readonly state: State
   readonly random: Uint32Array
   readonly timeUs: number
-  /** Loaded by then: those loaded since cannot be taken back. */
+  /** The number of loaded libraries. A library that is loaded later cannot be unloaded. */
   readonly libraries: number
 }
 
-/** Makes a database out of an image, which `buildImage` has made. */
+/** Boots a database from an image that `buildImage` created. */
 export async function bootPostgres(image: Uint8Array): Promise<Database> {
-  const outside = new DeterministicEnv()
-  return new Database(image, await bareInstance(outside), outside)
+  const env = new DeterministicEnv()
+  return new Database(image, await bareInstance(env), env)
 }
 
-/** Databases share what they have in common with the image, memory and files. */
-function thawed(image: Uint8Array, bare: Instance, outside: DeterministicEnv): States {
-  const states = new States(bare.module, bare.breakAt, thaw(image, bare, outside))
-  // Last, so that it comes first: states must not take the image's bytes for changed.
+/**
+ * Loads the image into an instance. All databases share unmodified memory chunks and files with the
+ * image.
+ */
+function loadImage(image: Uint8Array, bare: Instance, env: DeterministicEnv): States {
+  const states = new States(bare.module, bare.breakAt, thaw(image, bare, env))
+  // This hook is installed last so that it runs first. Otherwise, snapshots would treat the image's
+  // bytes as modified.
   copyOnWrite(bare.module, image.buffer)
   return states
 }
 
-/** One database. Everything but the start and {@link rebuild} happens at once. */
+/**
+ * An embedded PostgreSQL database. Everything except booting and {@link rebuild} is synchronous.
+ */
 export class Database {
   readonly port: PglitePort
   readonly #image: Uint8Array
-  readonly #outside: DeterministicEnv
+  readonly #env: DeterministicEnv
   #instance: Instance | null
   #states: States
-  /** As it is in the image, to begin with another lab. */
-  #fresh: Moment
-  /** Where runs begin. */
-  #snapshot: Moment | null = null
-  /** What chance follows in this run. */
-  #chance = 0
+  /** The state of the image, from which another lab can start. */
+  #initial: Checkpoint
+  /** The state from which runs start. */
+  #snapshot: Checkpoint | null = null
+  /** The random seed of the current run. */
+  #runSeed = 0
   #steps: Step[] = []
 
-  constructor(image: Uint8Array, bare: Instance, outside: DeterministicEnv) {
+  constructor(image: Uint8Array, bare: Instance, env: DeterministicEnv) {
     this.#image = image
-    this.#outside = outside
+    this.#env = env
     this.#instance = bare
-    this.#states = thawed(image, bare, outside)
-    this.port = new PglitePort(bare.module, outside)
+    this.#states = loadImage(image, bare, env)
+    this.port = new PglitePort(bare.module, env)
     this.port.rewind = (timeUs) => this.#rewind(timeUs)
-    this.#fresh = this.#take(this.#states.first)
-    this.#record()
+    this.#initial = this.#takeCheckpoint(this.#states.first)
+    this.#startRecording()
   }
 
-  /** Writes down what leads to the snapshot. */
-  #record(): void {
+  /** Starts recording the steps that lead to the snapshot. */
+  #startRecording(): void {
     const steps: Step[] = []
     this.#steps = steps
     this.port.watch = (timeUs, bytes) => steps.push({ timeUs, bytes: bytes.slice() })
   }
 
-  /** What runs at present; null once closed. For comparing memories, not for use. */
+  /**
+   * The current WebAssembly instance, or null after `close`. It is exposed for direct access to
+   * memory and files.
+   */
   get instance(): Instance | null {
     return this.#instance
   }
 
-  /** States of what runs at present, for whoever keeps more than the snapshot. */
+  /** The snapshot manager of the current instance, for callers that take additional snapshots. */
   get states(): States {
     return this.#states
   }
 
-  /** What led from the image to the snapshot, for another instance to repeat. */
+  /** The steps from the image to the snapshot, which another instance can replay. */
   get steps(): readonly Step[] {
     return this.#steps
   }
 
-  /** Why the backend ended; null while it lives. */
+  /** The reason the backend terminated, or null while it is running. */
   get fatal(): string | null {
     return this.port.ended
   }
 
-  /** Makes a bundle of extensions ready to be created: before the snapshot. */
+  /**
+   * Installs an extension bundle so that its extensions can be created. Call this before the
+   * snapshot.
+   */
   addExtension(bundle: string): void {
     this.#steps.push({ extension: bundle })
-    this.#unwatched(() => this.#addExtension(bundle))
+    this.#withoutRecording(() => this.#addExtension(bundle))
   }
 
-  /** Takes the snapshot {@link restore} goes back to: once, between statements. */
+  /** Takes the snapshot that {@link restore} returns to. Call this once, between statements. */
   snapshot(): void {
     if (this.#snapshot !== null) throw new Error('a database has one snapshot')
     this.port.watch = null
@@ -113,61 +128,62 @@ export class Database {
   }
 
   /**
-   * Puts the database back to its snapshot, byte for byte. False if that cannot be done, since a
-   * library was loaded or memory grew too much: then {@link rebuild}.
+   * Restores the snapshot byte for byte. Returns false if a library was loaded or memory grew too
+   * much, in which case the caller must {@link rebuild}.
    */
   restore(): boolean {
     if (this.#snapshot === null) throw new Error('there is no snapshot to restore')
-    return this.#goTo(this.#snapshot)
+    return this.#restoreCheckpoint(this.#snapshot)
   }
 
-  /** The same in the middle of a run. Whoever writes down what it is sent sees an empty message. */
+  /** Restores the snapshot during a run. A watcher of the port sees this as an empty message. */
   #rewind(timeUs: number): boolean {
-    const chance = this.#chance
+    const runSeed = this.#runSeed
     if (this.#snapshot === null || !this.restore()) return false
     this.port.watch?.(timeUs, new Uint8Array(0), true)
-    this.reseed(chance + timeUs)
-    this.#chance = chance
+    this.reseed(runSeed + timeUs)
+    this.#runSeed = runSeed
     return true
   }
 
   /**
-   * Puts it back to where its start had left it, as a new database: quicker than another start.
-   * False if that cannot be done, as with {@link restore}.
+   * Resets the database to the state of the image, which is faster than booting again. Returns
+   * false in the same cases as {@link restore}.
    */
   renew(): boolean {
-    if (!this.#goTo(this.#fresh)) return false
+    if (!this.#restoreCheckpoint(this.#initial)) return false
     this.#snapshot = null
-    this.#record()
+    this.#startRecording()
     return true
   }
 
   /**
-   * Brings a fresh instance to the snapshot by repeating what led there. The port stays the same.
+   * Creates a new instance and replays the steps up to the snapshot. The port object stays the
+   * same.
    */
   async rebuild(): Promise<void> {
     if (this.#snapshot === null) throw new Error('there is no snapshot to rebuild')
-    this.#outside.restart()
-    const bare = await bareInstance(this.#outside)
+    this.#env.restart()
+    const bare = await bareInstance(this.#env)
     this.#instance = bare
-    this.#states = thawed(this.#image, bare, this.#outside)
+    this.#states = loadImage(this.#image, bare, this.#env)
     this.port.attach(bare.module)
-    this.#fresh = this.#take(this.#states.first)
-    this.#repeat(this.#steps)
+    this.#initial = this.#takeCheckpoint(this.#states.first)
+    this.#replay(this.#steps)
     this.#snapshot = this.#takeSeeded()
   }
 
   /**
-   * Brings a fresh instance to where another stood at its snapshot, and takes none: whoever asks
-   * keeps states of its own.
+   * Replays another database's steps on this new instance. It takes no snapshot, because the caller
+   * manages its own.
    */
   follow(steps: readonly Step[]): void {
     this.port.watch = null
-    this.#repeat(steps)
+    this.#replay(steps)
     this.#seed(0)
   }
 
-  #repeat(steps: readonly Step[]): void {
+  #replay(steps: readonly Step[]): void {
     for (const step of steps) {
       if ('seed' in step) this.#seed(step.seed)
       else if ('extension' in step) this.#addExtension(step.extension)
@@ -175,22 +191,22 @@ export class Database {
     }
   }
 
-  /** Has `random()`, `gen_random_uuid()` and their like follow this seed. */
+  /** Seeds `random()`, `gen_random_uuid()`, and similar functions. */
   reseed(seed: number): void {
     if (this.#snapshot === null) this.#steps.push({ seed })
-    this.#chance = seed
-    this.#unwatched(() => this.#seed(seed))
+    this.#runSeed = seed
+    this.#withoutRecording(() => this.#seed(seed))
   }
 
-  /** For what is a step of its own, or none. */
-  #unwatched(act: () => void): void {
+  /** Runs an operation without recording its messages. */
+  #withoutRecording(operation: () => void): void {
     const { watch } = this.port
     this.port.watch = null
-    act()
+    operation()
     this.port.watch = watch
   }
 
-  /** Gives the memory back; nothing may be asked of the database afterwards. */
+  /** Releases the memory. The database cannot be used afterward. */
   close(): void {
     this.port.ended = 'closed'
     this.port.detach()
@@ -198,33 +214,36 @@ export class Database {
     this.#snapshot = null
   }
 
-  #take(state = this.#states.take()): Moment {
-    const { timeUs, libraries } = this.#outside
-    const random = this.#outside.takeRandom()
+  #takeCheckpoint(state = this.#states.take()): Checkpoint {
+    const { timeUs, libraries } = this.#env
+    const random = this.#env.takeRandom()
     return { state, random, timeUs, libraries: libraries.length }
   }
 
-  #goTo({ state, random, timeUs, libraries }: Moment): boolean {
-    if (this.#outside.libraries.length !== libraries) return false
+  #restoreCheckpoint({ state, random, timeUs, libraries }: Checkpoint): boolean {
+    if (this.#env.libraries.length !== libraries) return false
     if (this.#instance!.module.HEAPU8.length > maxMemoryBytes) return false
     this.#states.restore(state)
-    this.#outside.putRandom(random)
-    this.#outside.setClock(timeUs)
+    this.#env.putRandom(random)
+    this.#env.setClock(timeUs)
     this.port.ended = null
     return true
   }
 
-  /** Seeds in advance, so that the snapshot holds what each run's reseed looks up. */
-  #takeSeeded(): Moment {
+  /**
+   * Seeds once before the snapshot, so that the catalog lookups of each run's reseed are already
+   * cached.
+   */
+  #takeSeeded(): Checkpoint {
     this.#seed(0)
-    return this.#take()
+    return this.#takeCheckpoint()
   }
 
   #seed(seed: number): void {
-    this.#outside.seed(seed)
-    // `random()` draws from a generator of its own, which is part of the snapshot.
-    const share = (seed % seedSteps) / seedSteps
-    this.#command(`select setseed(${share})`)
+    this.#env.seed(seed)
+    // `random()` has its own generator, whose state is part of the snapshot.
+    const fraction = (seed % seedSteps) / seedSteps
+    this.#command(`select setseed(${fraction})`)
   }
 
   #addExtension(bundle: string): void {

@@ -1,28 +1,31 @@
 /**
- * What one Postgres sees of the world outside: a clock, random bytes, the times of its files, no
- * timers. Everything is replaced at the module's own imports and devices, so nothing global is
- * touched and several databases in one thread have each their own.
+ * A deterministic environment for an embedded PostgreSQL: a virtual clock, seeded random bytes,
+ * fixed file times, and no timers. Only the module's own imports and devices are replaced, so
+ * globals are untouched and each database in a thread has its own environment.
  */
 import { runEpochMs } from '../../../app/protocol/run-epoch.ts'
 import type { PostgresModule, WasmImports } from './pglite-types.ts'
 
 /**
- * A statement may read the clock this often at one instant; from then on each reading takes 1 µs,
- * so that a loop which waits for the clock ends.
+ * A statement may read the clock this many times without advancing it. Each further reading takes 1
+ * µs, so that a loop that polls the clock terminates.
  */
 const freeReadings = 1_000
-/** Half a µs: Postgres cuts the fraction of a ms down to µs, and a double is not exact. */
+/**
+ * Half a microsecond, which compensates for floating-point error when PostgreSQL truncates to
+ * microseconds.
+ */
 const roundingMs = 0.0005
-/** The clock that only counts starts high: Postgres takes its 0 for "not measured". */
-const countingFromMs = 1e9
-/** Bytes drawn while Postgres starts, the same everywhere. */
+/** The monotonic clock starts at a large value, because PostgreSQL treats 0 as "not measured". */
+const monotonicOriginMs = 1e9
+/** The fixed seed for the random bytes that PostgreSQL reads during startup. */
 const bootSeed = 1
 
-/** Clock and random bytes of one database. */
+/** The clock and the random number generator of one database. */
 export class DeterministicEnv {
-  /** µs let pass since {@link setClock} by readings beyond {@link freeReadings}. */
+  /** The time added since {@link setClock} by readings beyond {@link freeReadings}. */
   waitedUs = 0
-  /** Handles of the libraries loaded so far: what a snapshot of the memory cannot take back. */
+  /** The handles of the loaded libraries, which restoring a memory snapshot cannot unload. */
   readonly libraries: number[] = []
   #nowUs = 0
   #readings = 0
@@ -32,7 +35,7 @@ export class DeterministicEnv {
     this.seed(bootSeed)
   }
 
-  /** As it was when first made, for a fresh instance. */
+  /** Resets the environment for a new instance. */
   restart(): void {
     this.setClock(0)
     this.libraries.length = 0
@@ -49,13 +52,16 @@ export class DeterministicEnv {
     this.waitedUs = 0
   }
 
-  /** µs since the run's start, as ms with the fraction that survives Postgres' rounding. */
+  /**
+   * Returns the milliseconds since the start of the run, adjusted to survive PostgreSQL's
+   * truncation.
+   */
   readClockMs(): number {
     if (++this.#readings > freeReadings) this.waitedUs++
     return (this.#nowUs + this.waitedUs) / 1000 + roundingMs
   }
 
-  /** Starts the random bytes anew: equal seeds draw equal bytes. */
+  /** Reseeds the generator. Equal seeds produce equal bytes. */
   seed(seed: number): void {
     const state = this.#random
     let x = seed | 0
@@ -67,7 +73,7 @@ export class DeterministicEnv {
     }
   }
 
-  /** State of the random bytes, to be put back by {@link putRandom}. */
+  /** Returns a copy of the generator's state for {@link restoreRandomState}. */
   takeRandom(): Uint32Array {
     return this.#random.slice()
   }
@@ -76,12 +82,12 @@ export class DeterministicEnv {
     this.#random.set(state)
   }
 
-  /** xoshiro128**, its highest byte. */
+  /** Fills a buffer with the high byte of successive xoshiro128** outputs. */
   fill(bytes: Uint8Array): void {
     const s = this.#random
     for (let i = 0; i < bytes.length; i++) {
-      let drawn = Math.imul(s[1]!, 5)
-      drawn = Math.imul((drawn << 7) | (drawn >>> 25), 9)
+      let output = Math.imul(s[1]!, 5)
+      output = Math.imul((output << 7) | (output >>> 25), 9)
       const shifted = s[1]! << 9
       s[2]! ^= s[0]!
       s[3]! ^= s[1]!
@@ -89,58 +95,59 @@ export class DeterministicEnv {
       s[0]! ^= s[3]!
       s[2]! ^= shifted
       s[3] = (s[3]! << 11) | (s[3]! >>> 21)
-      bytes[i] = drawn >>> 24
+      bytes[i] = output >>> 24
     }
   }
 }
 
-/** Replaces the imports through which the module would reach the machine's clock and randomness. */
-export function replaceImports(imports: WasmImports, outside: DeterministicEnv): void {
+/** Replaces the WebAssembly imports that expose the machine's clock and randomness. */
+export function replaceImports(imports: WasmImports, env: DeterministicEnv): void {
   const memory = imports.env!.memory as { buffer: ArrayBuffer }
   const load = imports.env!._dlopen_js as (handle: number) => number
-  const replaced: Record<string, (...values: never[]) => unknown> = {
-    emscripten_date_now: () => runEpochMs + outside.readClockMs(),
-    emscripten_get_now: () => countingFromMs + outside.readClockMs(),
+  const replacements: Record<string, (...values: never[]) => unknown> = {
+    emscripten_date_now: () => runEpochMs + env.readClockMs(),
+    emscripten_get_now: () => monotonicOriginMs + env.readClockMs(),
     clock_time_get: (clock: number, _precision: unknown, at: number) => {
-      const ms = outside.readClockMs() + (clock === 0 ? runEpochMs : countingFromMs)
+      const ms = env.readClockMs() + (clock === 0 ? runEpochMs : monotonicOriginMs)
       new DataView(memory.buffer).setBigInt64(at, BigInt(Math.floor(ms * 1000)) * 1000n, true)
       return 0
     },
     random_get: (at: number, length: number) => {
-      outside.fill(new Uint8Array(memory.buffer, at, length))
+      env.fill(new Uint8Array(memory.buffer, at, length))
       return 0
     },
-    // A timer would fire by the machine's clock, in the middle of another statement.
+    // A real timer would fire by the machine's clock, possibly during another statement.
     _setitimer_js: () => 0,
     _dlopen_js: (handle: number) => {
-      outside.libraries.push(handle)
+      env.libraries.push(handle)
       return load(handle)
     },
   }
-  // `env` and the WASI names are one object in the glue, but need not be.
-  for (const names of new Set([imports.env!, imports.wasi_snapshot_preview1!])) {
-    for (const [name, put] of Object.entries(replaced)) {
-      if (!(name in names)) continue
-      const { sig } = names[name] as { sig?: string }
-      names[name] = Object.assign(put, { sig })
+  // Emscripten currently uses one object for `env` and the WASI imports, but this is not
+  // guaranteed.
+  for (const namespace of new Set([imports.env!, imports.wasi_snapshot_preview1!])) {
+    for (const [name, replacement] of Object.entries(replacements)) {
+      if (!(name in namespace)) continue
+      const { sig } = namespace[name] as { sig?: string }
+      namespace[name] = Object.assign(replacement, { sig })
     }
   }
 }
 
-/** Random devices and file times, before Postgres starts. */
-export function replaceDevices(module: PostgresModule, outside: DeterministicEnv): void {
+/** Replaces the random devices and file timestamps. Call this before PostgreSQL starts. */
+export function replaceDevices(module: PostgresModule, env: DeterministicEnv): void {
   const { FS, MEMFS } = module
   for (const path of ['/dev/random', '/dev/urandom']) {
     const device = FS.devices[FS.lookupPath(path).node.rdev]!
     device.stream_ops.read = (_stream, buffer, at, length) => {
-      outside.fill(buffer.subarray(at, at + length))
+      env.fill(buffer.subarray(at, at + length))
       return length
     }
   }
   const time = new Date(runEpochMs)
   for (const { node } of Object.values(MEMFS.ops_table)) {
-    const attributesOf = node.getattr as unknown as (node: unknown) => object
-    node.getattr = ((of: unknown) =>
-      Object.assign(attributesOf(of), { atime: time, mtime: time, ctime: time })) as never
+    const getAttributes = node.getattr as unknown as (node: unknown) => object
+    node.getattr = ((target: unknown) =>
+      Object.assign(getAttributes(target), { atime: time, mtime: time, ctime: time })) as never
   }
 }

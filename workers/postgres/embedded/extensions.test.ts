@@ -1,4 +1,4 @@
-/** Extensions: each that is promised can be created, by a service, and is there after a restore. */
+/** A service can create every supported extension, and extensions survive a restore. */
 import { createHash } from 'node:crypto'
 import { readdirSync } from 'node:fs'
 import { createRequire } from 'node:module'
@@ -12,46 +12,54 @@ import { bootPostgres, type Database } from './database.ts'
 import { stateHash, testImage } from './test-fixtures.ts'
 import { Timeline } from './test-scheduler.ts'
 
-const one = new DbSession('order', 'order')
-const used = ['citext', 'pg_trgm', 'pgcrypto', 'uuid-ossp']
-const migration = used.map((name) => `create extension "${name}";`).join('')
+const orderSession = new DbSession('order', 'order')
+const extensionNames = ['citext', 'pg_trgm', 'pgcrypto', 'uuid-ossp']
+const migration = extensionNames.map((name) => `create extension "${name}";`).join('')
 let database: Database
-let time: Timeline
+let scheduler: Timeline
 let state: ActorState
 
-/** A Postgres with bundles ready, and a service's migration executed. */
-async function opened(bundles: readonly string[], sql: string) {
-  const made = await bootPostgres(await testImage())
-  for (const bundle of bundles) made.addExtension(bundle)
-  const timeline = new Timeline(made)
-  return { made, timeline, prepared: timeline.prepared(made, { order: sql }) }
+/** Boots a database, installs the bundles, and applies a service's migration. */
+async function openDatabase(bundles: readonly string[], sql: string) {
+  const newDatabase = await bootPostgres(await testImage())
+  for (const bundle of bundles) newDatabase.addExtension(bundle)
+  const newScheduler = new Timeline(newDatabase)
+  return {
+    made: newDatabase,
+    timeline: newScheduler,
+    prepared: newScheduler.prepared(newDatabase, { order: sql }),
+  }
 }
 
 beforeAll(async () => {
-  const { made, timeline, prepared } = await opened(bundlesIn(migration), migration)
-  database = made
-  time = timeline
+  const {
+    made: newDatabase,
+    timeline: newScheduler,
+    prepared,
+  } = await openDatabase(bundlesIn(migration), migration)
+  database = newDatabase
+  scheduler = newScheduler
   state = prepared
 })
 afterAll(() => database.close())
 
-test('extensions: what code creates is found, however it is written', () => {
+test('finds CREATE EXTENSION regardless of case, quoting, and escapes', () => {
   const code = `db.migrate('create extension if not exists "uuid-ossp"; CREATE EXTENSION citext')
     db.query("create extension \\"earthdistance\\"") // create extension postgis`
   expect(bundlesIn(code)).toEqual(['citext', 'cube', 'earthdistance', 'uuid-ossp'])
 })
 
-test('extensions: they do their work, and the same after a restore', () => {
-  const ask = () => {
-    time.restart(database, state)
-    return time.ask(
-      one,
+test('returns the same results from extension functions after a restore', () => {
+  const query = () => {
+    scheduler.restart(database, state)
+    return scheduler.ask(
+      orderSession,
       `select 'ADA'::citext = 'ada' as citext, similarity('orrery', 'orrerie')::text as trgm,
         encode(digest('a', 'sha256'), 'hex') as digest, crypt('pw', gen_salt('bf', 4)) as salted,
         uuid_generate_v4()::text as uuid`,
     )
   }
-  const first = ask()
+  const first = query()
   expect(first).toMatchObject([
     {
       citext: true,
@@ -59,23 +67,27 @@ test('extensions: they do their work, and the same after a restore', () => {
       digest: createHash('sha256').update('a').digest('hex'),
     },
   ])
-  // Salts and UUIDs follow the seed.
-  expect(ask()).toEqual(first)
+  // Salts and UUIDs depend only on the seed.
+  expect(query()).toEqual(first)
 })
 
-test('extensions: two databases made alike are the same to the byte', async () => {
-  time.restart(database, state)
-  const { made, timeline, prepared } = await opened(bundlesIn(migration), migration)
-  timeline.restart(made, prepared)
-  expect(stateHash(made)).toBe(stateHash(database))
-  // As is one that had to be made anew.
-  await made.rebuild()
-  made.reseed(1)
-  expect(stateHash(made)).toBe(stateHash(database))
-  made.close()
+test('produces byte-identical databases from the same steps', async () => {
+  scheduler.restart(database, state)
+  const {
+    made: newDatabase,
+    timeline: newScheduler,
+    prepared,
+  } = await openDatabase(bundlesIn(migration), migration)
+  newScheduler.restart(newDatabase, prepared)
+  expect(stateHash(newDatabase)).toBe(stateHash(database))
+  // A rebuilt database is also identical.
+  await newDatabase.rebuild()
+  newDatabase.reseed(1)
+  expect(stateHash(newDatabase)).toBe(stateHash(database))
+  newDatabase.close()
 })
 
-test('extensions: all that Postgres brings can be created by a service', async () => {
+test('lets a service create every bundled extension', async () => {
   const folder = path.dirname(createRequire(import.meta.url).resolve('@electric-sql/pglite'))
   const shipped = readdirSync(folder).filter((name) => name.endsWith('.tar.gz'))
   const withoutSql = ['auto_explain', 'passwordcheck', 'pg_overexplain']
@@ -84,31 +96,33 @@ test('extensions: all that Postgres brings can be created by a service', async (
     shipped.map((name) => name.slice(0, -'.tar.gz'.length)).sort(),
   )
   const sql = [...extensionBundles.keys()].map((name) => `create extension "${name}"`).join(';')
-  const { made, timeline } = await opened([...bundles].sort(), sql)
-  expect(timeline.ask(one, 'select count(*) from pg_extension')).toEqual([
+  const { made: newDatabase, timeline: newScheduler } = await openDatabase([...bundles].sort(), sql)
+  expect(newScheduler.ask(orderSession, 'select count(*) from pg_extension')).toEqual([
     { count: extensionBundles.size + 1 },
   ])
-  made.close()
+  newDatabase.close()
 })
 
-test('extensions: services that share a database share them', async () => {
-  const made = await bootPostgres(await testImage())
-  made.addExtension('citext')
-  const timeline = new Timeline(made, { isShared: true, services: ['order', 'stock'] })
-  timeline.actor.admit()
-  timeline.actor.connection.ask(allowExtensionsSql)
+test('shares extensions between services that share a database', async () => {
+  const newDatabase = await bootPostgres(await testImage())
+  newDatabase.addExtension('citext')
+  const newScheduler = new Timeline(newDatabase, { isShared: true, services: ['order', 'stock'] })
+  newScheduler.actor.admit()
+  newScheduler.actor.connection.ask(allowExtensionsSql)
   const stock = new DbSession('stock', 'stock')
-  for (const session of [one, stock]) {
-    expect(timeline.ask(session, 'create extension if not exists citext')).toEqual([])
-    expect(timeline.ask(session, 'create table names (name citext)')).toEqual([])
+  for (const session of [orderSession, stock]) {
+    expect(newScheduler.ask(session, 'create extension if not exists citext')).toEqual([])
+    expect(newScheduler.ask(session, 'create table names (name citext)')).toEqual([])
   }
-  made.close()
+  newDatabase.close()
 })
 
-test('extensions: what is not there is said, with what is', () => {
-  time.restart(database, state)
-  expect(time.ask(one, 'create extension postgis')).toBe(
+test('explains why an extension is not available', () => {
+  scheduler.restart(database, state)
+  expect(scheduler.ask(orderSession, 'create extension postgis')).toBe(
     `0A000 extension "postgis" is not available: only Postgres' own extensions are here, such as pgcrypto, citext, hstore and pg_trgm`,
   )
-  expect(time.ask(one, 'create extension hstore')).toContain('write out `create extension`')
+  expect(scheduler.ask(orderSession, 'create extension hstore')).toContain(
+    'write out `create extension`',
+  )
 })

@@ -1,4 +1,4 @@
-/** Postgres' own extensions, which PGlite ships as packed bundles beside itself. */
+/** Installs PostgreSQL's contrib extensions, which PGlite ships as compressed bundles. */
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import path from 'node:path'
@@ -6,33 +6,34 @@ import { gunzipSync } from 'node:zlib'
 import { type Entry, entriesOf } from './data-directory.ts'
 import type { PostgresModule } from './pglite-types.ts'
 
-const unpacked = new Map<string, readonly Entry[]>()
-/** What of a bundle Postgres reads; there are headers and examples besides. */
-const used = /^(?:lib\/postgresql|share\/postgresql\/(?:extension|tsearch_data))\/[^/]+$/
-const library = /([^/]+)\.so$/
+const bundleCache = new Map<string, readonly Entry[]>()
+/** The files of a bundle that PostgreSQL reads. Headers and examples are skipped. */
+const neededFilePattern =
+  /^(?:lib\/postgresql|share\/postgresql\/(?:extension|tsearch_data))\/[^/]+$/
+const libraryPattern = /([^/]+)\.so$/
 
-/** Files of a bundle, read once a process. */
-function filesOf(bundle: string): readonly Entry[] {
-  let files = unpacked.get(bundle)
+/** Returns the files of a bundle, which are read once per process. */
+function readBundle(bundle: string): readonly Entry[] {
+  let files = bundleCache.get(bundle)
   if (files === undefined) {
     const folder = path.dirname(createRequire(import.meta.url).resolve('@electric-sql/pglite'))
     const tar = gunzipSync(readFileSync(path.join(folder, `${bundle}.tar.gz`)))
-    files = [...entriesOf(tar)].filter(({ name }) => used.test(name))
-    unpacked.set(bundle, files)
+    files = [...entriesOf(tar)].filter(({ name }) => neededFilePattern.test(name))
+    bundleCache.set(bundle, files)
   }
   return files
 }
 
-/** Puts a bundle's files where Postgres looks for them; answers the names of its libraries. */
+/** Writes a bundle's files to PostgreSQL's directories and returns the names of its libraries. */
 export function unpackExtension({ FS }: PostgresModule, bundle: string): string[] {
   const libraries: string[] = []
-  for (const { name, content } of filesOf(bundle)) {
-    // A service is no superuser, and may create any extension in its own database.
+  for (const { name, content } of readBundle(bundle)) {
+    // Mark the extension as trusted, so that a service can create it without being a superuser.
     const isControl = name.endsWith('.control')
     const bytes = isControl ? Buffer.concat([content, Buffer.from('\ntrusted = true\n')]) : content
     FS.writeFile(`/pglite/${name}`, bytes, { canOwn: true })
-    const [, found] = library.exec(name) ?? []
-    if (found !== undefined) libraries.push(found)
+    const [, libraryName] = libraryPattern.exec(name) ?? []
+    if (libraryName !== undefined) libraries.push(libraryName)
   }
   return libraries
 }

@@ -1,12 +1,14 @@
-/** What happens to a Postgres' files in memory, for whoever puts them back to what they were. */
+/**
+ * Hooks into the in-memory file system, to track changes for snapshots and to speed up common
+ * operations.
+ */
 import type { FileNode, PostgresModule, SystemCalls } from './pglite-types.ts'
 
-/** Files are watched, kept and put back by pages of 8 KB. */
+/** Files are tracked, saved, and restored in 8 KB pages. */
 export const pageBits = 13
-/** Bytes of a page. */
 export const pageBytes = 1 << pageBits
 
-/** Calls `touch` with the bytes of a file that are about to be written. */
+/** Calls `touch` with the byte range of a file that is about to be written. */
 export function watchWrites(
   { MEMFS }: PostgresModule,
   touch: (node: FileNode, from: number, to: number) => void,
@@ -21,7 +23,7 @@ export function watchWrites(
   MEMFS.stream_ops.write = watched
 }
 
-/** Has a file that lies in `shared` get bytes of its own before it is written to: few ever are. */
+/** Copies a file that is backed by `shared` before its first write. Few files are ever written. */
 export function copyOnWrite(module: PostgresModule, shared: ArrayBufferLike): void {
   watchWrites(module, (node) => {
     const contents = node.contents as Uint8Array
@@ -29,7 +31,7 @@ export function copyOnWrite(module: PostgresModule, shared: ArrayBufferLike): vo
   })
 }
 
-/** Calls `touch` with each node whose size or mode is about to be set. */
+/** Calls `touch` with each node whose size or mode is about to change. */
 export function watchAttributes({ MEMFS }: PostgresModule, touch: (node: FileNode) => void): void {
   for (const { node: operations } of Object.values(MEMFS.ops_table)) {
     const set = operations.setattr as unknown as (node: FileNode, attributes: object) => void
@@ -41,9 +43,9 @@ export function watchAttributes({ MEMFS }: PostgresModule, touch: (node: FileNod
 }
 
 /**
- * Has files double in size when they are full. By themselves large ones grow by an eighth, which
- * copies a table of 100 MB ten times over while it is filled: three quarters of the time it takes.
- * What is not written yet costs no memory.
+ * Doubles a file's capacity when it is full. By default, large files grow by an eighth, which
+ * copies a 100 MB table ten times while it is filled and takes three quarters of the time.
+ * Unwritten capacity uses no memory.
  */
 export function growByDoubling({ MEMFS }: PostgresModule): void {
   MEMFS.expandFileStorage = (node, neededBytes) => {
@@ -56,8 +58,8 @@ export function growByDoubling({ MEMFS }: PostgresModule): void {
 }
 
 /**
- * Calls `touch` with each folder whose entries are about to change; with the name of the new one,
- * if that is all.
+ * Calls `touch` with each directory whose entries are about to change. If the only change is a new
+ * entry, its name is passed as well.
  */
 export function watchFolders(
   { MEMFS }: PostgresModule,
@@ -79,25 +81,26 @@ export function watchFolders(
   })
 }
 
-const creates = 64
+const createFlag = 64
 const noSuchFile = -44
 const currentFolder = -100
 
 /**
- * Has a file that is not there be missed in a tenth of the time. Postgres looks for the maps of a
- * table whenever it grows, and small tables have none.
+ * Makes opening a missing map file fail ten times faster. PostgreSQL looks for a table's free space
+ * map and visibility map whenever the table grows, and small tables have neither.
  */
-export function missQuickly(calls: SystemCalls, moduleOf: () => PostgresModule): void {
+export function missQuickly(calls: SystemCalls, getModule: () => PostgresModule): void {
   const open = calls.__syscall_openat
-  const quick: typeof open = (folder, at, flags, more) => {
-    const isMissing = folder === currentFolder && (flags & creates) === 0 && lacks(moduleOf(), at)
+  const fastOpen: typeof open = (folder, at, flags, more) => {
+    const isMissing =
+      folder === currentFolder && (flags & createFlag) === 0 && isMissingMapFile(getModule(), at)
     return isMissing ? noSuchFile : open(folder, at, flags, more)
   }
-  calls.__syscall_openat = Object.assign(quick, open)
+  calls.__syscall_openat = Object.assign(fastOpen, open)
 }
 
-/** Whether the path at an address is that of a table's map, which its folder has not. */
-function lacks({ FS, HEAPU8 }: PostgresModule, at: number): boolean {
+/** Whether the path at this address names a table's map file that does not exist. */
+function isMissingMapFile({ FS, HEAPU8 }: PostgresModule, at: number): boolean {
   const path = Buffer.from(HEAPU8.buffer, at, HEAPU8.indexOf(0, at) - at).toString()
   if (!/^base\/\d+\/\d+_(fsm|vm)$/.test(path)) return false
   let node: FileNode | undefined = FS.root
@@ -108,27 +111,30 @@ function lacks({ FS, HEAPU8 }: PostgresModule, at: number): boolean {
   return node === undefined
 }
 
-/** Every file and folder there is. */
+/** Yields every file and directory. */
 export function* allNodes({ FS }: PostgresModule): Generator<FileNode> {
   for (const first of FS.nameTable) {
     for (let node = first ?? null; node !== null; node = node.name_next ?? null) yield node
   }
 }
 
-/** Mode of a file that everybody may read and execute, and nobody write. */
-const fixedMode = 0o100555
+/** The mode of a file that is readable and executable, but not writable. */
+const readOnlyMode = 0o100555
 
-/** Puts files into folders that exist, to be read only: all instances share the bytes given. */
+/**
+ * Returns a function that creates a read-only file in an existing directory. All instances share
+ * the given bytes.
+ */
 export function filePutter({
   FS,
   MEMFS,
 }: PostgresModule): (file: string, bytes: Uint8Array) => void {
   let last = { path: '', folder: FS.lookupPath('/').node }
   return (file, bytes) => {
-    const cut = file.lastIndexOf('/')
-    const path = file.slice(0, cut)
+    const slashIndex = file.lastIndexOf('/')
+    const path = file.slice(0, slashIndex)
     if (path !== last.path) last = { path, folder: FS.lookupPath(path).node }
-    const node = MEMFS.createNode(last.folder, file.slice(cut + 1), fixedMode, 0)
+    const node = MEMFS.createNode(last.folder, file.slice(slashIndex + 1), readOnlyMode, 0)
     if (bytes.length === 0) return
     node.contents = bytes
     node.usedBytes = bytes.length

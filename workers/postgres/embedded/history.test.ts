@@ -1,4 +1,4 @@
-/** Row history: what it tells, and that nothing else notices whether it is told. */
+/** Tests the row history, and that enabling it has no other observable effect. */
 import fc from 'fast-check'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import type { ActorState } from '../../../app/postgres/embedded/actor.ts'
@@ -14,31 +14,31 @@ insert into items (id, name) values (1, 'first'), (2, null);
 insert into parts (item) values (1), (1), (2)`
 
 let database: Database
-let quiet: Timeline
-let telling: Timeline
+let withoutHistory: Timeline
+let withHistory: Timeline
 let state: ActorState
-let one: DbSession
+let orderSession: DbSession
 
 beforeAll(async () => {
   database = await bootPostgres(await testImage())
-  quiet = new Timeline(database)
-  state = quiet.prepared(database, { order: tables })
-  telling = new Timeline(database, { history: true })
+  withoutHistory = new Timeline(database)
+  state = withoutHistory.prepared(database, { order: tables })
+  withHistory = new Timeline(database, { history: true })
 })
 beforeEach(() => {
-  telling.restart(database, state)
-  one = new DbSession('order', 'order')
+  withHistory.restart(database, state)
+  orderSession = new DbSession('order', 'order')
 })
 afterAll(() => database.close())
 
-const shown = () =>
-  telling.changes.splice(0).map(({ table, op, before, after }) => {
-    const cells = (row: readonly (string | null)[] | null) =>
+const takeChanges = () =>
+  withHistory.changes.splice(0).map(({ table, op, before, after }) => {
+    const formatCells = (row: readonly (string | null)[] | null) =>
       row === null ? '·' : row.map((cell) => cell ?? 'null').join('|')
-    return `${table} ${op} ${cells(before)} → ${cells(after)}`
+    return `${table} ${op} ${formatCells(before)} → ${formatCells(after)}`
   })
 
-test('history: first rows are in the shapes', () => {
+test('includes the initial rows in the table shapes', () => {
   expect(state.shapes.map(({ table, key, rows }) => ({ table, key, rows }))).toEqual([
     {
       table: 'items',
@@ -60,24 +60,24 @@ test('history: first rows are in the shapes', () => {
   ])
 })
 
-test('history: inserts, updates, upserts, cascades, merges and truncations', () => {
-  telling.ask(
-    one,
+test('records inserts, updates, upserts, cascades, merges, and truncations', () => {
+  withHistory.ask(
+    orderSession,
     "insert into items (id, name, price, tags) values (3, 'a, \"b\" \\ (c)', 1.50, array['x y', null])",
   )
-  telling.ask(one, "update items set name = name || '!' where id < 3")
-  telling.ask(
-    one,
+  withHistory.ask(orderSession, "update items set name = name || '!' where id < 3")
+  withHistory.ask(
+    orderSession,
     "insert into items (id, name) values (3, 'new'), (4, '') on conflict (id) do update set name = excluded.name",
   )
-  telling.ask(one, 'delete from items where id = 1')
-  telling.ask(
-    one,
+  withHistory.ask(orderSession, 'delete from items where id = 1')
+  withHistory.ask(
+    orderSession,
     `merge into items i using (values (3), (9)) v (id) on i.id = v.id
     when matched then delete when not matched then insert (id) values (v.id)`,
   )
-  telling.ask(one, 'truncate items, parts')
-  expect(shown()).toMatchInlineSnapshot(`
+  withHistory.ask(orderSession, 'truncate items, parts')
+  expect(takeChanges()).toMatchInlineSnapshot(`
     [
       "items insert · → 3|a, "b" \\ (c)|1.50|{"x y",NULL}|2026-01-01 00:00:00+00",
       "items update 1|first|null|null|2026-01-01 00:00:00+00 → 1|first!|null|null|2026-01-01 00:00:00+00",
@@ -97,8 +97,8 @@ test('history: inserts, updates, upserts, cascades, merges and truncations', () 
   `)
 })
 
-test('history: only what is committed, when it is committed', () => {
-  const { jobs } = telling.transaction(one, 12, [
+test('records only committed changes', () => {
+  const { jobs } = withHistory.transaction(orderSession, 12, [
     [1, 'begin'],
     [2, "insert into items (id, name) values (10, 'kept')"],
     [3, 'savepoint a'],
@@ -108,51 +108,57 @@ test('history: only what is committed, when it is committed', () => {
     [7, "insert into items (id, name) values (12, 'kept too')"],
     [8, 'commit'],
   ])
-  telling.transaction(one, 13, [
+  withHistory.transaction(orderSession, 13, [
     [20, 'begin'],
     [21, "insert into items (id, name) values (13, 'rolled back')"],
     [22, 'rollback'],
   ])
-  telling.ask(one, "insert into items (id, name) values (14, 'alone'), (14, 'twice')")
-  telling.run()
+  withHistory.ask(orderSession, "insert into items (id, name) values (14, 'alone'), (14, 'twice')")
+  withHistory.run()
   expect(jobs.at(-1)!.error).toBeNull()
-  expect(shown().map((line) => line.split('|').slice(0, 2).join('|'))).toEqual([
+  expect(takeChanges().map((line) => line.split('|').slice(0, 2).join('|'))).toEqual([
     'items insert · → 10|kept',
     'items insert · → 12|kept too',
   ])
 })
 
-test('history: a crash takes back what was not committed', () => {
-  telling.transaction(one, 12, [
+test('discards uncommitted changes after a crash', () => {
+  withHistory.transaction(orderSession, 12, [
     [1, 'begin'],
     [2, 'delete from items'],
   ])
-  telling.crash(3, one)
-  telling.run()
-  telling.ask(new DbSession('order', 'order#2'), 'delete from parts where id = 1')
-  expect(shown()).toEqual(['parts delete 1|1|null → ·'])
+  withHistory.crash(3, orderSession)
+  withHistory.run()
+  withHistory.ask(new DbSession('order', 'order#2'), 'delete from parts where id = 1')
+  expect(takeChanges()).toEqual(['parts delete 1|1|null → ·'])
 })
 
-test('history: tables made, changed and made anew during the run', () => {
-  telling.ask(one, 'create table more (a int, b int)')
-  telling.ask(one, 'insert into more values (1, 2)')
-  telling.ask(one, 'alter table more drop column a')
-  telling.ask(one, 'insert into more values (3)')
-  telling.ask(one, 'alter table more rename to other')
-  telling.ask(one, 'update other set b = 4 where b = 3')
-  telling.ask(one, 'select * into third from other')
-  telling.ask(one, 'delete from third where b = 4')
-  telling.ask(one, 'create temp table passing (a int)')
-  telling.ask(one, 'insert into passing values (1)')
-  telling.ask(one, 'create schema apart')
-  telling.ask(one, 'create table apart.t (a int)')
-  telling.ask(one, 'insert into apart.t values (7)')
-  telling.send(500, one, 'create table fifth (a text); insert into fifth values (null)', [], {
-    control: 'migrate',
-  })
-  telling.run()
-  telling.ask(one, "insert into fifth values ('')")
-  expect(shown()).toEqual([
+test('tracks tables that are created or altered during the run', () => {
+  withHistory.ask(orderSession, 'create table more (a int, b int)')
+  withHistory.ask(orderSession, 'insert into more values (1, 2)')
+  withHistory.ask(orderSession, 'alter table more drop column a')
+  withHistory.ask(orderSession, 'insert into more values (3)')
+  withHistory.ask(orderSession, 'alter table more rename to other')
+  withHistory.ask(orderSession, 'update other set b = 4 where b = 3')
+  withHistory.ask(orderSession, 'select * into third from other')
+  withHistory.ask(orderSession, 'delete from third where b = 4')
+  withHistory.ask(orderSession, 'create temp table passing (a int)')
+  withHistory.ask(orderSession, 'insert into passing values (1)')
+  withHistory.ask(orderSession, 'create schema apart')
+  withHistory.ask(orderSession, 'create table apart.t (a int)')
+  withHistory.ask(orderSession, 'insert into apart.t values (7)')
+  withHistory.send(
+    500,
+    orderSession,
+    'create table fifth (a text); insert into fifth values (null)',
+    [],
+    {
+      control: 'migrate',
+    },
+  )
+  withHistory.run()
+  withHistory.ask(orderSession, "insert into fifth values ('')")
+  expect(takeChanges()).toEqual([
     'more insert · → 1|2',
     'more insert · → 3',
     'other update 3 → 4',
@@ -162,38 +168,47 @@ test('history: tables made, changed and made anew during the run', () => {
   ])
 })
 
-test('history: goes on after the session was reset', () => {
+test('continues recording after a session reset', () => {
   for (const sql of [
     'discard all',
     'reset all',
     'reset role',
     'set session authorization default',
   ]) {
-    telling.ask(one, sql)
-    expect(telling.ask(one, 'select current_user')).toEqual([{ current_user: 'order_role' }])
-    telling.ask(one, 'insert into parts (item) values (2)')
-    expect(shown().length).toBe(1)
+    withHistory.ask(orderSession, sql)
+    expect(withHistory.ask(orderSession, 'select current_user')).toEqual([
+      { current_user: 'order_role' },
+    ])
+    withHistory.ask(orderSession, 'insert into parts (item) values (2)')
+    expect(takeChanges().length).toBe(1)
   }
 })
 
-test('history: cells come through whatever is in them', () => {
+test('preserves arbitrary cell contents', () => {
   const text = fc.option(fc.string({ unit: fc.constantFrom(...'ab"\\,() \n\t{}é日\'') }))
   let id = 100
   fc.assert(
     fc.property(text, fc.array(text, { maxLength: 4 }), (name, tags) => {
-      telling.ask(one, 'insert into items (id, name, tags) values ($1, $2, $3)', [++id, name, tags])
-      const [change] = telling.changes.splice(0)
+      withHistory.ask(orderSession, 'insert into items (id, name, tags) values ($1, $2, $3)', [
+        ++id,
+        name,
+        tags,
+      ])
+      const [change] = withHistory.changes.splice(0)
       expect(change!.after!.slice(0, 3)).toEqual([String(id), name, null])
-      const [row] = telling.ask(one, 'select name, tags from items where id = $1', [id]) as [
-        unknown,
-      ]
+      const [row] = withHistory.ask(orderSession, 'select name, tags from items where id = $1', [
+        id,
+      ]) as [unknown]
       expect(row).toEqual({ name, tags })
     }),
     { numRuns: 60 },
   )
 })
 
-/** Statements that show traces: places of rows, numbers given out, sizes, time, chance, plans. */
+/**
+ * Statements that would expose side effects in row locations, IDs, sizes, time, randomness, or
+ * plans.
+ */
 const program = [
   "insert into items (id, name, tags) select i, repeat('x', i), array['a', i::text] from generate_series(10, 60) i",
   "update items set name = name || 'y' where id % 3 = 0 returning ctid, xmin, *",
@@ -223,32 +238,35 @@ const program = [
 ]
 
 /**
- * Everything Postgres says but what the triggers tell, with a transaction around the second half.
+ * Runs the statements, repeats some of them in a transaction, and returns every response except the
+ * history notices.
  */
-function heard(time: Timeline, seed: number) {
-  time.restart(database, state, seed)
+function recordResponses(scheduler: Timeline, seed: number) {
+  scheduler.restart(database, state, seed)
   const session = new DbSession('order', 'order')
-  const answers: string[] = []
+  const responses: string[] = []
   const { port } = database
   const { exec } = port
   port.exec = (length) => {
     const size = exec.call(port, length)
     for (let at = 0; at < size; ) {
       const end = at + 1 + port.answer.readInt32BE(at + 1)
-      const said = port.answer.toString('latin1', at, end)
-      // A plan names the triggers that ran; the actor leaves those out.
-      const isTold = /^N.*HIST|Trigger orrery_|"Triggers":/s.test(said)
-      if (!isTold) answers.push(said)
+      const response = port.answer.toString('latin1', at, end)
+      // A plan lists the triggers that ran, and the actor removes those lines.
+      const isHistory = /^N.*HIST|Trigger orrery_|"Triggers":/s.test(response)
+      if (!isHistory) responses.push(response)
       at = end
     }
     return size
   }
   try {
-    const jobs = program.map((sql, i) => time.send(10 * i, session, sql))
-    const inside = program.filter((sql) => !sql.startsWith('vacuum') && !sql.startsWith('create'))
-    time.transaction(session, 1, [
+    const jobs = program.map((sql, i) => scheduler.send(10 * i, session, sql))
+    const transactional = program.filter(
+      (sql) => !sql.startsWith('vacuum') && !sql.startsWith('create'),
+    )
+    scheduler.transaction(session, 1, [
       [1000, 'begin'],
-      ...inside
+      ...transactional
         .slice(0, 8)
         .map((sql, i): [number, string] => [
           1001 + i,
@@ -256,18 +274,24 @@ function heard(time: Timeline, seed: number) {
         ]),
       [1050, 'commit'],
     ])
-    time.run()
+    scheduler.run()
     expect(jobs.at(-1)!.error?.code).toBe('22012')
-    return { answers, jobs: jobs.map(({ costUs, result, error }) => ({ costUs, result, error })) }
+    return {
+      answers: responses,
+      jobs: jobs.map(({ costUs, result, error }) => ({ costUs, result, error })),
+    }
   } finally {
     port.exec = exec
   }
 }
 
-test.each([1, 2, 3])('history: on or off, all else is equal (seed %i)', (seed) => {
-  const off = heard(quiet, seed)
-  const on = heard(telling, seed)
-  expect(telling.changes.length).toBeGreaterThan(150)
-  expect(on).toEqual(off)
-  expect(heard(quiet, seed)).toEqual(off)
-})
+test.each([1, 2, 3])(
+  'gives the same responses with history enabled and disabled (seed %i)',
+  (seed) => {
+    const off = recordResponses(withoutHistory, seed)
+    const on = recordResponses(withHistory, seed)
+    expect(withHistory.changes.length).toBeGreaterThan(150)
+    expect(on).toEqual(off)
+    expect(recordResponses(withoutHistory, seed)).toEqual(off)
+  },
+)

@@ -1,8 +1,10 @@
 /**
- * A Postgres that has been started, as bytes: its memory, its files and what is open. The build
- * starts one; every database of a process is thawed from it, in a quarter of the time.
+ * Serializes a running PostgreSQL instance: its memory, files, and open descriptors. The build
+ * starts one instance, and every database is deserialized from it, which takes a quarter of the
+ * startup time.
  *
- * The file: length of the head, the head as JSON, chunks of memory that hold anything, files.
+ * The format is the header length, the header as JSON, the nonempty memory chunks, and the file
+ * contents.
  */
 
 import type { DeterministicEnv } from './deterministic-env.ts'
@@ -12,13 +14,13 @@ import { chunkBytes, holds, isEmpty, zeros } from './memory-snapshot.ts'
 import type { Instance, Started } from './pglite-module.ts'
 import type { FileNode, FileSystem, PostgresModule } from './pglite-types.ts'
 
-/** A file or a folder, behind the folder it lies in. */
+/** A file or directory. It is listed after its parent directory. */
 interface FrozenNode {
   readonly id: number
   readonly folder: number
   readonly name: string
   readonly mode: number
-  /** Of its content; 0 for a folder. */
+  /** The content length, or 0 for a directory. */
   readonly bytes: number
 }
 
@@ -29,9 +31,9 @@ interface FrozenStream {
   readonly shared: { readonly flags: number }
 }
 
-interface Head {
+interface ImageHeader {
   readonly memoryBytes: number
-  /** Numbers of the chunks that are in the file. */
+  /** The indexes of the chunks that the image contains. */
   readonly chunks: readonly number[]
   readonly stack: number
   readonly nodes: readonly FrozenNode[]
@@ -44,35 +46,35 @@ interface Head {
 
 const lengthBytes = 4
 
-const usedBytes = ({ module, breakAt }: Instance): number =>
+const getUsedBytes = ({ module, breakAt }: Instance): number =>
   new DataView(module.HEAPU8.buffer).getUint32(breakAt, true)
 
-/** Chunks of so much memory; the last may be shorter. */
-const chunksOf = (bytes: number): number => Math.ceil(bytes / chunkBytes)
+/** Returns the number of chunks for a memory size. The last chunk may be shorter. */
+const countChunks = (bytes: number): number => Math.ceil(bytes / chunkBytes)
 
-/** Everything there is, between two statements. */
-export function freeze(started: Started, outside: DeterministicEnv): Uint8Array {
+/** Serializes an instance. Call this between statements. */
+export function freeze(started: Started, env: DeterministicEnv): Uint8Array {
   const { module, firstFile } = started
   const { FS, HEAPU8 } = module
-  const memoryBytes = usedBytes(started)
+  const memoryBytes = getUsedBytes(started)
   const memory = Buffer.from(HEAPU8.buffer, 0, memoryBytes)
   const chunks: number[] = []
   const contents: Uint8Array[] = []
-  for (let i = 0; i < chunksOf(memoryBytes); i++) {
+  for (let i = 0; i < countChunks(memoryBytes); i++) {
     const chunk = memory.subarray(i * chunkBytes, (i + 1) * chunkBytes)
     if (chunk.equals(zeros.subarray(0, chunk.length))) continue
     chunks.push(i)
     contents.push(chunk)
   }
   const nodes: FrozenNode[] = []
-  for (const node of below(FS, FS.lookupPath('/').node)) {
+  for (const node of walk(FS, FS.lookupPath('/').node)) {
     const { id, parent, name, mode } = node
     if (id < firstFile) continue
     const bytes = FS.isFile(mode) ? node.usedBytes : 0
     nodes.push({ id, folder: parent.id, name, mode, bytes })
     if (bytes > 0) contents.push((node.contents as Uint8Array).subarray(0, bytes))
   }
-  const head: Head = {
+  const header: ImageHeader = {
     memoryBytes,
     chunks,
     stack: module.stackSave(),
@@ -84,55 +86,55 @@ export function freeze(started: Started, outside: DeterministicEnv): Uint8Array 
     }),
     nextInode: FS.nextInode,
     path: FS.currentPath,
-    random: [...outside.takeRandom()],
-    libraries: outside.libraries,
+    random: [...env.takeRandom()],
+    libraries: env.libraries,
   }
-  const text = Buffer.from(JSON.stringify(head))
+  const text = Buffer.from(JSON.stringify(header))
   const length = Buffer.alloc(lengthBytes)
   length.writeUInt32LE(text.length)
   return Buffer.concat([length, text, ...contents])
 }
 
-/** Everything in a folder, in the order in which it is listed. */
-function* below(files: FileSystem, folder: FileNode): Generator<FileNode> {
+/** Yields the contents of a directory recursively, in listing order. */
+function* walk(files: FileSystem, folder: FileNode): Generator<FileNode> {
   for (const node of Object.values(folder.contents as Record<string, FileNode>)) {
     yield node
-    if (files.isDir(node.mode) && node.contents !== undefined) yield* below(files, node)
+    if (files.isDir(node.mode) && node.contents !== undefined) yield* walk(files, node)
   }
 }
 
 /**
- * Has a bare instance be the Postgres that was frozen. Answers its memory in chunks. They lie in
- * the bytes given, and so do its files: see `copyOnWrite`.
+ * Loads an image into an empty instance and returns its memory chunks. The chunks and files are
+ * views of `frozen`; see `enableFileCopyOnWrite`.
  */
-export function thaw(frozen: Uint8Array, instance: Instance, outside: DeterministicEnv): Buffer[] {
+export function thaw(frozen: Uint8Array, instance: Instance, env: DeterministicEnv): Buffer[] {
   const bytes = Buffer.from(frozen.buffer, frozen.byteOffset, frozen.length)
   const textEnd = lengthBytes + bytes.readUInt32LE()
-  const head = JSON.parse(bytes.toString('utf8', lengthBytes, textEnd)) as Head
+  const header = JSON.parse(bytes.toString('utf8', lengthBytes, textEnd)) as ImageHeader
   const memory: Buffer[] = []
   let at = textEnd
-  const present = new Set(head.chunks)
-  for (let i = 0; i < chunksOf(head.memoryBytes); i++) {
-    const length = Math.min(chunkBytes, head.memoryBytes - i * chunkBytes)
+  const present = new Set(header.chunks)
+  for (let i = 0; i < countChunks(header.memoryBytes); i++) {
+    const length = Math.min(chunkBytes, header.memoryBytes - i * chunkBytes)
     if (present.has(i)) {
       memory.push(bytes.subarray(at, at + length))
       at += length
     } else memory.push(zeros.subarray(0, length))
   }
-  putFiles(
+  restoreFiles(
     instance.module,
-    head,
+    header,
     new Uint8Array(bytes.buffer, bytes.byteOffset + at, bytes.length - at),
   )
-  openStreams(instance, head)
-  putMemory(instance, memory)
-  instance.module.stackRestore(head.stack)
-  for (const handle of head.libraries) instance.calls._dlopen_js(handle)
-  outside.putRandom(Uint32Array.from(head.random))
+  openStreams(instance, header)
+  restoreMemory(instance, memory)
+  instance.module.stackRestore(header.stack)
+  for (const handle of header.libraries) instance.calls._dlopen_js(handle)
+  env.putRandom(Uint32Array.from(header.random))
   return memory
 }
 
-function putFiles(module: PostgresModule, { nodes }: Head, contents: Uint8Array): void {
+function restoreFiles(module: PostgresModule, { nodes }: ImageHeader, contents: Uint8Array): void {
   const { FS, MEMFS } = module
   const byId = new Map<number, FileNode>()
   for (const node of allNodes(module)) byId.set(node.id, node)
@@ -148,13 +150,17 @@ function putFiles(module: PostgresModule, { nodes }: Head, contents: Uint8Array)
   }
 }
 
-/** What the module has opened itself is open; the rest are files, and a pipe to wake Postgres. */
-function openStreams({ module, calls }: Instance, { streams, nextInode, path }: Head): void {
+/**
+ * Reopens the descriptors that the module has not opened itself: data files, and the pipe that
+ * wakes PostgreSQL.
+ */
+function openStreams({ module, calls }: Instance, { streams, nextInode, path }: ImageHeader): void {
   const { FS } = module
   for (const { fd, path: file, node, shared } of streams) {
     if (!FS.streams[fd]) {
       FS.nextInode = node
-      // A pipe's descriptors go where the frozen variables are put afterwards.
+      // The pipe's descriptors are written to an address that the image's variables overwrite
+      // later.
       if (file.startsWith('pipe[')) calls.__syscall_pipe2(constantsEnd, 0)
       else FS.open(file, shared.flags)
     }
@@ -166,10 +172,13 @@ function openStreams({ module, calls }: Instance, { streams, nextInode, path }: 
   FS.currentPath = path
 }
 
-/** What has never been written costs no memory, and is left alone. Constants are there already. */
-function putMemory(instance: Instance, chunks: readonly Buffer[]): void {
+/**
+ * Skips untouched pages, which use no physical memory, and the constants, which are already
+ * present.
+ */
+function restoreMemory(instance: Instance, chunks: readonly Buffer[]): void {
   const memory = Buffer.from(instance.module.HEAPU8.buffer)
-  const [stack, used] = [instance.module.stackSave() - 2 * chunkBytes, usedBytes(instance)]
+  const [stack, used] = [instance.module.stackSave() - 2 * chunkBytes, getUsedBytes(instance)]
   for (const [i, chunk] of chunks.entries()) {
     const at = i * chunkBytes
     if (at > 0 && at < constantsEnd) continue

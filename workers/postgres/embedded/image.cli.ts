@@ -1,4 +1,4 @@
-/** Writes the Postgres image: `node image.cli.js <file>`. */
+/** Writes the PostgreSQL image: `node image.cli.js <file>`. */
 import { writeFileSync } from 'node:fs'
 import { buildImage } from './image.ts'
 

@@ -10,25 +10,25 @@ import { stateHash, testImage } from './test-fixtures.ts'
 
 const sha256 = (bytes: Uint8Array) => createHash('sha256').update(bytes).digest('hex')
 
-test('image: the same bytes whenever and wherever it is built, and this process as it was', async () => {
+test("builds a reproducible image and restores the process's globals", async () => {
   const crypto = createRequire(import.meta.url)('node:crypto') as Record<string, unknown>
   const before = [Date.now, wasm.instantiate, crypto.randomFillSync]
-  // The other was built by another process, at another time.
-  const other = await testImage()
+  // This image was built by another process at another time.
+  const cachedImage = await testImage()
   const { TZ } = process.env
   process.env.TZ = 'Asia/Tokyo'
-  const outside = new DeterministicEnv()
-  const started = await startReady(outside)
+  const env = new DeterministicEnv()
+  const started = await startReady(env)
   process.env.TZ = TZ
-  const image = freeze(started, outside)
-  expect(sha256(image)).toBe(sha256(other))
+  const image = freeze(started, env)
+  expect(sha256(image)).toBe(sha256(cachedImage))
   expect(image.length).toBeLessThan(22_000_000)
   expect([Date.now, wasm.instantiate, crypto.randomFillSync]).toEqual(before)
 
-  // What comes out of it is the Postgres that was started.
-  const database = await bootPostgres(other)
+  // A database booted from the image equals the instance that was serialized.
+  const database = await bootPostgres(cachedImage)
   expect(stateHash(database)).toBe(stateHash({ instance: started }))
-  expect(database.port.outside.libraries).toEqual(outside.libraries)
-  expect(database.port.outside.takeRandom()).toEqual(outside.takeRandom())
+  expect(database.port.outside.libraries).toEqual(env.libraries)
+  expect(database.port.outside.takeRandom()).toEqual(env.takeRandom())
   database.close()
 })

@@ -1,6 +1,6 @@
 /**
- * The image every database comes from: a Postgres that has been started, made once by the build. It
- * is the same to the byte wherever it is built, or runs on two machines could differ.
+ * Builds the image from which every embedded database boots: a running PostgreSQL instance. The
+ * image must be byte-identical wherever it is built, or runs on two machines could differ.
  */
 
 import { createRequire } from 'node:module'
@@ -13,11 +13,11 @@ import { type Started, startPostgres } from './pglite-module.ts'
 import { type WasmImports, wasm } from './pglite-types.ts'
 import { PglitePort } from './port.ts'
 
-/** Segments of the write-ahead log of 1 MB instead of 16: they lie in memory. */
+/** WAL segments are 1 MB instead of 16 MB, because they are stored in memory. */
 const initdbParameters = ['--wal-segsize=1', '-c', 'min_wal_size=2MB', '-c', 'max_wal_size=2MB']
 
-/** Nothing connects to the templates, and each is a quarter of the image. */
-const slimming = [
+/** Nothing connects to the template databases, and each takes a quarter of the image. */
+const dropTemplatesSql = [
   'alter database template1 is_template false',
   'alter database template0 is_template false',
   'drop database template1',
@@ -25,24 +25,26 @@ const slimming = [
 ]
 
 /**
- * The C library of WebAssembly knows no language, and would sort by codes whatever is asked for;
- * the ICU that comes with this Postgres has the order of English.
+ * The WebAssembly C library has no locales and always sorts by code point. The bundled ICU supports
+ * English, so the en_US collations use it.
  */
-const english = `
+const englishCollationSql = `
   update pg_collation set collprovider = 'i', colllocale = 'en-US', collcollate = null, collctype = null
   where collname like 'en_US%'`
 
-/** Builds the image; takes a few seconds. While its first half runs, this process has no clock. */
+/**
+ * Builds the image, which takes a few seconds. The process's clock is frozen while `initdb` runs.
+ */
 export async function buildImage(): Promise<Uint8Array> {
-  const outside = new DeterministicEnv()
-  return freeze(await startReady(outside), outside)
+  const env = new DeterministicEnv()
+  return freeze(await startReady(env), env)
 }
 
-/** Starts the Postgres that the image holds. */
-export async function startReady(outside: DeterministicEnv): Promise<Started> {
-  const started = await startPostgres(await buildFolder(), outside)
-  const port = new PglitePort(started.module, outside)
-  // A library loaded after a snapshot would be half forgotten by restoring it.
+/** Starts the PostgreSQL instance that the image contains. */
+export async function startReady(env: DeterministicEnv): Promise<Started> {
+  const started = await startPostgres(await buildDataDirectory(), env)
+  const port = new PglitePort(started.module, env)
+  // Restoring a snapshot would only partly undo a library that was loaded after it.
   for (const name of ['dict_snowball', 'plpgsql']) {
     const wire = new Wire(port)
     wire.query(`load '${name}'`)
@@ -51,20 +53,20 @@ export async function startReady(outside: DeterministicEnv): Promise<Started> {
   return started
 }
 
-/** The data folder, as a tar. */
-async function buildFolder(): Promise<Uint8Array> {
-  const first = await withoutOutside(initialise)
+/** Builds the data directory as a tar archive. */
+async function buildDataDirectory(): Promise<Uint8Array> {
+  const first = await withDeterministicGlobals(initialize)
   const { pg } = await startPostgres(first, new DeterministicEnv())
-  await pg.exec(english)
-  for (const statement of slimming) await pg.exec(statement)
+  await pg.exec(englishCollationSql)
+  for (const statement of dropTemplatesSql) await pg.exec(statement)
   await pg.exec(installedSql)
-  // Twice: the first makes the log before it superfluous, the second removes it.
+  // The first checkpoint makes the earlier WAL obsolete, and the second removes it.
   await pg.exec('checkpoint')
   await pg.exec('checkpoint')
   return dump(pg)
 }
 
-async function initialise(): Promise<Uint8Array> {
+async function initialize(): Promise<Uint8Array> {
   const { PGlite } = await import('@electric-sql/pglite')
   return dump(await PGlite.create({ initDbStartParams: initdbParameters }))
 }
@@ -74,11 +76,11 @@ async function dump(pg: { dumpDataDir(how: 'none'): Promise<Blob> }): Promise<Ui
 }
 
 /**
- * Runs `work` with this process's clock and randomness replaced. PGlite's initialisation starts an
- * instance of its own, which an extension cannot reach as `startPostgres` does.
+ * Runs `work` with this process's clock and randomness replaced. PGlite's initialization starts its
+ * own instance, which cannot be configured through an extension as in `startPostgres`.
  */
-async function withoutOutside<T>(work: () => Promise<T>): Promise<T> {
-  const outside = new DeterministicEnv()
+async function withDeterministicGlobals<T>(work: () => Promise<T>): Promise<T> {
+  const env = new DeterministicEnv()
   const crypto = createRequire(import.meta.url)('node:crypto') as {
     randomFillSync(bytes: Uint8Array): Uint8Array
   }
@@ -86,12 +88,12 @@ async function withoutOutside<T>(work: () => Promise<T>): Promise<T> {
   const { now } = Date
   const { randomFillSync } = crypto
   wasm.instantiate = (module, imports: WasmImports) => {
-    if (imports?.env?._dlopen_js !== undefined) replaceImports(imports, outside)
+    if (imports?.env?._dlopen_js !== undefined) replaceImports(imports, env)
     return instantiate.call(wasm, module, imports)
   }
   Date.now = () => runEpochMs
   crypto.randomFillSync = (bytes) => {
-    outside.fill(bytes)
+    env.fill(bytes)
     return bytes
   }
   try {

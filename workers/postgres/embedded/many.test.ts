@@ -13,32 +13,35 @@ const owners = { services: ['order'], isShared: false }
 const session = new DbSession('order', 'order')
 
 let database: Database
-let time: Timeline
+let scheduler: Timeline
 let state: ActorState
 let listed: Listed
 
 beforeAll(async () => {
   database = await bootPostgres(await testImage())
-  time = new Timeline(database)
-  state = time.prepared(database, { order: migration })
+  scheduler = new Timeline(database)
+  state = scheduler.prepared(database, { order: migration })
   listed = listForCopies(database)
 })
-beforeEach(() => time.restart(database, state))
+beforeEach(() => scheduler.restart(database, state))
 afterAll(() => database.close())
 
 const names = new Set(['orders', 'notes', 'goods', 'bills'])
 
-/** The tables as they are found with what was ready, and without. */
-function found() {
-  const { tables, shapes } = time.actor.finalTables()
-  const copies = (known?: Listed) =>
-    copyEnded(database, owners, names, known).map(({ rows, ...about }) => [about, `${rows}`])
-  const [withList, without] = [copies(listed), copies()]
+/** Reads the tables and asserts that the cached and uncached lists give the same copies. */
+function readTables() {
+  const { tables, shapes } = scheduler.actor.finalTables()
+  const copyTables = (cachedList?: Listed) =>
+    copyEnded(database, owners, names, cachedList).map(({ rows, ...metadata }) => [
+      metadata,
+      `${rows}`,
+    ])
+  const [withList, without] = [copyTables(listed), copyTables()]
   expect(withList).toEqual(without)
   return { tables: { ...tables.order }, shapes, copies: without }
 }
 
-describe('many runs: tables are those there are at the end', () => {
+describe('reads the final tables after a schema change', () => {
   test.each([
     ['create table goods (id int primary key)', 'goods'],
     ['drop table notes', 'orders'],
@@ -50,23 +53,23 @@ describe('many runs: tables are those there are at the end', () => {
     ['alter table orders drop constraint orders_pkey', 'orders'],
     ['alter table notes add primary key (text)', 'notes'],
     ['create schema own; alter table notes set schema own', 'own.notes'],
-  ])('%s', (sql, word) => {
-    time.ask(session, "insert into orders values (2, 'b'), (1, 'a')")
-    for (const one of sql.split('; ')) expect(time.ask(session, one)).toEqual([])
-    const changed = found()
-    expect(JSON.stringify(changed)).toContain(word)
-    // As a database finds it that has nothing ready.
-    const plain = new Timeline(database)
-    expect({ ...plain.actor.finalTables().tables.order }).toEqual(changed.tables)
-    expect(plain.actor.finalTables().shapes).toEqual(changed.shapes)
+  ])('%s', (sql, expectedText) => {
+    scheduler.ask(session, "insert into orders values (2, 'b'), (1, 'a')")
+    for (const statement of sql.split('; ')) expect(scheduler.ask(session, statement)).toEqual([])
+    const changed = readTables()
+    expect(JSON.stringify(changed)).toContain(expectedText)
+    // Compare with an actor that has no cached list.
+    const uncached = new Timeline(database)
+    expect({ ...uncached.actor.finalTables().tables.order }).toEqual(changed.tables)
+    expect(uncached.actor.finalTables().shapes).toEqual(changed.shapes)
   })
 })
 
-test('many runs: rows alone leave the list as it was, and it is not read again', () => {
-  time.ask(session, "insert into orders values (2, 'b'), (1, 'a')")
+test('reuses the cached table list if only rows changed', () => {
+  scheduler.ask(session, "insert into orders values (2, 'b'), (1, 'a')")
   let bytes = 0
   database.port.watch = (_, sent) => (bytes += sent.length)
-  const { tables } = time.actor.finalTables()
+  const { tables } = scheduler.actor.finalTables()
   expect({ ...tables.order }).toEqual({
     orders: [
       { id: 1, item: 'a' },
@@ -78,18 +81,18 @@ test('many runs: rows alone leave the list as it was, and it is not read again',
   expect(bytes).toBeLessThan(300)
 })
 
-test('many runs: a session that forgets everything is served all the same', () => {
+test('reads the tables after a session discards its state', () => {
   for (const sql of ['deallocate all', 'discard all']) {
-    time.restart(database, state)
-    time.ask(session, sql)
-    time.ask(session, "insert into orders values (1, 'a')")
-    expect(found().tables.orders).toEqual([{ id: 1, item: 'a' }])
+    scheduler.restart(database, state)
+    scheduler.ask(session, sql)
+    scheduler.ask(session, "insert into orders values (1, 'a')")
+    expect(readTables().tables.orders).toEqual([{ id: 1, item: 'a' }])
   }
 })
 
-test('many runs: a database made anew stands where the first did', async () => {
+test('reads the tables after a rebuild', async () => {
   await database.rebuild()
-  time.restart(database, state)
-  time.ask(session, "insert into orders values (1, 'a')")
-  expect(found().tables.orders).toEqual([{ id: 1, item: 'a' }])
+  scheduler.restart(database, state)
+  scheduler.ask(session, "insert into orders values (1, 'a')")
+  expect(readTables().tables.orders).toEqual([{ id: 1, item: 'a' }])
 })

@@ -1,4 +1,7 @@
-/** What is taken for granted of this build's memory, and what rests on it. */
+/**
+ * Verifies the assumptions about this build's memory layout, and the restore logic that relies on
+ * them.
+ */
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { bootPostgres, type Database } from './database.ts'
 import { constantsEnd, shared, stackFloor } from './memory-layout.ts'
@@ -7,7 +10,7 @@ import { raw, said, stateHash, testImage } from './test-fixtures.ts'
 
 let database: Database
 let hash: string
-const memory = () => Buffer.from(database.instance!.module.HEAPU8.buffer)
+const getMemory = () => Buffer.from(database.instance!.module.HEAPU8.buffer)
 
 beforeAll(async () => {
   database = await bootPostgres(await testImage())
@@ -18,15 +21,15 @@ beforeAll(async () => {
 beforeEach(() => void database.restore())
 afterAll(() => database.close())
 
-test('layout: constants end, and the stack ends, where they are thought to', () => {
-  // The last text of the last library that was linked.
-  const lastConstant = memory().indexOf('St9type_info')
+test('finds the end of the constants and the stack at the expected addresses', () => {
+  // This is the last string of the last linked library.
+  const lastConstant = getMemory().indexOf('St9type_info')
   expect(lastConstant - (lastConstant % chunkBytes)).toBe(constantsEnd)
   const stackEnd = database.instance!.module.stackSave() - (8 << 20)
   expect(Math.ceil(stackEnd / chunkBytes) * chunkBytes).toBe(stackFloor)
 })
 
-test.each(Object.entries(shared))('layout: %s lies at %i of shared memory', (name, at) => {
+test.each(Object.entries(shared))('finds %s at offset %i of shared memory', (name, at) => {
   const sql = `select 'at ' || off || ';' from pg_shmem_allocations where name = '${name}'`
   expect(said(database, sql)).toContain(`at ${at};`)
 })
@@ -37,7 +40,7 @@ test.each([
   ['alter table t rename id to key', true],
   ['select 1 as one into u', true],
   ["do $$ begin execute 'drop table t'; end $$", true],
-])('layout: `%s` changes the mark of the catalogue: %s', (sql, isChanged) => {
+])('`%s` changes the catalog version: %s', (sql, isChanged) => {
   const before = database.port.catalogueMark
   expect(said(database, sql)).not.toContain('ERROR')
   expect(database.port.catalogueMark !== before).toBe(isChanged)
@@ -47,28 +50,28 @@ test.each([
   'truncate t; checkpoint',
   'delete from t',
   'create function f() returns int language plpgsql as $$ begin return f(); end $$; select f()',
-])('restore: nothing stays of `%s` and a vacuum', (sql) => {
+])('restores everything after `%s` and a vacuum', (sql) => {
   raw(database, sql)
   raw(database, 'vacuum t')
   database.restore()
   expect(stateHash(database)).toBe(hash)
 })
 
-test('restore: a byte planted in each page of variables and heap is found', () => {
+test('restores a modified byte in every page of the variables and the heap', () => {
   const { module, breakAt } = database.instance!
   const stack = module.stackSave()
-  for (let at = constantsEnd; at < memory().readUInt32LE(breakAt); at += 4_096) {
-    if (at < stackFloor || at > stack) memory()[at]! ^= 1
+  for (let at = constantsEnd; at < getMemory().readUInt32LE(breakAt); at += 4_096) {
+    if (at < stackFloor || at > stack) getMemory()[at]! ^= 1
   }
   expect(stateHash(database)).not.toBe(hash)
   database.restore()
   expect(stateHash(database)).toBe(hash)
 })
 
-test('restore: the stack is followed as deep as it went, also beyond its end', () => {
+test('restores the stack to its greatest depth, even after an overflow', () => {
   const top = database.instance!.module.stackSave()
   for (const bottom of [top - (2 << 20), constantsEnd >> 1]) {
-    for (let at = top; at > bottom; at -= 300_000) memory()[at]! ^= 1
+    for (let at = top; at > bottom; at -= 300_000) getMemory()[at]! ^= 1
     database.restore()
     expect(stateHash(database)).toBe(hash)
   }

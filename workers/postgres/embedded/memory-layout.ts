@@ -1,25 +1,25 @@
 /**
- * Where things lie in the memory of this very build of Postgres: constants, variables, the stack,
- * the heap. `layout.test.ts` holds each number against what Postgres says of itself.
+ * The memory layout of this exact PostgreSQL build: constants, variables, stack, and heap.
+ * `memory-layout.test.ts` verifies each number against the running instance.
  */
 import type { PostgresModule } from './pglite-types.ts'
 
-/** Texts and tables of the program lie below this address; nothing writes to them. */
+/** The program's read-only strings and tables are below this address. */
 export const constantsEnd = 39 << 16
-/** The stack grows down towards this address, and may go a little further. */
+/** The stack grows down toward this address and may slightly overflow it. */
 export const stackFloor = 46 << 16
 
-/** Places in Postgres' shared memory, as `pg_shmem_allocations` lists them. */
+/** Offsets in PostgreSQL's shared memory, as listed by `pg_shmem_allocations`. */
 export const shared = { TransamVariables: 42_880, shmInvalBuffer: 6_279_680 } as const
 
 /**
- * Postgres tells all sessions of each committed change of its catalogue, whoever made it and
- * however, in numbered messages. This is the number of the next one.
+ * Returns the number of the next shared invalidation message. PostgreSQL sends such a message for
+ * every committed catalog change, however it was made.
  */
 export function catalogueMessages({ HEAPU8, _TransamVariables }: PostgresModule): number {
   const memory = new DataView(HEAPU8.buffer)
   const base = memory.getUint32(_TransamVariables, true) - shared.TransamVariables
-  // Behind the number of the oldest one.
+  // `maxMsgNum` follows `minMsgNum`.
   return memory.getInt32(base + shared.shmInvalBuffer + 4, true)
 }
 

@@ -1,35 +1,40 @@
 /**
- * The memory of one Postgres, kept and put back in chunks. It has no write barrier, so all that can
- * have been written is compared on every restore.
+ * Saves and restores the memory of an embedded PostgreSQL in chunks. There is no write barrier, so
+ * every restore compares all memory that could have been written.
  */
 import { constantsEnd, stackFloor } from './memory-layout.ts'
 import type { PostgresModule } from './pglite-types.ts'
 
-/** Memory is compared, kept and put back in pieces of 64 KB. */
+/** Memory is compared, saved, and restored in 64 KB chunks. */
 export const chunkBytes = 1 << 16
-/** An empty one, which stays in the processor's cache. */
+/** A shared chunk of zeros, which stays in the CPU cache. */
 export const zeros = Buffer.alloc(chunkBytes)
-/** Below so many empty chunks the stack has never been: the largest frame takes one. */
+/**
+ * The stack has never grown past this many consecutive empty chunks. The largest stack frame takes
+ * one chunk.
+ */
 const stackMargin = 8
 
-/** What the memory held. */
 export interface MemoryState {
   readonly chunks: readonly Buffer[]
   readonly stack: number
-  /** Bytes that no state before it holds. */
+  /** The number of bytes that are not shared with an earlier snapshot. */
   readonly ownBytes: number
 }
 
-/** Takes and restores states of one instance's memory, between statements. */
+/** Takes and restores snapshots of one instance's memory, between statements. */
 export class Memory {
   readonly #module: PostgresModule
   readonly #breakAt: number
-  /** The state it was last at. */
+  /** The chunks of the snapshot that was last taken or restored. */
   #chunks: readonly Buffer[]
-  /** The lowest chunk of the stack that has ever held anything. */
+  /** The lowest stack chunk that has ever been written. */
   #deepest: number
 
-  /** `breakAt`: address of the word that says where used memory ends. `chunks`: what it holds. */
+  /**
+   * `breakAt` is the address of the program break pointer, and `chunks` is the current content of
+   * memory.
+   */
   constructor(module: PostgresModule, breakAt: number, chunks: readonly Buffer[]) {
     this.#module = module
     this.#breakAt = breakAt
@@ -37,7 +42,7 @@ export class Memory {
     this.#deepest = chunks.findIndex((chunk, i) => i * chunkBytes >= stackFloor && !isEmpty(chunk))
   }
 
-  /** The state it was last at, for whoever knows that nothing has run since. */
+  /** Returns the last snapshot. It is valid only if nothing has run since. */
   last(): MemoryState {
     return { chunks: this.#chunks, stack: this.#module.stackSave(), ownBytes: 0 }
   }
@@ -46,7 +51,7 @@ export class Memory {
     const memory = this.#view(this.#usedBytes())
     const chunks = this.#chunks.slice(0, Math.ceil(memory.length / chunkBytes))
     let ownBytes = 0
-    this.#eachWritable(memory.length, (i, at) => {
+    this.#forEachWritableChunk(memory.length, (i, at) => {
       const chunk = memory.subarray(at, at + chunkBytes)
       if (chunks[i]?.equals(chunk)) return
       chunks[i] = zeros.subarray(0, chunk.length)
@@ -59,11 +64,11 @@ export class Memory {
   }
 
   restore({ chunks, stack }: MemoryState): void {
-    // Read before it is put back with the rest.
+    // Read the program break before the restore overwrites it.
     const used = this.#usedBytes()
     const bytes = (chunks.length - 1) * chunkBytes + chunks.at(-1)!.length
     const memory = this.#view(bytes)
-    this.#eachWritable(bytes, (i, at) => {
+    this.#forEachWritableChunk(bytes, (i, at) => {
       if (!holds(memory, at, chunks[i]!)) memory.set(chunks[i]!, at)
     })
     this.#module.HEAPU8.fill(0, bytes, Math.max(bytes, used))
@@ -71,16 +76,16 @@ export class Memory {
     this.#chunks = chunks
   }
 
-  /** All chunks but those of constants, and of the stack where it has never been: 10 of 24 MB. */
-  #eachWritable(bytes: number, visit: (chunk: number, at: number) => void): void {
+  /** Visits every chunk except the constants and the unused stack, which make up 10 of 24 MB. */
+  #forEachWritableChunk(bytes: number, visit: (chunk: number, at: number) => void): void {
     const memory = this.#view(bytes)
     const floor = stackFloor / chunkBytes
     for (let i = this.#deepest - 1; i >= Math.max(floor, this.#deepest - stackMargin); i--) {
       if (!holds(memory, i * chunkBytes, zeros)) this.#deepest = i
     }
-    // A stack that ran over may have written anywhere.
+    // A stack overflow may have written anywhere.
     const first = this.#deepest < floor + stackMargin ? 0 : constantsEnd / chunkBytes
-    // The null pointer is an address like others here.
+    // Address 0 is writable in WebAssembly.
     if (first > 0) visit(0, 0)
     for (let i = first; i < floor; i++) visit(i, i * chunkBytes)
     for (let i = this.#deepest; i * chunkBytes < bytes; i++) visit(i, i * chunkBytes)
@@ -95,9 +100,9 @@ export class Memory {
   }
 }
 
-/** Whether a chunk of a state holds nothing. */
+/** Whether a chunk of a snapshot contains only zeros. */
 export const isEmpty = (chunk: Buffer): boolean => chunk.buffer === zeros.buffer
 
-/** Whether memory holds this chunk at an address. */
+/** Whether memory equals this chunk at an address. */
 export const holds = (memory: Buffer, at: number, chunk: Buffer): boolean =>
   memory.compare(chunk, 0, chunk.length, at, at + chunk.length) === 0

@@ -1,4 +1,4 @@
-/** What statements cost by the pages they touch, as Postgres counts them. */
+/** Tests the cost of statements by the number of pages that they access. */
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import type { ActorState } from '../../../app/postgres/embedded/actor.ts'
 import { DbSession } from '../../../app/postgres/job.ts'
@@ -16,56 +16,56 @@ let database: Database
 let state: ActorState
 let order: DbSession
 
-/** With changed rows told or not, as in a run that is shown and in one of many. */
-const timelines = new Map<boolean, Timeline>()
+/** Schedulers with row history (as in a displayed run) and without it (as in a sweep). */
+const schedulers = new Map<boolean, Timeline>()
 
 beforeAll(async () => {
   database = await bootPostgres(await testImage())
   for (const history of [false, true]) {
-    timelines.set(history, new Timeline(database, { history, costs }))
+    schedulers.set(history, new Timeline(database, { history, costs }))
   }
-  state = timelines.get(false)!.prepared(database, { order: tables })
+  state = schedulers.get(false)!.prepared(database, { order: tables })
 })
 beforeEach(() => {
   order = new DbSession('order', 'order')
 })
 afterAll(() => database.close())
 
-function begun(history = false): Timeline {
-  const time = timelines.get(history)!
-  time.restart(database, state)
-  return time
+function startRun(history = false): Timeline {
+  const scheduler = schedulers.get(history)!
+  scheduler.restart(database, state)
+  return scheduler
 }
 
-const pagesOf = (time: Timeline, sql: string): number => {
-  const job = time.send(time.nowUs() / 1000, order, sql)
-  time.run()
+const countPages = (scheduler: Timeline, sql: string): number => {
+  const job = scheduler.send(scheduler.nowUs() / 1000, order, sql)
+  scheduler.run()
   expect(job.error).toBe(null)
   expect(job.costUs).toBe(1_000 * job.pages!)
   return job.pages!
 }
 
-test('pages: a whole table costs all its pages, each time; a row by its key the way there', () => {
-  const time = begun()
-  const [{ size }] = time.ask(
+test('charges every page for each full scan and only a few pages for a key lookup', () => {
+  const scheduler = startRun()
+  const [{ size }] = scheduler.ask(
     order,
     "select (pg_relation_size('orders') / 8192)::integer as size",
   ) as { size: number }[] as [{ size: number }]
   expect(size).toBeGreaterThan(50)
-  expect(pagesOf(time, 'select sum(amount) from orders')).toBe(size)
-  expect(pagesOf(time, 'select sum(amount) from orders')).toBe(size)
-  expect(pagesOf(time, 'select amount from orders where id = 7')).toBeLessThan(5)
-  expect(pagesOf(time, 'select 1 as one')).toBe(0)
-  // It tells the same as Postgres does where one asks it to explain.
-  const [plan] = time.ask(
+  expect(countPages(scheduler, 'select sum(amount) from orders')).toBe(size)
+  expect(countPages(scheduler, 'select sum(amount) from orders')).toBe(size)
+  expect(countPages(scheduler, 'select amount from orders where id = 7')).toBeLessThan(5)
+  expect(countPages(scheduler, 'select 1 as one')).toBe(0)
+  // The count matches the buffer counts of EXPLAIN.
+  const [plan] = scheduler.ask(
     order,
     'explain (analyze, buffers, timing off, format json) select sum(amount) from orders',
   ) as [{ 'QUERY PLAN': { Plan: Record<string, number> }[] }]
-  const told = plan['QUERY PLAN'][0]!.Plan
-  expect(told['Shared Hit Blocks']! + told['Shared Read Blocks']!).toBe(size)
+  const buffers = plan['QUERY PLAN'][0]!.Plan
+  expect(buffers['Shared Hit Blocks']! + buffers['Shared Read Blocks']!).toBe(size)
 })
 
-const mixture = [
+const statements = [
   'select count(*) from orders where amount = 7',
   'select amount from orders where id = 7',
   "insert into orders values (9001, 1, 'here')",
@@ -81,19 +81,19 @@ const mixture = [
   'select amount from orders where id = 8',
 ]
 
-test('pages: as many, whether changed rows are told or not, and in each run again', () => {
+test('counts the same pages with and without history, in every run', () => {
   const run = (history: boolean) => {
-    const time = begun(history)
-    return mixture.map((sql) => pagesOf(time, sql))
+    const scheduler = startRun(history)
+    return statements.map((sql) => countPages(scheduler, sql))
   }
   const first = run(false)
   expect(first[0]).toBeGreaterThan(50)
   for (const history of [true, false, true]) expect(run(history)).toEqual(first)
 })
 
-test('pages: a transaction can be set before its first query, and pays for each statement', () => {
-  const time = begun()
-  const { jobs } = time.transaction(order, 3, [
+test('allows SET TRANSACTION before the first query and charges each statement', () => {
+  const scheduler = startRun()
+  const { jobs } = scheduler.transaction(order, 3, [
     [1, 'begin'],
     [2, 'set transaction isolation level serializable'],
     [3, 'select sum(amount) from orders'],
@@ -101,7 +101,7 @@ test('pages: a transaction can be set before its first query, and pays for each 
     [5, 'select sum(amount) from orders'],
     [6, 'commit'],
   ])
-  time.run()
+  scheduler.run()
   expect(jobs.map(({ error }) => error?.code ?? 'ok')).toEqual([
     'ok',
     'ok',
@@ -112,34 +112,34 @@ test('pages: a transaction can be set before its first query, and pays for each 
   ])
   expect(jobs[2]!.pages).toBeGreaterThan(50)
   expect(jobs.map(({ pages = 0 }) => pages).filter((pages) => pages > 0)).toHaveLength(1)
-  expect(pagesOf(time, 'select 1 as one')).toBe(0)
+  expect(countPages(scheduler, 'select 1 as one')).toBe(0)
 })
 
-test('pages: who waits behind a long reading pays with time', () => {
-  const time = begun()
-  const till = new DbSession('order', 'order#2')
-  time.send(1, order, 'select sum(amount) from orders')
-  const behind = time.send(2, till, 'select amount from orders where id = 7')
-  time.run()
-  expect(behind.executedMs).toBeGreaterThan(50)
+test('delays a statement that is queued behind a long scan', () => {
+  const scheduler = startRun()
+  const otherSession = new DbSession('order', 'order#2')
+  scheduler.send(1, order, 'select sum(amount) from orders')
+  const queued = scheduler.send(2, otherSession, 'select amount from orders where id = 7')
+  scheduler.run()
+  expect(queued.executedMs).toBeGreaterThan(50)
 })
 
-test('pages: a bulk write pays for distinct pages and not for every row', () => {
-  const time = begun()
+test('charges a bulk write for distinct pages and not for every row', () => {
+  const scheduler = startRun()
   const size = (...names: string[]) => {
     const sum = names.map((name) => `pg_relation_size('${name}')`).join(' + ')
-    return (time.ask(order, `select ((${sum}) / 8192)::int as n`) as [{ n: number }])[0].n
+    return (scheduler.ask(order, `select ((${sum}) / 8192)::int as n`) as [{ n: number }])[0].n
   }
-  const filled = pagesOf(time, 'insert into small select generate_series(1, 2000)')
+  const filled = countPages(scheduler, 'insert into small select generate_series(1, 2000)')
   expect(filled).toBe(size('small', 'small_pkey'))
 
   const before = size('orders')
-  const appended = pagesOf(
-    time,
+  const appended = countPages(
+    scheduler,
     "insert into orders select n, 1, '' from generate_series(6001, 7000) n",
   )
   expect(appended).toBeGreaterThan(size('orders') - before)
   expect(appended).toBeLessThan(size('orders_pkey') + 5 * (size('orders') - before + 1))
 
-  expect(pagesOf(time, 'update orders set amount = 0')).toBe(size('orders', 'orders_pkey'))
+  expect(countPages(scheduler, 'update orders set amount = 0')).toBe(size('orders', 'orders_pkey'))
 })

@@ -1,4 +1,7 @@
-/** PGlite's module with its surroundings replaced: bare, or with a Postgres started in it. */
+/**
+ * Instantiates PGlite's module in a deterministic environment, either empty or with PostgreSQL
+ * started.
+ */
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import path from 'node:path'
@@ -16,47 +19,49 @@ import {
   wasm,
 } from './pglite-types.ts'
 
-/** What every database of a process is made from; compiled and read once. */
-interface Parts {
+/** The assets that all databases in a process share. They are compiled and read once. */
+interface SharedAssets {
   readonly module: WasmModule
-  /** Postgres' own files: libraries, time zones, dictionaries. Nobody writes to them. */
+  /** PostgreSQL's read-only installation files: libraries, time zones, and dictionaries. */
   readonly files: ArrayBuffer
 }
 
-let parts: Promise<Parts> | null = null
+let assets: Promise<SharedAssets> | null = null
 
-/** Compiles PGlite's WebAssembly and reads its files; the same promise for every caller. */
-function loadParts(): Promise<Parts> {
-  parts ??= readParts()
-  return parts
+/** Compiles PGlite's WebAssembly and reads its files. Every caller receives the same promise. */
+function loadAssets(): Promise<SharedAssets> {
+  assets ??= readAssets()
+  return assets
 }
 
-async function readParts(): Promise<Parts> {
+async function readAssets(): Promise<SharedAssets> {
   const folder = path.dirname(createRequire(import.meta.url).resolve('@electric-sql/pglite'))
   const read = (name: string) => readFileSync(path.join(folder, name))
   compileSparingly()
-  // Other threads compile it meanwhile.
+  // Compilation continues on background threads.
   const compiling = wasm.compile(read('pglite.wasm'))
-  // So large a file has a buffer to itself.
+  // A file this large has a dedicated ArrayBuffer.
   const files = read('pglite.data').buffer
   const [module] = await Promise.all([compiling, import('@electric-sql/pglite')])
   return { module, files }
 }
 
 /**
- * Libraries that triggers and text search need. They lie in memory before Postgres begins, at the
- * same place in every instance. The others convert between encodings, 4 MB in each database: a run
- * that asks for one is followed by a fresh start.
+ * The libraries that triggers and text search need. They are loaded before PostgreSQL starts, at
+ * the same address in every instance. The other libraries convert encodings and would add 4 MB to
+ * each database, so they load on demand, and the database is rebuilt after such a run.
  */
-const loadedAhead = /\/(plpgsql|dict_snowball)\.so$/
+const preloadedLibraryPattern = /\/(plpgsql|dict_snowball)\.so$/
 const libraries = new Map<string, WasmModule>()
 
-/** Puts Postgres' own files into place: by itself the module opens each one by its path. */
-function takeFiles(module: PostgresModule): void {
-  const put = filePutter(module)
+/**
+ * Creates PostgreSQL's installation files directly, because the module would open each one by path.
+ */
+function installFiles(module: PostgresModule): void {
+  const writeFile = filePutter(module)
   module.FS_createDataFile = (file, _name, bytes) => {
-    put(file, bytes)
-    if (!loadedAhead.test(file)) return
+    writeFile(file, bytes)
+    if (!preloadedLibraryPattern.test(file)) return
     const library = libraries.get(file) ?? new wasm.Module(bytes)
     libraries.set(file, library)
     const fail = (error: unknown) => {
@@ -66,91 +71,91 @@ function takeFiles(module: PostgresModule): void {
   }
 }
 
-/** What PGlite hands its extensions and takes back: the emscripten module's options. */
+/** The Emscripten module options that PGlite passes through its extensions. */
 interface GlueOptions {
   instantiateWasm: (imports: WasmImports, ready: (...started: unknown[]) => void) => object
   preRun: ((module: PostgresModule) => void)[]
 }
 
-/** Settings of a run's Postgres, over those of PGlite's single-user mode. */
+/** Settings that override those of PGlite's single-user mode. */
 const settings = [
   'shared_buffers=4MB',
   'max_connections=5',
-  // At the default V8's own stack overflows first, which kills the backend.
+  // With the default, V8's own stack overflows first, which terminates the backend.
   'max_stack_depth=100kB',
-  // Nothing is ever recovered: the write-ahead log is kept short, since it lives in memory.
+  // Crash recovery never runs, and the WAL is stored in memory, so it is kept short.
   'wal_level=minimal',
   'max_wal_senders=0',
   'full_page_writes=off',
   'synchronous_commit=off',
   'min_wal_size=2MB',
   'lc_messages=C',
-  // Else a reading cut short has the next one begin elsewhere in a large table.
+  // Otherwise, an interrupted scan of a large table changes where the next scan starts.
   'synchronize_seqscans=off',
 ]
 
-/** An instance of PGlite's module and what a snapshot needs to know of it. */
+/** An instance of PGlite's module, with the details that snapshots need. */
 export interface Instance {
   readonly module: PostgresModule
-  /** Address of the word in memory that says where the used memory ends. */
+  /** The address of the program break pointer, which marks the end of used memory. */
   readonly breakAt: number
   readonly calls: SystemCalls
 }
 
-/** The same with a Postgres that PGlite has started. */
+/** An instance in which PGlite has started PostgreSQL. */
 export interface Started extends Instance {
   readonly pg: PGlite
-  /** The first file that is not Postgres' own. */
+  /** The first inode number that does not belong to the installation files. */
   readonly firstFile: number
 }
 
-/** Where PGlite expects the data folder. */
+/** The path at which PGlite expects the data directory. */
 const dataFolder = '/pglite/data'
 
-/** An instance with Postgres' own files, in which nothing has run yet. */
-export const bareInstance = (outside: DeterministicEnv): Promise<Instance> =>
-  create(outside, { noInitDb: true }, () => {})
+/** Creates an instance that has the installation files but has not run anything. */
+export const bareInstance = (env: DeterministicEnv): Promise<Instance> =>
+  create(env, { noInitDb: true }, () => {})
 
-/** Starts Postgres over a data folder (a tar) within the given surroundings. */
-export async function startPostgres(
-  folder: Uint8Array,
-  outside: DeterministicEnv,
-): Promise<Started> {
+/** Starts PostgreSQL on a data directory (a tar archive) in the given environment. */
+export async function startPostgres(folder: Uint8Array, env: DeterministicEnv): Promise<Started> {
   const { PGlite } = await import('@electric-sql/pglite')
-  const startParams = [...PGlite.defaultStartParams, ...settings.flatMap((one) => ['-c', one])]
+  const startParams = [
+    ...PGlite.defaultStartParams,
+    ...settings.flatMap((setting) => ['-c', setting]),
+  ]
   let firstFile = 0
-  const instance = await create(outside, { startParams }, (module) => {
+  const instance = await create(env, { startParams }, (module) => {
     firstFile = module.FS.nextInode
     unpack(folder, module, dataFolder)
   })
   return { ...instance, firstFile }
 }
 
-/** `begin` is called when Postgres' own files are there and it has not looked at them. */
+/** `beforeStart` is called after the installation files exist and before PostgreSQL reads them. */
 async function create(
-  outside: DeterministicEnv,
+  env: DeterministicEnv,
   options: { readonly noInitDb?: boolean; readonly startParams?: string[] },
-  begin: (module: PostgresModule) => void,
+  beforeStart: (module: PostgresModule) => void,
 ): Promise<Instance & { readonly pg: PGlite }> {
-  const { module: compiled, files } = await loadParts()
+  const { module: compiled, files } = await loadAssets()
   const { MemoryFS, PGlite } = await import('@electric-sql/pglite')
   let exports: WasmInstance['exports'] | null = null
   let calls: SystemCalls | null = null
-  let own: PostgresModule
+  let postgresModule: PostgresModule
   const fs = new MemoryFS()
   let fail: (error: unknown) => void = () => {}
   const failed = new Promise<never>((_resolve, reject) => {
     fail = reject
   })
-  const replaced = {
+  const extension = {
     name: 'surroundings',
-    setup: async (_pg: unknown, given: GlueOptions) => {
+    setup: async (_pg: unknown, defaults: GlueOptions) => {
       const emscriptenOpts: GlueOptions = {
-        ...given,
+        ...defaults,
         instantiateWasm: (imports, ready) => {
-          replaceImports(imports, outside)
+          replaceImports(imports, env)
           calls = imports.env as unknown as SystemCalls
-          missQuickly(calls, () => own)
+          missQuickly(calls, () => postgresModule)
           wasm.instantiate(compiled, imports).then((instance) => {
             exports = instance.exports
             ready(instance, compiled)
@@ -158,13 +163,13 @@ async function create(
           return {}
         },
         preRun: [
-          ...given.preRun,
+          ...defaults.preRun,
           (module) => {
-            own = module
-            replaceDevices(module, outside)
+            postgresModule = module
+            replaceDevices(module, env)
             growByDoubling(module)
-            takeFiles(module)
-            fs.initialSyncFs = async () => begin(module)
+            installFiles(module)
+            fs.initialSyncFs = async () => beforeStart(module)
           },
         ],
       }
@@ -175,13 +180,13 @@ async function create(
     ...options,
     fs,
     pgliteWasmModule: compiled as never,
-    // No folder is ever made here; without one given, the program for it would be read.
+    // `initdb` never runs here. Passing any module stops PGlite from loading the real one.
     initdbWasmModule: compiled as never,
-    // All that is asked of this Blob; a real one copies its bytes three times.
+    // PGlite calls only `arrayBuffer`, and a real Blob would copy the bytes three times.
     fsBundle: { arrayBuffer: async () => files } as Blob,
-    extensions: { surroundings: replaced },
+    extensions: { surroundings: extension },
   })
-  // PGlite itself would wait for ever for an instance that cannot be made.
+  // PGlite would wait forever if instantiation failed.
   const pg = await Promise.race([creating, failed])
   if (exports === null || calls === null) {
     throw new Error('PGlite started without asking for its imports')

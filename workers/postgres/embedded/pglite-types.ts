@@ -1,8 +1,8 @@
 /**
- * What is used of PGlite's WebAssembly module and of its file system in memory, in our own types.
+ * Types for the parts of PGlite's WebAssembly module and in-memory file system that Orrery uses.
  */
 
-/** A node of the file system: a file, a folder, a link or a device. */
+/** A file, directory, link, or device. */
 export interface FileNode {
   readonly id: number
   name: string
@@ -10,7 +10,7 @@ export interface FileNode {
   parent: FileNode
   name_next: FileNode | null
   rdev: number
-  /** Bytes of a file, entries of a folder by name. */
+  /** The bytes of a file, or the entries of a directory by name. */
   contents: Uint8Array | Record<string, FileNode>
   usedBytes: number
   link?: string
@@ -18,7 +18,7 @@ export interface FileNode {
   stream_ops: unknown
 }
 
-/** An open file; `shared` is what duplicated descriptors have in common. */
+/** An open file. Duplicated descriptors have the same `shared` object. */
 export interface FileStream {
   node: FileNode
   fd: number
@@ -31,7 +31,7 @@ interface DeviceOperations {
 }
 type Operation = (...values: never[]) => unknown
 
-/** The emscripten file system. */
+/** The Emscripten file system. */
 export interface FileSystem {
   readonly root: FileNode
   nameTable: (FileNode | null | undefined)[]
@@ -43,15 +43,15 @@ export interface FileSystem {
   isDir(mode: number): boolean
   lookupPath(path: string): { node: FileNode }
   readdir(path: string): string[]
-  /** `canOwn`: the bytes given become the file's content, not a copy of them. */
+  /** With `canOwn`, the file uses the given bytes without copying them. */
   writeFile(path: string, bytes: Uint8Array, options?: { canOwn?: boolean }): void
   mkdirTree(path: string): void
   readFile(path: string): Uint8Array
-  /** Takes it out of {@link nameTable}. */
+  /** Removes a node from {@link nameTable}. */
   destroyNode(node: FileNode): void
   unlink(path: string): void
   open(path: string, flags: number): FileStream
-  /** `isThere`: the file exists already, and only a library in it is made ready. */
+  /** With `isThere`, the file already exists and only its library is loaded. */
   createPreloadedFile(
     path: string,
     name: null,
@@ -73,7 +73,7 @@ type Write = (
   canOwn?: boolean,
 ) => number
 
-/** Operations of the file system in memory; every node shares these objects. */
+/** The operations of the in-memory file system. All nodes share these objects. */
 export interface MemoryFiles {
   ops_table: Record<'dir' | 'file' | 'link' | 'chrdev', { node: Record<string, Operation> }> & {
     file: { stream: { write: Write } }
@@ -84,14 +84,14 @@ export interface MemoryFiles {
   expandFileStorage(node: FileNode, neededBytes: number): void
 }
 
-/** The module as emscripten's glue exposes it. */
+/** The module as Emscripten's JavaScript glue exposes it. */
 export interface PostgresModule {
   readonly HEAPU8: Uint8Array
   readonly FS: FileSystem
   readonly MEMFS: MemoryFiles
-  /** Address of a pointer into Postgres' shared memory. */
+  /** The address of a pointer into PostgreSQL's shared memory. */
   readonly _TransamVariables: number
-  /** Is called for each of Postgres' own files. */
+  /** Called for each of PostgreSQL's installation files. */
   FS_createDataFile: (path: string, name: null, bytes: Uint8Array) => void
   addFunction(callback: (pointer: number, length: number) => number, signature: string): number
   stackSave(): number
@@ -104,26 +104,24 @@ export interface PostgresModule {
   _pq_buffer_remaining_data(): number
 }
 
-/** Calls of Postgres to its system that leave something outside its memory. */
+/** The system calls that create state outside PostgreSQL's memory. */
 export interface SystemCalls {
-  /** Answers a descriptor, or minus the number of an error. */
+  /** Returns a file descriptor, or a negated error number. */
   __syscall_openat(folder: number, pathAt: number, flags: number, more: number): number
-  /** Writes two descriptors to an address. */
+  /** Writes two file descriptors to an address. */
   __syscall_pipe2(at: number, flags: number): number
-  /** `handle`: address of what is said of the library. */
+  /** `handle` is the address of the library's descriptor. */
   _dlopen_js(handle: number): number
 }
 
-/** A compiled module; opaque. */
+/** An opaque compiled module. */
 export type WasmModule = object & { readonly wasm?: never }
-/** What a WebAssembly module is given. */
 export type WasmImports = Record<string, Record<string, unknown>>
-/** What a WebAssembly module gives. */
 export interface WasmInstance {
   readonly exports: { emscripten_get_sbrk_ptr(): number }
 }
 
-/** The part of the standard WebAssembly object that is needed (Node's types leave it out). */
+/** The required subset of the standard WebAssembly object, which Node's types omit. */
 export const wasm = (
   globalThis as unknown as {
     WebAssembly: {

@@ -1,5 +1,6 @@
 /**
- * Bytes in, bytes out over PGlite's module, synchronously: five to ten times as fast as its API.
+ * A synchronous byte channel to PGlite's module, which is five to ten times as fast as PGlite's
+ * API.
  */
 import type { PostgresPort } from '../../../app/postgres/wire/port.ts'
 import { Buffers } from './buffers.ts'
@@ -7,20 +8,29 @@ import type { DeterministicEnv } from './deterministic-env.ts'
 import { catalogueMessages, nextTransactionId } from './memory-layout.ts'
 import type { PostgresModule } from './pglite-types.ts'
 
-/** The backend ended; `message` says how. Only a snapshot's restore or a new start helps. */
+/**
+ * The backend terminated, for the reason in `message`. It must be restored from a snapshot or
+ * started again.
+ */
 export class BackendEnded extends Error {}
 
-/** Status of the exception by which PGlite's build leaves its main loop to handle an error. */
+/**
+ * The status of the exception that PGlite's build throws to leave its main loop and handle an
+ * error.
+ */
 const longJumpStatus = 100
-const firstBytes = 1 << 20
+const initialBufferBytes = 1 << 20
 
-/** A port onto one instance, which may be replaced by a fresh one behind its back. */
+/** A port to one instance. The instance can be replaced without affecting users of the port. */
 export class PglitePort extends Buffers implements PostgresPort {
-  /** Why the backend ended, null while it lives. */
+  /** The reason the backend terminated, or null while it is running. */
   ended: string | null = null
-  /** Sees every message before it is executed; `isTimed`: the first since the clock was set. */
+  /**
+   * Called with every request before it is executed. `isTimed` is true for the first request after
+   * the clock was set.
+   */
   watch: ((timeUs: number, bytes: Uint8Array, isTimed: boolean) => void) | null = null
-  /** Given by whoever keeps the state that runs begin with. */
+  /** Set by the owner of the snapshot from which runs start. */
   rewind: (timeUs: number) => boolean = () => false
   readonly outside: DeterministicEnv
   #module: PostgresModule | null = null
@@ -29,27 +39,30 @@ export class PglitePort extends Buffers implements PostgresPort {
   #read = 0
   #written = 0
 
-  constructor(module: PostgresModule, outside: DeterministicEnv) {
-    super(firstBytes, firstBytes)
-    this.outside = outside
+  constructor(module: PostgresModule, env: DeterministicEnv) {
+    super(initialBufferBytes, initialBufferBytes)
+    this.outside = env
     this.attach(module)
   }
 
-  /** Talks to this instance from now on. */
+  /** Connects the port to an instance. */
   attach(module: PostgresModule): void {
     this.#module = module
     this.ended = null
-    const read = module.addFunction((at, room) => this.#toPostgres(at, room), 'ipi')
+    const read = module.addFunction((at, capacity) => this.#toPostgres(at, capacity), 'ipi')
     const write = module.addFunction((at, length) => this.#fromPostgres(at, length), 'ipi')
     module._pgl_set_rw_cbs(read, write)
   }
 
-  /** Lets go of the instance, so that its memory can be given back. */
+  /** Releases the instance so that its memory can be freed. */
   detach(): void {
     this.#module = null
   }
 
-  /** Executes a message seen by {@link watch} again, at its time; answers the answer's length. */
+  /**
+   * Replays a request that {@link watch} recorded, at its original time, and returns the length of
+   * the response.
+   */
   repeat(timeUs: number, bytes: Uint8Array, isTimed = true): number {
     if (isTimed) this.clock(timeUs)
     this.grow(bytes.length)
@@ -83,20 +96,20 @@ export class PglitePort extends Buffers implements PostgresPort {
     this.#read = 0
     this.#written = 0
     try {
-      // One buffer may hold several messages; the main loop returns after each.
-      while (this.#read < length || module._pq_buffer_remaining_data() > 0) mainLoopOnce(module)
+      // A buffer may contain several messages, and the main loop returns after each one.
+      while (this.#read < length || module._pq_buffer_remaining_data() > 0) runMainLoopOnce(module)
       module._PostgresSendReadyForQueryIfNecessary()
       module._pgl_pq_flush()
     } catch (thrown) {
-      // emscripten's own exceptions are no Errors, but have a message.
+      // Emscripten's exceptions are not `Error` objects, but they have a message.
       this.ended = String((thrown as { message?: unknown } | null)?.message ?? thrown)
       throw new BackendEnded(this.ended)
     }
     return this.#written
   }
 
-  #toPostgres(at: number, room: number): number {
-    const count = Math.min(this.#length - this.#read, room)
+  #toPostgres(at: number, capacity: number): number {
+    const count = Math.min(this.#length - this.#read, capacity)
     this.#module!.HEAPU8.set(this.out.subarray(this.#read, this.#read + count), at)
     this.#read += count
     return count
@@ -115,8 +128,11 @@ export class PglitePort extends Buffers implements PostgresPort {
   }
 }
 
-/** One message; an error of Postgres leaves the main loop by an exception and is handled apart. */
-function mainLoopOnce(module: PostgresModule): void {
+/**
+ * Processes one message. A PostgreSQL error leaves the main loop as an exception and is handled
+ * separately.
+ */
+function runMainLoopOnce(module: PostgresModule): void {
   const stack = module.stackSave()
   try {
     module._PostgresMainLoopOnce()

@@ -1,6 +1,6 @@
 /**
- * A restored database is a fresh one: the snapshot rests on PGlite's internals, so all that a
- * program could notice is compared, and the memory and the files besides.
+ * A restored database must be indistinguishable from a new one. Snapshots depend on PGlite's
+ * internals, so these tests compare everything that SQL can observe, as well as memory and files.
  */
 import { createHash } from 'node:crypto'
 import { createRequire } from 'node:module'
@@ -11,7 +11,8 @@ import { wasm } from './pglite-types.ts'
 import { raw, said, stateHash, testImage } from './test-fixtures.ts'
 
 /**
- * Whatever leaves or shows a trace: rows' places, numbers given out, time, chance, settings, files.
+ * Statements that create or expose state: row locations, IDs, time, randomness, settings, and
+ * files.
  */
 const probe = [
   `create table p (id serial primary key, n int generated always as identity,
@@ -74,8 +75,8 @@ const probe = [
   "begin; insert into p (v) values ('left open')",
 ]
 
-/** Hash of everything Postgres says to the probe, which ends inside a transaction. */
-function probed(database: Database): string {
+/** Returns a hash of all responses to the probe, which ends inside a transaction. */
+function runProbe(database: Database): string {
   const hash = createHash('sha256')
   probe.forEach((sql, i) => {
     database.port.clock(1_000 * i)
@@ -88,68 +89,68 @@ let image: Uint8Array
 let fresh: { before: string; said: string; after: string }
 let restored: Database
 
-/** What a database is before the probe, says to it, and is after it. */
-function told(database: Database) {
+/** Returns hashes of the state before the probe, the responses, and the state after it. */
+function fingerprintProbe(database: Database) {
   database.reseed(7)
-  return { before: stateHash(database), said: probed(database), after: stateHash(database) }
+  return { before: stateHash(database), said: runProbe(database), after: stateHash(database) }
 }
 
-const seeding =
+const seedSql =
   "create table seeded (id int primary key, v text); insert into seeded values (1, 'a')"
 
-async function ready(): Promise<Database> {
+async function createDatabase(): Promise<Database> {
   const database = await bootPostgres(image)
-  raw(database, seeding)
+  raw(database, seedSql)
   database.snapshot()
   return database
 }
 
 beforeAll(async () => {
   image = await testImage()
-  const first = await ready()
-  fresh = told(first)
+  const first = await createDatabase()
+  fresh = fingerprintProbe(first)
   first.close()
-  restored = await ready()
+  restored = await createDatabase()
 })
 
-test('snapshot: two fresh databases are equal to the byte, before and after', async () => {
-  const second = await ready()
-  expect(told(second)).toEqual(fresh)
+test('creates byte-identical databases, before and after the probe', async () => {
+  const second = await createDatabase()
+  expect(fingerprintProbe(second)).toEqual(fresh)
   second.close()
 })
 
-test('snapshot: a restored database is a fresh one, twenty times over', () => {
+test('matches a new database after each of twenty restores', () => {
   for (let i = 0; i < 20; i++) {
     expect(restored.restore()).toBe(true)
-    expect(told(restored)).toEqual(fresh)
+    expect(fingerprintProbe(restored)).toEqual(fresh)
   }
 })
 
-test('snapshot: a database begun anew is a new one, whatever it held', async () => {
+test('matches a new database after a reset to the image', async () => {
   const database = await bootPostgres(image)
   const first = stateHash(database)
   raw(database, 'create table seeded (other text)')
   database.snapshot()
   database.reseed(3)
-  probed(database)
+  runProbe(database)
   expect(database.renew()).toBe(true)
   expect(stateHash(database)).toBe(first)
-  raw(database, seeding)
+  raw(database, seedSql)
   database.snapshot()
-  expect(told(database)).toEqual(fresh)
+  expect(fingerprintProbe(database)).toEqual(fresh)
   expect(database.restore()).toBe(true)
-  expect(told(database)).toEqual(fresh)
+  expect(fingerprintProbe(database)).toEqual(fresh)
   database.close()
 })
 
-test('snapshot: the probe says something, and something else for another seed', () => {
+test('gives different probe responses for a different seed', () => {
   restored.restore()
   restored.reseed(8)
   expect(said(restored, 'select 1 as one')).toContain('one')
-  expect(probed(restored)).not.toBe(fresh.said)
+  expect(runProbe(restored)).not.toBe(fresh.said)
 })
 
-test('snapshot: a backend that ended is put back', () => {
+test('restores a backend that has terminated', () => {
   restored.restore()
   raw(restored, 'create table t (a int)')
   expect(() => raw(restored, 'copy t from stdin')).toThrow()
@@ -157,68 +158,78 @@ test('snapshot: a backend that ended is put back', () => {
   expect(() => raw(restored, 'select 1')).toThrow()
   expect(restored.restore()).toBe(true)
   expect(restored.fatal).toBeNull()
-  expect(told(restored)).toEqual(fresh)
+  expect(fingerprintProbe(restored)).toEqual(fresh)
 })
 
-test('snapshot: a library loaded since cannot be taken back: a fresh instance repeats the steps', async () => {
-  const database = await ready()
+test('rebuilds the instance if a library was loaded after the snapshot', async () => {
+  const database = await createDatabase()
   database.port.clock(5_000)
   raw(database, "load 'pgoutput'")
   expect(database.restore()).toBe(false)
   await database.rebuild()
-  expect(told(database)).toEqual(fresh)
+  expect(fingerprintProbe(database)).toEqual(fresh)
   expect(database.restore()).toBe(true)
-  expect(told(database)).toEqual(fresh)
+  expect(fingerprintProbe(database)).toEqual(fresh)
   database.close()
 })
 
-test('snapshot: memory that grew within bounds is put back, beyond them the instance is replaced', async () => {
-  const database = await ready()
+test('restores moderate memory growth and rebuilds after excessive growth', async () => {
+  const database = await createDatabase()
   const sizeBytes = () => database.instance!.module.HEAPU8.length
   const grow = (times: number) =>
     said(
       database,
       `select length(string_agg(repeat('x', 1000000), '')) from generate_series(1, ${times})`,
     )
-  const atFirst = sizeBytes()
+  const initialBytes = sizeBytes()
   expect(grow(60)).toContain('60000000')
-  expect(sizeBytes()).toBeGreaterThan(atFirst)
+  expect(sizeBytes()).toBeGreaterThan(initialBytes)
   expect(database.restore()).toBe(true)
-  expect(told(database)).toEqual(fresh)
+  expect(fingerprintProbe(database)).toEqual(fresh)
   database.restore()
   expect(grow(150)).toContain('150000000')
   expect(database.restore()).toBe(false)
   await database.rebuild()
-  expect(sizeBytes()).toBe(atFirst)
-  expect(told(database)).toEqual(fresh)
+  expect(sizeBytes()).toBe(initialBytes)
+  expect(fingerprintProbe(database)).toEqual(fresh)
   database.close()
 })
 
-test('virtual: databases of one thread have each their own clock and chance', async () => {
-  const other = await ready()
+test('gives each database in a thread its own clock and randomness', async () => {
+  const other = await createDatabase()
   restored.restore()
   restored.reseed(1)
   other.reseed(2)
-  const ask = (database: Database, timeUs: number) => {
+  const query = (database: Database, timeUs: number) => {
     database.port.clock(timeUs)
     return said(database, 'select clock_timestamp(), random(), gen_random_uuid()')
   }
-  const mixed = [ask(restored, 1), ask(other, 2_000_001), ask(restored, 3), ask(other, 4)]
+  const interleaved = [
+    query(restored, 1),
+    query(other, 2_000_001),
+    query(restored, 3),
+    query(other, 4),
+  ]
   restored.restore()
   restored.reseed(1)
   other.restore()
   other.reseed(2)
-  const apart = [ask(restored, 1), ask(restored, 3), ask(other, 2_000_001), ask(other, 4)]
-  expect([mixed[0], mixed[2], mixed[1], mixed[3]]).toEqual(apart)
-  expect(mixed[1]).toContain('2026-01-01 00:00:02.000001+00')
+  const sequential = [
+    query(restored, 1),
+    query(restored, 3),
+    query(other, 2_000_001),
+    query(other, 4),
+  ]
+  expect([interleaved[0], interleaved[2], interleaved[1], interleaved[3]]).toEqual(sequential)
+  expect(interleaved[1]).toContain('2026-01-01 00:00:02.000001+00')
   other.close()
 })
 
-test('virtual: nothing global is left replaced', async () => {
+test('leaves globals unchanged', async () => {
   const crypto = createRequire(import.meta.url)('node:crypto') as Record<string, unknown>
   const before = [Date.now, wasm.instantiate, crypto.randomFillSync, performance.now, Math.random]
   const booting = bootPostgres(image)
-  // Not even while a database starts: others run meanwhile.
+  // This also holds during boot, because other code runs concurrently.
   expect([Date.now, wasm.instantiate, crypto.randomFillSync]).toEqual(before.slice(0, 3))
   ;(await booting).close()
   expect([Date.now, wasm.instantiate, crypto.randomFillSync, performance.now, Math.random]).toEqual(
@@ -226,7 +237,7 @@ test('virtual: nothing global is left replaced', async () => {
   )
 })
 
-test('image: what is installed is there, templates are not', () => {
+test("contains Orrery's functions and no template databases", () => {
   expect(installedSql).toContain('pg_sleep')
   restored.restore()
   expect(said(restored, 'select string_agg(datname, $$,$$) from pg_database')).toContain(

@@ -10,22 +10,22 @@ const migration = `create table orders (id int primary key, item text not null d
   insert into orders values (1), (2), (3)`
 
 let database: Database
-let time: Timeline
+let scheduler: Timeline
 let state: ActorState
 let session: DbSession
 
 beforeAll(async () => {
   database = await bootPostgres(await testImage())
-  time = new Timeline(database)
-  state = time.prepared(database, { order: migration })
+  scheduler = new Timeline(database)
+  state = scheduler.prepared(database, { order: migration })
 })
 beforeEach(() => {
-  time.restart(database, state)
+  scheduler.restart(database, state)
   session = new DbSession('order', 'order#1')
 })
 afterAll(() => database.close())
 
-const query = (sql: string, params: unknown[] = []) => time.ask(session, sql, params)
+const query = (sql: string, params: unknown[] = []) => scheduler.ask(session, sql, params)
 
 test('a repeated query sees a write that happened in between', () => {
   const sql = 'select item from orders where id = $1'
@@ -36,15 +36,15 @@ test('a repeated query sees a write that happened in between', () => {
 
 test('a transaction sees its own writes, and a later query does not see them after a rollback', () => {
   const count = 'select count(*)::int as n from orders'
-  const { jobs } = time.transaction(session, 1, [
+  const { jobs } = scheduler.transaction(session, 1, [
     [10, 'begin'],
     [11, count],
     [12, 'insert into orders values (4)'],
     [13, count],
     [14, 'rollback'],
   ])
-  const after = time.send(20, session, count)
-  time.run()
+  const after = scheduler.send(20, session, count)
+  scheduler.run()
   const counts = [jobs[1]!, jobs[3]!, after].map(({ result }) => result?.rows)
   expect(counts).toEqual([[{ n: 3 }], [{ n: 4 }], [{ n: 3 }]])
 })
@@ -60,8 +60,8 @@ test.each([
   ["select 'today'::timestamptz as at", [], 86_400_000],
   ["select lower('[now,)'::tstzrange) as at", [], 50],
 ])('%s follows the clock', (sql, params, laterMs) => {
-  const jobs = [0, laterMs].map((atMs) => time.send(atMs, session, sql, params))
-  time.run()
+  const jobs = [0, laterMs].map((atMs) => scheduler.send(atMs, session, sql, params))
+  scheduler.run()
   const [first, second] = jobs.map(({ result }) => (result!.rows[0] as { at: Date }).at.getTime())
   expect(second! - first!).toBe(laterMs)
 })
@@ -69,13 +69,13 @@ test.each([
 /** Runs the statements in one transaction and returns the rows or the error of the last one. */
 function queryInTransaction(...statements: string[]): unknown {
   const steps = ['begin', ...statements, 'commit']
-  const startMs = time.nowUs() / 1000
-  const { jobs } = time.transaction(
+  const startMs = scheduler.nowUs() / 1000
+  const { jobs } = scheduler.transaction(
     session,
     1,
     steps.map((sql, i) => [startMs + 5 * i, sql]),
   )
-  time.run()
+  scheduler.run()
   const { result, error } = jobs.at(-2)!
   return error?.message ?? result!.rows
 }

@@ -1,5 +1,6 @@
 /**
- * Two services on one database: a schema and a role each, and never one's statement as the other.
+ * Two services share one database. Each has its own schema and role, and never runs a statement as
+ * the other.
  */
 import fc from 'fast-check'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
@@ -10,7 +11,7 @@ import { testImage } from './test-fixtures.ts'
 import { Timeline } from './test-scheduler.ts'
 
 let database: Database
-let time: Timeline
+let scheduler: Timeline
 let state: ActorState
 let order: DbSession
 let stock: DbSession
@@ -21,67 +22,69 @@ beforeAll(async () => {
     ['orders', 'order'],
     ['items', 'stock'],
   ])
-  time = new Timeline(database, {
+  scheduler = new Timeline(database, {
     isShared: true,
     services: ['order', 'stock'],
     history: true,
     owners,
   })
-  state = time.prepared(database, {
+  state = scheduler.prepared(database, {
     order: 'create table orders (id int primary key); create table same (who text)',
     stock: 'create table items (id int primary key); create table same (who text)',
   })
 })
 beforeEach(() => {
-  time.restart(database, state)
+  scheduler.restart(database, state)
   order = new DbSession('order', 'order')
   stock = new DbSession('stock', 'stock')
 })
 afterAll(() => database.close())
 
 const whoami = 'select current_user::text as role, current_schema()::text as schema'
-const as = (service: string) => [{ role: `${service}_role`, schema: service }]
+const identityRows = (service: string) => [{ role: `${service}_role`, schema: service }]
 
-test('shared: each service sees its own tables, of the same name too', () => {
-  time.ask(order, "insert into same values ('order')")
-  time.ask(stock, "insert into same values ('stock')")
-  expect(time.ask(order, 'select * from same')).toEqual([{ who: 'order' }])
-  expect(time.ask(stock, 'select * from same')).toEqual([{ who: 'stock' }])
-  expect(time.changes.map(({ service, table }) => `${service}.${table}`)).toEqual([
+test('gives each service its own tables, even with identical names', () => {
+  scheduler.ask(order, "insert into same values ('order')")
+  scheduler.ask(stock, "insert into same values ('stock')")
+  expect(scheduler.ask(order, 'select * from same')).toEqual([{ who: 'order' }])
+  expect(scheduler.ask(stock, 'select * from same')).toEqual([{ who: 'stock' }])
+  expect(scheduler.changes.map(({ service, table }) => `${service}.${table}`)).toEqual([
     'order.same',
     'stock.same',
   ])
-  expect(time.actor.finalTables().tables).toEqual({
+  expect(scheduler.actor.finalTables().tables).toEqual({
     order: { orders: [], same: [{ who: 'order' }] },
     stock: { items: [], same: [{ who: 'stock' }] },
   })
 })
 
-test('shared: another service’s table is refused, with its owner', () => {
-  const because = 'belongs to service stock: call one of its methods instead'
-  expect(time.ask(order, 'select * from items')).toContain(`table items ${because}`)
-  expect(time.ask(order, 'select * from stock.items')).toMatch(/^42501 permission denied.*stock/)
-  expect(time.ask(order, 'insert into stock.items values (1)')).toContain('to service stock')
+test("denies access to another service's table and names the owner", () => {
+  const hint = 'belongs to service stock: call one of its methods instead'
+  expect(scheduler.ask(order, 'select * from items')).toContain(`table items ${hint}`)
+  expect(scheduler.ask(order, 'select * from stock.items')).toMatch(
+    /^42501 permission denied.*stock/,
+  )
+  expect(scheduler.ask(order, 'insert into stock.items values (1)')).toContain('to service stock')
 })
 
-// Rule 1: the switch has a Sync of its own, or a failing statement undoes it and the next one runs
-// as the wrong service.
-test('shared: after failures of every kind the next statement is its own service’s', () => {
+// The role switch needs its own Sync. Otherwise, a failed statement would roll it back, and the
+// next statement would run as the wrong service.
+test('uses the correct role after any kind of failure', () => {
   const failing = ['select 1/0', 'selec', 'select * from nowhere', 'insert into same values (1/0)']
   for (const sql of failing) {
     for (const [first, second] of [
       [order, stock],
       [stock, order],
     ] as const) {
-      expect(time.ask(first, sql)).toMatch(/^(22|42)/)
-      expect(time.ask(second, whoami)).toEqual(as(second.service))
-      expect(time.ask(first, sql)).toMatch(/^(22|42)/)
-      expect(time.ask(first, whoami)).toEqual(as(first.service))
+      expect(scheduler.ask(first, sql)).toMatch(/^(22|42)/)
+      expect(scheduler.ask(second, whoami)).toEqual(identityRows(second.service))
+      expect(scheduler.ask(first, sql)).toMatch(/^(22|42)/)
+      expect(scheduler.ask(first, whoami)).toEqual(identityRows(first.service))
     }
   }
 })
 
-test('shared: any mixture of failures, transactions and settings keeps services apart', () => {
+test('isolates services under any mix of failures, transactions, and settings', () => {
   const statement = fc.constantFrom(
     whoami,
     'select 1/0',
@@ -106,38 +109,38 @@ test('shared: any mixture of failures, transactions and settings keeps services 
   })
   fc.assert(
     fc.property(fc.array(step, { minLength: 2, maxLength: 8 }), (steps) => {
-      time.restart(database, state)
+      scheduler.restart(database, state)
       for (const [i, { isOrder, ending, statements }] of steps.entries()) {
         const session = new DbSession(isOrder ? 'order' : 'stock', `${i}`)
         const atMs = 100 * i
         if (ending === 'none') {
-          for (const [k, sql] of statements.entries()) time.send(atMs + 2 * k, session, sql)
+          for (const [k, sql] of statements.entries()) scheduler.send(atMs + 2 * k, session, sql)
         } else {
           const inner = statements.map((sql, k): [number, string] => [atMs + 2 + 2 * k, sql])
           const end: [number, string][] = ending === 'crash' ? [] : [[atMs + 50, ending]]
-          time.transaction(session, i, [[atMs, 'begin'], ...inner, ...end])
-          if (ending === 'crash') time.crash(atMs + 50, session)
+          scheduler.transaction(session, i, [[atMs, 'begin'], ...inner, ...end])
+          if (ending === 'crash') scheduler.crash(atMs + 50, session)
         }
         const other = new DbSession(isOrder ? 'stock' : 'order', `other of ${i}`)
-        const check = time.send(atMs + 90, other, whoami)
-        time.run()
-        expect(check.result?.rows).toEqual(as(other.service))
+        const check = scheduler.send(atMs + 90, other, whoami)
+        scheduler.run()
+        expect(check.result?.rows).toEqual(identityRows(other.service))
       }
-      time.actor.assertQuiet()
+      scheduler.actor.assertQuiet()
     }),
     { numRuns: 60 },
   )
 })
 
-test('shared: a transaction keeps its service while others wait', () => {
-  const { jobs } = time.transaction(order, 5, [
+test("keeps a transaction's role while other services wait", () => {
+  const { jobs } = scheduler.transaction(order, 5, [
     [1, 'begin'],
     [3, whoami],
     [5, 'commit'],
   ])
-  const waiting = time.send(2, stock, whoami)
-  time.run()
-  expect(jobs[1]!.result?.rows).toEqual(as('order'))
-  expect(waiting.result?.rows).toEqual(as('stock'))
+  const waiting = scheduler.send(2, stock, whoami)
+  scheduler.run()
+  expect(jobs[1]!.result?.rows).toEqual(identityRows('order'))
+  expect(waiting.result?.rows).toEqual(identityRows('stock'))
   expect(waiting.executedMs).toBe(5.2)
 })

@@ -1,4 +1,4 @@
-/** Many states of one instance: each comes back byte for byte, in whatever order. */
+/** Every snapshot of an instance can be restored byte for byte, in any order. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { bootPostgres, type Database } from './database.ts'
 import type { State } from './snapshots.ts'
@@ -10,7 +10,7 @@ beforeAll(async () => {
 })
 afterAll(() => database.close())
 
-/** What changes memory, files that grow, files that come and go, and the backend's own state. */
+/** Statements that change memory, grow files, create and delete files, and change backend state. */
 const steps = [
   'create table t (id serial primary key, v text); insert into t (v) select repeat(i::text, 50) from generate_series(1, 500) i',
   'update t set v = v || id where id % 3 = 0',
@@ -24,26 +24,26 @@ const steps = [
   'insert into t (v) select repeat($$x$$, 9000) from generate_series(1, 300); vacuum t',
 ]
 
-test('states: going back and forth, memory, files and descriptors are what they were', () => {
+test('restores memory, files, and descriptors in any order', () => {
   const states = database.states
-  const kept: { state: State; hash: string }[] = []
-  const keep = () => kept.push({ state: states.take(), hash: stateHash(database) })
-  keep()
+  const saved: { state: State; hash: string }[] = []
+  const save = () => saved.push({ state: states.take(), hash: stateHash(database) })
+  save()
   for (const step of steps) {
     raw(database, step)
-    keep()
+    save()
   }
-  // Every pair of neighbours in this order is a way forwards, back, or to itself.
+  // This order includes forward, backward, and repeated restores.
   for (const i of [10, 0, 5, 3, 9, 1, 1, 7, 2, 10, 4, 8, 6, 0]) {
-    states.restore(kept[i]!.state)
-    expect({ i, hash: stateHash(database) }).toEqual({ i, hash: kept[i]!.hash })
-    // What is done at a state leaves no mark on any.
+    states.restore(saved[i]!.state)
+    expect({ i, hash: stateHash(database) }).toEqual({ i, hash: saved[i]!.hash })
+    // Changes made after a restore must not affect any snapshot.
     raw(database, `create table mark_${i} as select * from generate_series(1, 3000) n; analyze`)
   }
-  expect(new Set(kept.map(({ hash }) => hash)).size).toBe(kept.length)
+  expect(new Set(saved.map(({ hash }) => hash)).size).toBe(saved.length)
 })
 
-test('states: what is built upon a state that was gone back to is a state like the others', () => {
+test('supports snapshots that branch from a restored snapshot', () => {
   raw(database, 'rollback')
   const states = database.states
   raw(database, 'create table branch (a int)')
@@ -64,36 +64,36 @@ test('states: what is built upon a state that was gone back to is a state like t
   expect(count()).toBe('4000')
 })
 
-test('states: files of the image are shared until they are written to, which nobody else sees', async () => {
+test("shares the image's files until a write, which other databases do not see", async () => {
   const image = await testImage()
   const before = Buffer.from(image)
-  const [one, other] = [await bootPostgres(image), await bootPostgres(image)]
+  const [writer, other] = [await bootPostgres(image), await bootPostgres(image)]
   const fresh = stateHash(other)
-  // A checkpoint writes to the files of the catalogue, and to the log.
-  raw(one, 'create table mine (a int primary key); checkpoint')
-  expect(stateHash(one)).not.toBe(fresh)
+  // A checkpoint writes to the catalog files and the WAL.
+  raw(writer, 'create table mine (a int primary key); checkpoint')
+  expect(stateHash(writer)).not.toBe(fresh)
   expect(before.equals(image)).toBe(true)
   expect(stateHash(other)).toBe(fresh)
-  expect(one.renew()).toBe(true)
-  expect(stateHash(one)).toBe(fresh)
-  one.close()
+  expect(writer.renew()).toBe(true)
+  expect(stateHash(writer)).toBe(fresh)
+  writer.close()
   other.close()
 })
 
-test('states: one shares with its neighbours what has not changed', () => {
+test('shares unchanged data between consecutive snapshots', () => {
   const states = database.states
   states.take()
   raw(database, 'create table small (a int); insert into small values (1)')
   expect(states.take().ownBytes).toBeLessThan(6 << 20)
 })
 
-test('states: files that were only added are gone, and a map that was missing is found', () => {
+test('removes added files on restore and finds a map file once it exists', () => {
   const states = database.states
   raw(database, 'create table growing (a int)')
   const [before, hash] = [states.take(), stateHash(database)]
   const mapBytes = () =>
     /(\d+)C\|/.exec(said(database, "select pg_relation_size('growing', 'fsm')"))
-  for (let again = 0; again < 2; again++) {
+  for (let attempt = 0; attempt < 2; attempt++) {
     raw(database, 'insert into growing values (1)')
     expect(mapBytes()?.[1]).toBe('0')
     raw(database, 'insert into growing select generate_series(1, 1000)')

@@ -1,10 +1,10 @@
 /**
- * States of one Postgres to come back to, byte for byte, within ms: its WebAssembly memory and
- * its files in memory. A state shares with the others what has not changed, chunks of 64 KB of
- * memory and pages of 8 KB of a file. It rests on PGlite's internals, so the version is pinned and
- * `probe.test.ts` compares a restored database with fresh ones.
+ * Byte-exact snapshots of an embedded PostgreSQL's WebAssembly memory and in-memory files, which
+ * restore in milliseconds. Snapshots share unchanged data in 64 KB memory chunks and 8 KB file
+ * pages. The implementation depends on PGlite's internals, so its version is pinned and
+ * `probe.test.ts` compares restored databases with new ones.
  *
- * Memory is compared (`memory.ts`); what happens to files is watched.
+ * Memory changes are found by comparison (`memory-snapshot.ts`), and file changes by hooks.
  */
 import { allNodes, pageBits, watchAttributes, watchFolders, watchWrites } from './file-tracking.ts'
 import { Memory, type MemoryState } from './memory-snapshot.ts'
@@ -12,10 +12,13 @@ import type { FileNode, FileStream, PostgresModule } from './pglite-types.ts'
 
 const noPages: ReadonlyMap<number, Uint8Array> = new Map()
 
-/** The array a file lies in. What differs from `base` is in `pages`, but for pages just written. */
-interface Content {
+/**
+ * The backing array of a file. `pages` holds the pages that differ from `base`, except for those in
+ * `written`.
+ */
+interface FileContent {
   readonly live: Uint8Array
-  /** Pages as they were when first seen, each copied before it was first written. */
+  /** The original pages, each copied before its first write. */
   readonly base: Map<number, Uint8Array>
   pages: ReadonlyMap<number, Uint8Array>
   readonly written: Set<number>
@@ -28,12 +31,12 @@ interface NodeState {
   readonly next: FileNode | null
   readonly mode: number
   readonly usedBytes: number
-  readonly content: Content | null
+  readonly content: FileContent | null
   readonly pages: ReadonlyMap<number, Uint8Array>
   readonly entries: Record<string, FileNode> | null
 }
 
-/** A state; opaque to all but {@link States}. */
+/** A snapshot, which is opaque outside {@link PostgresSnapshotManager}. */
 export interface State {
   readonly memory: MemoryState
   readonly nodes: ReadonlyMap<FileNode, NodeState>
@@ -41,29 +44,32 @@ export interface State {
   readonly streams: readonly ({ stream: FileStream; fields: object; shared: object } | null)[]
   readonly nextInode: number
   readonly path: string
-  /** Bytes that no state before it holds. */
+  /** The number of bytes that are not shared with an earlier snapshot. */
   readonly ownBytes: number
 }
 
-/** Takes and restores states of one instance, between statements; one of these an instance. */
+/** Takes and restores snapshots between statements. Each instance must have only one manager. */
 export class States {
-  /** The one it was in when this was made. */
+  /** The state of the instance when the manager was created. */
   readonly first: State
   readonly #module: PostgresModule
   readonly #memory: Memory
-  readonly #contents = new WeakMap<Uint8Array, Content>()
-  readonly #written = new Set<Content>()
-  /** Entries of each folder as they lie in a state, for those not touched since. */
+  readonly #contents = new WeakMap<Uint8Array, FileContent>()
+  readonly #written = new Set<FileContent>()
+  /** The saved entries of each directory that has not changed since they were saved. */
   readonly #entries = new WeakMap<FileNode, Record<string, FileNode>>()
-  /** The state it was last at, and the nodes that have been changed since. */
+  /** The snapshot that was last taken or restored, and the nodes that have changed since. */
   #last: State | null = null
   readonly #touched = new Set<FileNode>()
-  /** The state in which every node has its name and place; null after one of them has changed. */
-  #placed: State | null = null
-  /** Entries that have been made since, which moves no other. */
+  /**
+   * The snapshot that matches the name and location of every node, or null after a rename or
+   * removal.
+   */
+  #layoutSnapshot: State | null = null
+  /** The entries created since then. Creating an entry does not move any other. */
   #added: { readonly folder: FileNode; readonly name: string }[] = []
 
-  /** `breakAt` and `chunks` are those of {@link Memory}. */
+  /** `breakAt` and `chunks` are passed to the memory snapshotter. */
   constructor(module: PostgresModule, breakAt: number, chunks: readonly Buffer[]) {
     this.#module = module
     this.#memory = new Memory(module, breakAt, chunks)
@@ -71,22 +77,22 @@ export class States {
     watchWrites(module, (node, from, to) => this.#touch(node, from, to))
     watchFolders(module, (folder, name) => {
       this.#entries.delete(folder)
-      if (name === undefined) this.#placed = null
+      if (name === undefined) this.#layoutSnapshot = null
       else this.#added.push({ folder, name })
     })
-    this.first = this.#with(this.#memory.last())
+    this.first = this.#capture(this.#memory.last())
   }
 
-  /** What there is now. */
+  /** Takes a snapshot of the current state. */
   take(): State {
-    return this.#with(this.#memory.take())
+    return this.#capture(this.#memory.take())
   }
 
-  #with(memory: MemoryState): State {
+  #capture(memory: MemoryState): State {
     const { FS } = this.#module
     const pagedBytes = this.#takePages()
     const nodes = new Map<FileNode, NodeState>()
-    for (const node of allNodes(this.#module)) nodes.set(node, this.#nodeState(node))
+    for (const node of allNodes(this.#module)) nodes.set(node, this.#captureNode(node))
     const state: State = {
       memory,
       nodes,
@@ -98,14 +104,14 @@ export class States {
       path: FS.currentPath,
       ownBytes: memory.ownBytes + pagedBytes,
     }
-    this.#placed = state
+    this.#layoutSnapshot = state
     this.#added = []
     this.#last = state
     this.#touched.clear()
     return state
   }
 
-  /** Puts everything back, byte for byte. */
+  /** Restores a snapshot byte for byte. */
   restore(state: State): void {
     this.#memory.restore(state.memory)
     for (const node of this.#last === state ? this.#touched : state.nodes.keys()) {
@@ -114,8 +120,8 @@ export class States {
     }
     this.#last = state
     this.#touched.clear()
-    if (this.#placed === state) this.#removeAdded()
-    else this.#restorePlaces(state)
+    if (this.#layoutSnapshot === state) this.#removeAdded()
+    else this.#restoreLayout(state)
     this.#added = []
     const { FS } = this.#module
     FS.nextInode = state.nextInode
@@ -130,7 +136,7 @@ export class States {
     }
   }
 
-  /** Moves what was written since the last state into the contents' pages. */
+  /** Saves the pages written since the last snapshot and returns their size in bytes. */
   #takePages(): number {
     let ownBytes = 0
     for (const content of this.#written) {
@@ -147,10 +153,10 @@ export class States {
     return ownBytes
   }
 
-  #nodeState(node: FileNode): NodeState {
+  #captureNode(node: FileNode): NodeState {
     const { FS } = this.#module
     const { name, parent, mode, usedBytes } = node
-    const content = FS.isFile(mode) ? this.#contentOf(node.contents as Uint8Array) : null
+    const content = FS.isFile(mode) ? this.#getContent(node.contents as Uint8Array) : null
     const isFolder = FS.isDir(mode) && node.contents !== undefined
     let entries = isFolder ? (this.#entries.get(node) ?? null) : null
     if (isFolder && entries === null) {
@@ -162,8 +168,8 @@ export class States {
     return { node, name, parent, next, mode, usedBytes, content, pages, entries }
   }
 
-  /** A file's first bytes may have come as signed ones: any array of bytes will do. */
-  #contentOf(live: Uint8Array): Content {
+  /** A file's initial bytes may be in a signed array. Any byte array works here. */
+  #getContent(live: Uint8Array): FileContent {
     let content = this.#contents.get(live)
     if (content === undefined) {
       content = { live, base: new Map(), pages: noPages, written: new Set() }
@@ -183,13 +189,13 @@ export class States {
   #removeAdded(): void {
     for (const { folder, name } of this.#added.reverse()) {
       const entries = folder.contents as Record<string, FileNode>
-      // Making it may have failed.
+      // Creating the entry may have failed.
       if (entries[name] !== undefined) this.#module.FS.destroyNode(entries[name])
       delete entries[name]
     }
   }
 
-  #restorePlaces(state: State): void {
+  #restoreLayout(state: State): void {
     for (const { node, name, parent, next, entries } of state.nodes.values()) {
       node.name = name
       node.parent = parent
@@ -201,10 +207,10 @@ export class States {
     const { nameTable } = this.#module.FS
     nameTable.length = state.names.length
     for (let i = 0; i < state.names.length; i++) nameTable[i] = state.names[i]
-    this.#placed = state
+    this.#layoutSnapshot = state
   }
 
-  #restoreContent(content: Content, pages: ReadonlyMap<number, Uint8Array>): void {
+  #restoreContent(content: FileContent, pages: ReadonlyMap<number, Uint8Array>): void {
     if (content.pages === pages && content.written.size === 0) return
     const { live, base, written } = content
     for (const page of new Set([...written, ...content.pages.keys(), ...pages.keys()])) {
@@ -217,7 +223,10 @@ export class States {
     this.#written.delete(content)
   }
 
-  /** Notes pages about to be written. A file that grows gets a new array, which no state knows. */
+  /**
+   * Records the pages that are about to be written. A file that grows gets a new array, which no
+   * snapshot references.
+   */
   #touch(node: FileNode, from: number, to: number): void {
     this.#touched.add(node)
     const content = this.#contents.get(node.contents as Uint8Array)

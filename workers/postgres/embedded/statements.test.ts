@@ -1,5 +1,6 @@
 /**
- * What a statement may do: caches, waits, refusals, time and chance, and tables told at the end.
+ * Tests statement behavior: schema changes, sleeping, rejected statements, time, randomness, and
+ * final tables.
  */
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import type { ActorState } from '../../../app/postgres/embedded/actor.ts'
@@ -9,150 +10,154 @@ import { testImage } from './test-fixtures.ts'
 import { Timeline } from './test-scheduler.ts'
 
 let database: Database
-let time: Timeline
+let scheduler: Timeline
 let state: ActorState
-let one: DbSession
-let two: DbSession
+let sessionA: DbSession
+let sessionB: DbSession
 
 beforeAll(async () => {
   database = await bootPostgres(await testImage())
-  time = new Timeline(database, { owners: new Map([['stock', 'warehouse']]) })
-  state = time.prepared(database, {
+  scheduler = new Timeline(database, { owners: new Map([['stock', 'warehouse']]) })
+  state = scheduler.prepared(database, {
     order: `create table orders (id int primary key, item text not null default 'tea');
       create table lines (id int references orders deferrable initially deferred)`,
   })
 })
 beforeEach(() => {
-  time.restart(database, state)
-  one = new DbSession('order', 'order#1')
-  two = new DbSession('order', 'order#2')
+  scheduler.restart(database, state)
+  sessionA = new DbSession('order', 'order#1')
+  sessionB = new DbSession('order', 'order#2')
 })
 afterAll(() => database.close())
 
 const insert = 'insert into orders values ($1)'
 const count = 'select count(*)::int as n from orders'
 
-test('statements: migrations are applied once in a database’s life', () => {
-  const again = [...state.applied].map((key) => key.slice('order\0'.length))
-  const known = time.send(1, one, again[0]!, [], { control: 'migrate' })
+test('applies each migration once per database', () => {
+  const appliedSql = [...state.applied].map((key) => key.slice('order\0'.length))
+  const known = scheduler.send(1, sessionA, appliedSql[0]!, [], { control: 'migrate' })
   const added = 'create table extra (id int); insert into extra values (1)'
-  const fresh = time.send(2, one, added, [], { control: 'migrate' })
-  const twice = time.send(5, two, added, [], { control: 'migrate' })
-  const wrong = time.send(8, two, 'create table half (id int); selec 1', [], { control: 'migrate' })
-  const open = time.send(9, two, 'begin; create table half (id int)', [], { control: 'migrate' })
-  time.run()
+  const fresh = scheduler.send(2, sessionA, added, [], { control: 'migrate' })
+  const twice = scheduler.send(5, sessionB, added, [], { control: 'migrate' })
+  const wrong = scheduler.send(8, sessionB, 'create table half (id int); selec 1', [], {
+    control: 'migrate',
+  })
+  const open = scheduler.send(9, sessionB, 'begin; create table half (id int)', [], {
+    control: 'migrate',
+  })
+  scheduler.run()
   expect([known.costUs, fresh.costUs, twice.costUs]).toEqual([200, 1002, 200])
   expect(wrong.error).toMatchObject({ code: '42601', position: 29 })
   expect(open.error).toMatchObject({ code: '0A000' })
-  expect(time.ask(one, 'select * from extra')).toEqual([{ id: 1 }])
-  expect(time.ask(one, 'select * from half')).toMatch(/^42P01/)
-  expect(time.actor.applied.size).toBe(2)
+  expect(scheduler.ask(sessionA, 'select * from extra')).toEqual([{ id: 1 }])
+  expect(scheduler.ask(sessionA, 'select * from half')).toMatch(/^42P01/)
+  expect(scheduler.actor.applied.size).toBe(2)
 })
 
-// Rule 4: statements are forgotten when tables change.
-test('statements: repeated statements follow changes of tables', () => {
+test('reflects schema changes in repeated statements', () => {
   const all = 'select * from orders'
-  time.ask(one, insert, [1])
-  expect(time.ask(one, all)).toEqual([{ id: 1, item: 'tea' }])
-  time.ask(one, 'alter table orders add column paid bool')
-  expect(time.ask(one, all)).toEqual([{ id: 1, item: 'tea', paid: null }])
-  time.ask(one, "do $$ begin execute 'alter table orders drop column paid'; end $$")
-  expect(time.ask(one, all)).toEqual([{ id: 1, item: 'tea' }])
+  scheduler.ask(sessionA, insert, [1])
+  expect(scheduler.ask(sessionA, all)).toEqual([{ id: 1, item: 'tea' }])
+  scheduler.ask(sessionA, 'alter table orders add column paid bool')
+  expect(scheduler.ask(sessionA, all)).toEqual([{ id: 1, item: 'tea', paid: null }])
+  scheduler.ask(sessionA, "do $$ begin execute 'alter table orders drop column paid'; end $$")
+  expect(scheduler.ask(sessionA, all)).toEqual([{ id: 1, item: 'tea' }])
   for (const sql of ['deallocate all', 'discard all', 'deallocate s1']) {
-    time.ask(one, sql)
-    expect(time.ask(one, all)).toEqual([{ id: 1, item: 'tea' }])
+    scheduler.ask(sessionA, sql)
+    expect(scheduler.ask(sessionA, all)).toEqual([{ id: 1, item: 'tea' }])
   }
-  // Changed behind our back, in a function, so no statement tells.
-  time.ask(
-    one,
+  // A function changes the table, so the statement text does not reveal the change.
+  scheduler.ask(
+    sessionA,
     `create function widen() returns void language plpgsql as
        $$ begin alter table orders add column more int; end $$`,
   )
-  expect(time.ask(one, all)).toEqual([{ id: 1, item: 'tea' }])
-  time.ask(one, 'select widen()')
-  expect(time.ask(one, all)).toEqual([{ id: 1, item: 'tea', more: null }])
+  expect(scheduler.ask(sessionA, all)).toEqual([{ id: 1, item: 'tea' }])
+  scheduler.ask(sessionA, 'select widen()')
+  expect(scheduler.ask(sessionA, all)).toEqual([{ id: 1, item: 'tea', more: null }])
 })
 
-test('statements: a change of tables that is rolled back is forgotten with what was parsed in it', () => {
+test('forgets a schema change that was rolled back', () => {
   const all = 'select * from orders'
-  const { jobs } = time.transaction(one, 12, [
+  const { jobs } = scheduler.transaction(sessionA, 12, [
     [1, 'begin'],
     [2, 'alter table orders add column paid bool'],
     [3, insert, [1]],
     [4, all],
     [5, 'rollback'],
   ])
-  time.run()
+  scheduler.run()
   expect(jobs[3]!.result?.rows).toEqual([{ id: 1, item: 'tea', paid: null }])
-  time.ask(one, insert, [2])
-  expect(time.ask(one, all)).toEqual([{ id: 2, item: 'tea' }])
+  scheduler.ask(sessionA, insert, [2])
+  expect(scheduler.ask(sessionA, all)).toEqual([{ id: 2, item: 'tea' }])
 })
 
-// Rule 7: nothing waits in real time.
-test('statements: sleeping in Postgres takes virtual time, in every form', () => {
-  const asleep = time.send(1, one, 'select pg_sleep($1)', [2.5])
-  const next = time.send(1, two, count)
+test('charges virtual time for every form of pg_sleep', () => {
+  const asleep = scheduler.send(1, sessionA, 'select pg_sleep($1)', [2.5])
+  const next = scheduler.send(1, sessionB, count)
   const rest = [
     "select pg_sleep_for('5 minutes')",
     "select pg_sleep_until(now() + interval '1 hour')",
     'select pg_sleep(-1)',
     'select pg_sleep(null)',
     'do $$ begin perform pg_sleep(1); perform pg_sleep(2); end $$',
-  ].map((sql) => time.send(3000, one, sql))
-  time.run()
+  ].map((sql) => scheduler.send(3000, sessionA, sql))
+  scheduler.run()
   expect(asleep.costUs).toBe(2_500_202)
   expect(next.executedMs).toBeCloseTo(2501.202, 6)
   expect(rest.map(({ costUs }) => Math.floor(costUs / 1e6))).toEqual([300, 3600, 0, 0, 3])
 })
 
-test('statements: a loop that waits for the clock ends, and costs what it waited', () => {
-  const job = time.send(
+test('terminates a loop that polls the clock and charges the time that it waited', () => {
+  const job = scheduler.send(
     1,
-    one,
+    sessionA,
     `do $$ declare t timestamptz := clock_timestamp() + interval '30 ms';
        begin while clock_timestamp() < t loop end loop; end $$`,
   )
-  time.run()
+  scheduler.run()
   expect(job.error).toBeNull()
   expect(Math.round(job.costUs / 1000)).toBe(31)
 })
 
-test('statements: the real pg_sleep cannot be called', () => {
-  expect(time.ask(one, 'select pg_sleep_in_real_time(100)')).toMatch(/^42501/)
+test('denies access to the real pg_sleep', () => {
+  expect(scheduler.ask(sessionA, 'select pg_sleep_in_real_time(100)')).toMatch(/^42501/)
 })
 
-test('statements: endless recursion is an error', () => {
-  time.ask(
-    one,
+test('reports infinite recursion as an error', () => {
+  scheduler.ask(
+    sessionA,
     `create function deep(n int) returns int language plpgsql as
     $$ begin return deep(n + 1); end $$`,
   )
-  expect(time.ask(one, 'select deep(1)')).toMatch(/^54001/)
-  expect(time.ask(one, 'select 1 as n')).toEqual([{ n: 1 }])
+  expect(scheduler.ask(sessionA, 'select deep(1)')).toMatch(/^54001/)
+  expect(scheduler.ask(sessionA, 'select 1 as n')).toEqual([{ n: 1 }])
 })
 
-// Rule 8: what would end the backend is refused before it is sent.
-test('statements: COPY FROM STDIN is refused, wherever it stands', () => {
-  expect(time.ask(one, 'COPY orders (id) FROM STDIN')).toMatch(/^0A000 COPY/)
-  const script = time.send(2, one, 'select 1; copy orders from stdin', [], { control: 'migrate' })
-  time.run()
+// A statement that would terminate the backend is rejected before it is sent.
+test('rejects COPY FROM STDIN in statements and migrations', () => {
+  expect(scheduler.ask(sessionA, 'COPY orders (id) FROM STDIN')).toMatch(/^0A000 COPY/)
+  const script = scheduler.send(2, sessionA, 'select 1; copy orders from stdin', [], {
+    control: 'migrate',
+  })
+  scheduler.run()
   expect(script.error).toMatchObject({ code: '0A000', hint: expect.stringContaining('unnest') })
-  expect(time.ask(one, 'copy orders to stdout')).toEqual([])
+  expect(scheduler.ask(sessionA, 'copy orders to stdout')).toEqual([])
   expect(database.fatal).toBeNull()
 })
 
-test('statements: a backend that ended is said to every job, and is whole again when rebuilt', async () => {
-  // In this build of Postgres a conversion calls a function that is not there. It is in a library
-  // that no snapshot holds, so a restore is not enough.
-  expect(time.ask(one, "select convert_to('é', 'LATIN1')")).toMatch(/^57P02/)
-  expect(time.ask(one, 'select 1')).toMatch(/^57P02 the database has ended/)
+test('fails every job after the backend terminates, and recovers after a rebuild', async () => {
+  // In this build, an encoding conversion calls a missing function. It also loads a library that no
+  // snapshot contains, so a restore is not enough.
+  expect(scheduler.ask(sessionA, "select convert_to('é', 'LATIN1')")).toMatch(/^57P02/)
+  expect(scheduler.ask(sessionA, 'select 1')).toMatch(/^57P02 the database has ended/)
   expect(database.restore()).toBe(false)
   await database.rebuild()
-  time.restart(database, state)
-  expect(time.ask(one, 'select 1 as n')).toEqual([{ n: 1 }])
+  scheduler.restart(database, state)
+  expect(scheduler.ask(sessionA, 'select 1 as n')).toEqual([{ n: 1 }])
 })
 
-test('statements: an instance has no special rights', () => {
+test('gives an instance no special privileges', () => {
   for (const sql of [
     "copy orders to program 'ls'",
     "select pg_read_file('postgresql.conf')",
@@ -162,51 +167,52 @@ test('statements: an instance has no special rights', () => {
     "load 'pgoutput'",
     'delete from pg_class',
   ]) {
-    expect(time.ask(one, sql)).toMatch(/^42501/)
+    expect(scheduler.ask(sessionA, sql)).toMatch(/^42501/)
   }
 })
 
-test('statements: errors name whose table it is', () => {
-  expect(time.ask(one, 'select * from stock')).toBe(
+test('adds hints to common errors', () => {
+  expect(scheduler.ask(sessionA, 'select * from stock')).toBe(
     '42P01 relation "stock" does not exist: table stock belongs to service warehouse: ' +
       'call one of its methods instead',
   )
-  expect(time.ask(one, 'select 1; select 2')).toMatch(/^42601 db\.query takes one statement/)
-  expect(time.ask(one, insert, [])).toBe(
+  expect(scheduler.ask(sessionA, 'select 1; select 2')).toMatch(
+    /^42601 db\.query takes one statement/,
+  )
+  expect(scheduler.ask(sessionA, insert, [])).toBe(
     '08P01 the statement has 1 parameters, but 0 values were given',
   )
-  expect(time.ask(one, 'select \0 1')).toMatch(/^22021/)
+  expect(scheduler.ask(sessionA, 'select \0 1')).toMatch(/^22021/)
 })
 
-// Rule 14 and the promise: the same bytes every run.
-test('statements: time follows the virtual clock, chance the seed', () => {
-  const asked = `select now() as now, clock_timestamp() as clock, random() as random,
+test('derives time from the virtual clock and randomness from the seed', () => {
+  const selectSql = `select now() as now, clock_timestamp() as clock, random() as random,
     gen_random_uuid()::text as uuid, uuidv7()::text as uuid7`
-  const ask = (atMs: number, seed: number) => {
-    time.restart(database, state, seed)
-    const job = time.send(atMs, one, asked)
-    time.run()
+  const query = (atMs: number, seed: number) => {
+    scheduler.restart(database, state, seed)
+    const job = scheduler.send(atMs, sessionA, selectSql)
+    scheduler.run()
     return job.result!.rows[0] as { now: Date; clock: Date; random: number; uuid: string }
   }
-  const first = ask(1_234.567, 1)
+  const first = query(1_234.567, 1)
   expect(first.now.toISOString()).toBe('2026-01-01T00:00:01.234Z')
   expect(first.clock.getTime()).toBe(first.now.getTime())
-  expect(ask(1_234.567, 1)).toEqual(first)
-  const other = ask(1_234.567, 2)
+  expect(query(1_234.567, 1)).toEqual(first)
+  const other = query(1_234.567, 2)
   expect(other.now).toEqual(first.now)
   expect(other.random).not.toBe(first.random)
   expect(other.uuid).not.toBe(first.uuid)
-  expect(time.ask(one, "select to_char(now(), 'US') as us")).toEqual([{ us: '234769' }])
+  expect(scheduler.ask(sessionA, "select to_char(now(), 'US') as us")).toEqual([{ us: '234769' }])
 })
 
-test('statements: final tables are in the order of their keys, and the open transaction is not in them', () => {
-  for (const id of [3, 1, 2]) time.ask(one, insert, [id])
-  time.transaction(one, 12, [
+test('orders final tables by key and excludes an open transaction', () => {
+  for (const id of [3, 1, 2]) scheduler.ask(sessionA, insert, [id])
+  scheduler.transaction(sessionA, 12, [
     [20, 'begin'],
     [21, insert, [9]],
   ])
-  time.run()
-  const { tables, cut, shapes } = time.actor.finalTables()
+  scheduler.run()
+  const { tables, cut, shapes } = scheduler.actor.finalTables()
   expect(shapes).toEqual(state.shapes)
   expect(tables).toEqual({
     order: {
@@ -217,11 +223,11 @@ test('statements: final tables are in the order of their keys, and the open tran
   expect(cut).toEqual([])
 })
 
-test('statements: final tables are shown with the µs that a Date cuts', () => {
+test('displays final timestamps with the microseconds that a Date drops', () => {
   const at = ['2026-01-02 03:04:05.123456+00', 'infinity', '2026-01-02 03:04:05.12+00']
-  time.ask(one, 'create table times (at timestamptz[])')
-  time.ask(one, 'insert into times values ($1)', [at])
-  const { tables, shown } = time.actor.finalTables()
+  scheduler.ask(sessionA, 'create table times (at timestamptz[])')
+  scheduler.ask(sessionA, 'insert into times values ($1)', [at])
+  const { tables, shown } = scheduler.actor.finalTables()
   const iso = (ms: string) => `2026-01-02T03:04:05.${ms}Z`
   expect(tables.order!.times).toEqual([
     { at: [new Date(iso('123')), 'infinity', new Date(iso('120'))] },
@@ -229,14 +235,14 @@ test('statements: final tables are shown with the µs that a Date cuts', () => {
   expect(shown.order!.times).toEqual([{ at: [iso('123456'), 'infinity', iso('120')] }])
 })
 
-test('statements: a table beyond the limit is cut, and named', () => {
-  time.ask(one, 'insert into orders select generate_series(1, 10001)')
-  const { tables, cut } = time.actor.finalTables()
+test('truncates and reports a table that exceeds the row limit', () => {
+  scheduler.ask(sessionA, 'insert into orders select generate_series(1, 10001)')
+  const { tables, cut } = scheduler.actor.finalTables()
   expect(tables.order!.orders!.length).toBe(10_000)
   expect(cut).toEqual([{ service: 'order', table: 'orders' }])
 })
 
-test('statements: shapes tell columns, keys and first rows', async () => {
+test('describes the columns, keys, and initial rows of each table', async () => {
   expect(state.shapes).toEqual([
     { service: 'order', table: 'orders', columns: ['id', 'item'], key: [0], rows: [] },
     { service: 'order', table: 'lines', columns: ['id'], key: [], rows: [] },

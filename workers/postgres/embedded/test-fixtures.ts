@@ -1,4 +1,7 @@
-/** What tests need of Postgres: an image made once per machine, and hashes of all there is. */
+/**
+ * Test helpers for the embedded database: a cached image, raw queries, and a hash of the complete
+ * state.
+ */
 import { createHash } from 'node:crypto'
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
@@ -9,7 +12,9 @@ import type { Database } from './database.ts'
 import { buildImage } from './image.ts'
 import type { FileNode } from './pglite-types.ts'
 
-/** The image these sources build, kept in the temporary folder under their hash. */
+/**
+ * Returns the image for the current sources, cached in the temporary directory under their hash.
+ */
 export async function testImage(): Promise<Uint8Array> {
   const hash = createHash('sha256').update(installedSql)
   for (const name of [
@@ -31,20 +36,20 @@ export async function testImage(): Promise<Uint8Array> {
   return readFileSync(file)
 }
 
-/** Sends one message of the simple protocol and answers the raw bytes that come back. */
+/** Sends one simple query and returns the raw response. */
 export function raw({ port }: Database, sql: string): Uint8Array {
   const wire = new Wire(port)
   wire.query(sql)
   return port.answer.subarray(0, wire.send())
 }
 
-/** The printable parts of what comes back. */
+/** Sends a query and returns the printable parts of the response. */
 export const said = (database: Database, sql: string): string =>
   Buffer.from(raw(database, sql))
     .toString('latin1')
     .replace(/[^\x20-\x7e]+/g, '|')
 
-/** A hash of the used memory and of every file, folder and descriptor. */
+/** Hashes the used memory and every file, directory, and descriptor. */
 export function stateHash({ instance }: Pick<Database, 'instance'>): string {
   const { module, breakAt } = instance!
   const { FS, HEAPU8 } = module

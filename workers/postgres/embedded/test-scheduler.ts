@@ -1,4 +1,3 @@
-/** The smallest engine a database can have, for tests: a list of what happens when. */
 import {
   type ActorOptions,
   type ActorState,
@@ -16,30 +15,30 @@ import {
 import { encodeParams } from '../../../app/postgres/wire/encode-params.ts'
 import type { Database } from './database.ts'
 
-/** A job of a test, which knows when it was executed and whether it was answered. */
+/** A job that records when it was executed and whether it received a response. */
 export interface TestJob extends Job {
   isAnswered: boolean
   executedMs: number
 }
 
-/** Milliseconds, as a test reads them. */
-const ms = (us: number): string => (us / 1000).toFixed(1)
+/** Formats microseconds as milliseconds. */
+const formatMs = (us: number): string => (us / 1000).toFixed(1)
 
-/** A host for actors in tests: virtual time over an array. */
+/** A minimal engine for actor tests, which runs an array of events in virtual time. */
 export class Timeline implements ActorHost<TestJob> {
   readonly actor: DatabaseActor<TestJob>
-  /** What was executed: time, instance, statement, outcome, cost. */
+  /** One line per executed job, with its time, instance, statement, outcome, and cost. */
   readonly executions: string[] = []
   readonly changes: HistoryRow[] = []
   /** The factor by which all costs are multiplied, as under a `slow` fault. */
   slowness = 1
   readonly timers: TimeoutHost<TestJob> = {
-    expireAfter: (us, job) => this.#at(this.#nowUs + us, () => this.actor.expire(job)),
+    expireAfter: (us, job) => this.#schedule(this.#nowUs + us, () => this.actor.expire(job)),
     slownessOf: () => this.slowness,
     createRollback: (job) => ({ ...job, control: 'gone', sql: '', transaction: null }),
   }
   #nowUs = 0
-  #agenda: { atUs: number; act: () => void }[] = []
+  #events: { atUs: number; act: () => void }[] = []
 
   constructor(database: Database, options: Partial<ActorOptions> = {}) {
     this.actor = new DatabaseActor(database.port, this, {
@@ -53,7 +52,7 @@ export class Timeline implements ActorHost<TestJob> {
     })
   }
 
-  /** Migrates, takes the snapshot and is ready to run, once or many times. */
+  /** Applies the migrations and takes the snapshot from which runs start. */
   prepared(database: Database, migrations: Record<string, string>): ActorState {
     this.actor.admit()
     for (const [service, sql] of Object.entries(migrations)) {
@@ -68,48 +67,46 @@ export class Timeline implements ActorHost<TestJob> {
     return state
   }
 
-  /** As it was when {@link prepared}. */
+  /** Restores the state that {@link prepare} captured. */
   restart(database: Database, state: ActorState, seed = 1): void {
     if (!database.restore()) throw new Error('the database could not be restored')
     database.reseed(seed)
     this.actor.reset(state)
     this.executions.length = 0
     this.changes.length = 0
-    this.#agenda = []
+    this.#events = []
     this.#nowUs = 0
     this.slowness = 1
   }
 
-  /** Has a job arrive at a time in ms. */
+  /** Schedules a job to arrive at `atMs`. */
   send(
     atMs: number,
     session: DbSession,
     sql: string,
     params: unknown = [],
-    more: { control?: Control; transaction?: Transaction; line?: number } = {},
+    options: { control?: Control; transaction?: Transaction; line?: number } = {},
   ): TestJob {
     const encoded = encodeParams(params)
     if (!encoded.ok) throw new Error(encoded.message)
     const job: TestJob = {
       session,
-      transaction: more.transaction ?? null,
-      control: more.control ?? 'none',
+      transaction: options.transaction ?? null,
+      control: options.control ?? 'none',
       sql,
       params: encoded.params,
-      line: more.line ?? 0,
+      line: options.line ?? 0,
       result: null,
       error: null,
       costUs: 0,
       isAnswered: false,
       executedMs: -1,
     }
-    this.#at(Math.round(1000 * atMs), () => this.actor.arrive(job))
+    this.#schedule(Math.round(1000 * atMs), () => this.actor.arrive(job))
     return job
   }
 
-  /**
-   * A transaction whose begin, statements and end arrive at times in ms; returns it and its jobs.
-   */
+  /** Schedules the steps of a transaction, and returns the transaction and its jobs. */
   transaction(
     session: DbSession,
     line: number,
@@ -128,24 +125,24 @@ export class Timeline implements ActorHost<TestJob> {
     return { transaction, jobs }
   }
 
-  /** The session's instance dies; the database learns it at this time. */
+  /** Schedules the disconnect of a crashed instance. */
   crash(atMs: number, session: DbSession): void {
     this.send(atMs, session, '', [], { control: 'gone' })
   }
 
-  /** Runs until nothing is left to happen. */
+  /** Runs until no events remain. */
   run(): string[] {
     for (;;) {
-      // Events of one time keep the order in which they were put there: the sort is stable.
-      this.#agenda.sort((a, b) => a.atUs - b.atUs)
-      const event = this.#agenda.shift()
+      // The sort is stable, so simultaneous events stay in insertion order.
+      this.#events.sort((a, b) => a.atUs - b.atUs)
+      const event = this.#events.shift()
       if (event === undefined) return this.executions
       this.#nowUs = event.atUs
       event.act()
     }
   }
 
-  /** One statement alone, from now on: its rows, or its error's code and message. */
+  /** Runs one statement now, and returns its rows or its error code and message. */
   ask(session: DbSession, sql: string, params: unknown = []): unknown {
     const job = this.send(this.#nowUs / 1000, session, sql, params)
     this.run()
@@ -158,10 +155,12 @@ export class Timeline implements ActorHost<TestJob> {
 
   executed(job: TestJob): void {
     job.executedMs = this.#nowUs / 1000
-    const what = job.control === 'none' ? job.sql : job.control
+    const label = job.control === 'none' ? job.sql : job.control
     const outcome = job.error === null ? `${job.result!.rowCount}` : job.error.code
     const { instance } = job.session
-    this.executions.push(`${ms(this.#nowUs)} ${instance}: ${what} → ${outcome} (${ms(job.costUs)})`)
+    this.executions.push(
+      `${formatMs(this.#nowUs)} ${instance}: ${label} → ${outcome} (${formatMs(job.costUs)})`,
+    )
   }
 
   changed(rows: readonly HistoryRow[]): void {
@@ -169,7 +168,7 @@ export class Timeline implements ActorHost<TestJob> {
   }
 
   finishAfter(costUs: number, job: TestJob): void {
-    this.#at(this.#nowUs + Math.round(costUs * this.slowness), () => this.actor.finished(job))
+    this.#schedule(this.#nowUs + Math.round(costUs * this.slowness), () => this.actor.finished(job))
   }
 
   answer(job: TestJob): void {
@@ -177,7 +176,7 @@ export class Timeline implements ActorHost<TestJob> {
     job.isAnswered = true
   }
 
-  #at(atUs: number, act: () => void): void {
-    this.#agenda.push({ atUs, act })
+  #schedule(atUs: number, act: () => void): void {
+    this.#events.push({ atUs, act })
   }
 }

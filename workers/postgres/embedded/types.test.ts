@@ -1,4 +1,4 @@
-/** Values on their way to Postgres and back. */
+/** Tests the round trip of values through PostgreSQL. */
 import fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { ActorState } from '../../../app/postgres/embedded/actor.ts'
@@ -8,20 +8,20 @@ import { testImage } from './test-fixtures.ts'
 import { Timeline } from './test-scheduler.ts'
 
 let database: Database
-let time: Timeline
+let scheduler: Timeline
 let state: ActorState
 const session = new DbSession('order', 'order')
 
 beforeAll(async () => {
   database = await bootPostgres(await testImage())
-  time = new Timeline(database)
-  state = time.prepared(database, { order: 'create table t (id int)' })
+  scheduler = new Timeline(database)
+  state = scheduler.prepared(database, { order: 'create table t (id int)' })
 })
 afterAll(() => database.close())
 
-/** A value sent as a parameter of this type and read again. */
-const through = (type: string, value: unknown) => {
-  const rows = time.ask(session, `select $1::${type} as value`, [value])
+/** Sends a value as a parameter of this type and reads it back. */
+const roundTrip = (type: string, value: unknown) => {
+  const rows = scheduler.ask(session, `select $1::${type} as value`, [value])
   return Array.isArray(rows) ? (rows as { value: unknown }[])[0]!.value : rows
 }
 
@@ -81,8 +81,8 @@ test.each([
   ['jsonb[]', [{ a: 1 }, null], [{ a: 1 }, null]],
   ['timestamptz[]', [new Date(1), null], [new Date(1), null]],
   ['interval', '1 day', '1 day'],
-])('types: %s %o', (type, value, expected) => {
-  expect(through(type, value)).toEqual(expected)
+])('round-trips %s %o', (type, value, expected) => {
+  expect(roundTrip(type, value)).toEqual(expected)
 })
 
 test.each([
@@ -92,42 +92,42 @@ test.each([
   ['jsonb', 'not json', '22P02'],
   ['timestamptz', 'yesterday-ish', '22007'],
   ['text', 'a\0b', '22021'],
-])('types: %s refuses %o', (type, value, code) => {
-  expect(through(type, value)).toMatch(new RegExp(`^${code}`))
+])('rejects an invalid %s value: %o', (type, value, code) => {
+  expect(roundTrip(type, value)).toMatch(new RegExp(`^${code}`))
 })
 
-test('types: any text and any whole number come back', () => {
+test('round-trips any string and any 64-bit integer', () => {
   fc.assert(
     fc.property(
       fc.string({ unit: 'grapheme' }).filter((text) => !text.includes('\0')),
       fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }),
       (text, number) => {
-        expect(through('text', text)).toBe(text)
-        expect(BigInt(through('int8', number) as number)).toBe(number)
+        expect(roundTrip('text', text)).toBe(text)
+        expect(BigInt(roundTrip('int8', number) as number)).toBe(number)
       },
     ),
     { numRuns: 200 },
   )
 })
 
-test('types: a time in another zone is the same instant', () => {
+test('returns the same timestamp in any time zone', () => {
   const at = new Date(1_767_225_600_500)
   for (const zone of ['Asia/Kolkata', 'America/New_York', 'UTC']) {
-    time.ask(session, `set timezone to '${zone}'`)
-    expect(through('timestamptz', at)).toEqual(at)
+    scheduler.ask(session, `set timezone to '${zone}'`)
+    expect(roundTrip('timestamptz', at)).toEqual(at)
   }
 })
 
-test('types: rows of a million bytes and of a thousand columns', () => {
+test('handles a million-byte value and a thousand columns', () => {
   const long = 'é'.repeat(500_000)
-  expect(through('text', long)).toBe(long)
+  expect(roundTrip('text', long)).toBe(long)
   const columns = Array.from({ length: 1_000 }, (_, i) => `${i} as c${i}`)
-  const [row] = time.ask(session, `select ${columns.join(', ')}`) as Record<string, number>[]
+  const [row] = scheduler.ask(session, `select ${columns.join(', ')}`) as Record<string, number>[]
   expect(row!.c999).toBe(999)
 })
 
-test('types: columns named __proto__ or alike are columns', () => {
-  const rows = time.ask(session, `select 1 as "__proto__", 2 as a, 3 as "constructor", 4 as a`)
+test('treats __proto__ and constructor as ordinary column names', () => {
+  const rows = scheduler.ask(session, `select 1 as "__proto__", 2 as a, 3 as "constructor", 4 as a`)
   const [row] = rows as object[]
   expect(Object.getPrototypeOf(row)).toBe(Object.prototype)
   expect(Object.entries(row!)).toEqual([
@@ -137,25 +137,25 @@ test('types: columns named __proto__ or alike are columns', () => {
   ])
 })
 
-test('types: dates are of the class that was given', () => {
+test('creates dates with the configured class', () => {
   class VirtualDate extends Date {}
-  const own = new Timeline(database, { dates: VirtualDate })
-  own.restart(database, state)
-  const [row] = own.ask(session, 'select now() as now') as { now: unknown }[]
+  const customScheduler = new Timeline(database, { dates: VirtualDate })
+  customScheduler.restart(database, state)
+  const [row] = customScheduler.ask(session, 'select now() as now') as { now: unknown }[]
   expect(row!.now).toBeInstanceOf(VirtualDate)
 })
 
-test('types: texts are sorted as in English where asked for, and else by their codes', () => {
-  const sorted = (how: string) =>
-    time.ask(
+test('sorts by English rules on request and by code point otherwise', () => {
+  const sortWith = (collation: string) =>
+    scheduler.ask(
       session,
-      `select string_agg(t, '' order by t ${how}) as t from unnest('{b,a,C,ä,z}'::text[]) t`,
+      `select string_agg(t, '' order by t ${collation}) as t from unnest('{b,a,C,ä,z}'::text[]) t`,
     )
-  expect(sorted('')).toEqual([{ t: 'Cabzä' }])
-  expect(sorted('collate "en_US"')).toEqual([{ t: 'aäbCz' }])
-  expect(sorted('collate "en_US.utf8"')).toEqual([{ t: 'aäbCz' }])
+  expect(sortWith('')).toEqual([{ t: 'Cabzä' }])
+  expect(sortWith('collate "en_US"')).toEqual([{ t: 'aäbCz' }])
+  expect(sortWith('collate "en_US.utf8"')).toEqual([{ t: 'aäbCz' }])
   const swedish = "create collation swedish (provider = icu, locale = 'sv-SE')"
-  expect(time.ask(session, swedish)).toBe('0A000 this Postgres has the order of English alone')
+  expect(scheduler.ask(session, swedish)).toBe('0A000 this Postgres has the order of English alone')
   const plain = "create collation plain (provider = icu, locale = 'und')"
-  expect(time.ask(session, plain)).toEqual([])
+  expect(scheduler.ask(session, plain)).toEqual([])
 })

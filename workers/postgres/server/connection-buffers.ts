@@ -1,10 +1,9 @@
-/** One connection to a server, from the simulation's side. */
 import type { ConnectionPort } from '../../../app/postgres/server/port.ts'
 import { Buffers } from '../embedded/buffers.ts'
 
-const firstBytes = 1 << 14
+const initialBufferBytes = 1 << 14
 
-/** A connection by its place among those of the server, and the number of the server's process. */
+/** A connection's index on the server thread, and the process ID of its backend. */
 export interface Connected {
   readonly line: number
   readonly process: number
@@ -12,18 +11,18 @@ export interface Connected {
 
 type Send = (bytes: Uint8Array, timeUs: number | null) => number
 
-/** A connection; `send` takes what `exec` is given. */
+/** The simulation's side of a server connection. `exec` passes each request to `send`. */
 export class LineBuffers extends Buffers implements ConnectionPort {
   readonly waitedUs = 0
   connected: Connected
-  /** How the server ended; null while it lives. */
+  /** The reason the server terminated, or null while it is running. */
   ended: string | null = null
   readonly #send: Send
-  /** Told with the next message only. */
+  /** The virtual time to send with the next message only. */
   #timeUs: number | null = null
 
   constructor(connected: Connected, send: Send) {
-    super(firstBytes, 0)
+    super(initialBufferBytes, 0)
     this.connected = connected
     this.#send = send
   }
@@ -36,7 +35,7 @@ export class LineBuffers extends Buffers implements ConnectionPort {
     return this.answer.length
   }
 
-  /** What came back. */
+  /** Stores a response. */
   take(bytes: Uint8Array): void {
     this.answer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
   }
@@ -56,7 +55,7 @@ export class LineBuffers extends Buffers implements ConnectionPort {
     this.#timeUs = timeUs
   }
 
-  /** A server's disk is not taken back in the middle of a run. */
+  /** A server cannot be restored during a run. */
   rewind(): boolean {
     return false
   }

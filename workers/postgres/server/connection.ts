@@ -1,28 +1,32 @@
-/** One connection over a socket: knows when its statement is answered, and when it waits. */
+/**
+ * A socket connection to PostgreSQL that detects when a statement completes or blocks on a lock.
+ */
 import { connect, type NetConnectOpts, type Socket } from 'node:net'
 import { message } from '../../../app/postgres/wire/message-writer.ts'
 
-/** `waiting`: for another's lock, and the server said so. */
+/** `waiting` means that the server has reported a lock wait. */
 export type LineState = 'idle' | 'running' | 'waiting' | 'gone'
 
-/** How to connect. */
 export interface Address {
   readonly to: NetConnectOpts
-  /** Asked for where the connection is open to others. */
+  /** Required where other users can reach the server. */
   readonly password: string
 }
 
 /** Settings that a session requests at login. They take precedence over its role's settings. */
 export type Settings = readonly (readonly [name: string, value: string])[]
 
-/** First bytes that only this side reads. */
+/** The message type bytes that only this module reads. */
 const keyData = 75
 const authentication = 82
-const passwordAsked = 3
+const passwordRequest = 3
 const protocol = 196_608
-/** What takes no time is taken to have failed after so long: the machine may be very busy. */
-const silentMs = 30_000
-const told = /^process \d+ (still waiting for|acquired|avoided deadlock)/
+/**
+ * An operation that should be immediate fails after this time, which allows for a very busy
+ * machine.
+ */
+const responseTimeoutMs = 30_000
+const lockNoticePattern = /^process \d+ (still waiting for|acquired|avoided deadlock)/
 const idle = 73
 
 const int32 = (value: number): Buffer => {
@@ -31,44 +35,44 @@ const int32 = (value: number): Buffer => {
   return bytes
 }
 
-/** A message of the protocol. */
-const messageOf = (kind: string, text: string): Buffer => {
+/** Encodes a protocol message whose body is one string. */
+const encodeMessage = (kind: string, text: string): Buffer => {
   const body = Buffer.from(`${text}\0`)
   return Buffer.concat([Buffer.from(kind), int32(body.length + 4), body])
 }
 
-/** A connection that is sent one batch of messages at a time. */
+/** A connection that sends one batch of messages at a time. */
 export class SocketConnection {
   state: LineState = 'running'
-  /** Number of the server's process. */
+  /** The process ID of the backend. */
   process = 0
-  /** True between transactions. */
+  /** Whether no transaction is open. */
   isIdle = true
-  /** What the last batch was answered. */
+  /** The response to the last batch. */
   answer: Buffer = Buffer.alloc(0)
   readonly #socket: Socket
   readonly #password: string
   #bytes: Buffer[] = []
-  /** Of the message that is not complete yet, and all before it, in {@link #bytes}. */
+  /** The start of an incomplete message. Complete messages are in {@link #bytes}. */
   #tail: Buffer = Buffer.alloc(0)
-  /** Answers still to come, and how many of them nobody wants to read. */
+  /** The number of outstanding responses, and how many of them to discard. */
   #expected = 1
   #unread = 0
-  #changed: () => void = () => {}
+  #onStateChange: () => void = () => {}
 
   private constructor({ to, password }: Address, user: string, settings: Settings) {
     this.#password = password
     this.#socket = connect(to)
     this.#socket.setNoDelay?.(true)
     this.#socket.on('data', (bytes) => this.#read(bytes))
-    this.#socket.on('close', () => this.#become('gone'))
+    this.#socket.on('close', () => this.#setState('gone'))
     this.#socket.on('error', () => {})
     const parameters = [['user', user], ['database', 'postgres'], ...settings].flat()
-    const words = Buffer.from(`${parameters.join('\0')}\0\0`)
-    this.#socket.write(Buffer.concat([int32(words.length + 8), int32(protocol), words]))
+    const startupBody = Buffer.from(`${parameters.join('\0')}\0\0`)
+    this.#socket.write(Buffer.concat([int32(startupBody.length + 8), int32(protocol), startupBody]))
   }
 
-  /** Connects; throws with what the server said if it refuses. */
+  /** Connects to the server. Throws the server's error if it rejects the connection. */
   static async open(
     address: Address,
     user: string,
@@ -76,47 +80,51 @@ export class SocketConnection {
   ): Promise<SocketConnection> {
     // A zero character would end the name early and could select another account.
     if (user.includes('\0')) throw new Error('a role name cannot contain a zero character')
-    const line = new SocketConnection(address, user, settings)
-    await line.settled()
-    if (line.state === 'gone') throw new Error(textOf(line.answer) || 'nobody answers')
-    return line
+    const connection = new SocketConnection(address, user, settings)
+    await connection.settled()
+    if (connection.state === 'gone')
+      throw new Error(findErrorMessage(connection.answer) || 'nobody answers')
+    return connection
   }
 
   get isRunning(): boolean {
     return this.state === 'running'
   }
 
-  /** Sends messages; the first `unread` answers are left out of {@link answer}. */
+  /** Sends messages. The first `unread` responses are omitted from {@link answer}. */
   send(bytes: Uint8Array, unread = 0): void {
     this.state = 'running'
     this.#bytes = []
     this.#unread = unread
-    this.#expected = answersTo(bytes)
+    this.#expected = countExpectedResponses(bytes)
     this.#socket.write(bytes)
   }
 
-  /** Resolves when it has answered, waits, or is gone; false if none of it came within `ms`. */
+  /**
+   * Resolves to true when the connection has responded, blocked, or closed, and to false after `ms`
+   * milliseconds.
+   */
   settled(ms = 0): Promise<boolean> {
     if (this.state !== 'running') return Promise.resolve(true)
     return new Promise((resolve) => {
       const timer = ms > 0 ? setTimeout(() => resolve(false), ms) : undefined
-      this.#changed = () => {
+      this.#onStateChange = () => {
         clearTimeout(timer)
         resolve(true)
       }
     })
   }
 
-  /** The same for what has nothing to wait for; throws if that does not come. */
+  /** Waits for a statement that cannot block, and throws on a timeout. */
   async answered(): Promise<void> {
-    if (!(await this.settled(silentMs))) throw new Error('the server does not answer')
+    if (!(await this.settled(responseTimeoutMs))) throw new Error('the server does not answer')
   }
 
-  /** Statements of ours; answers the first cell of every row. */
+  /** Runs internal statements and returns the first column of every row. */
   async ask(sql: string): Promise<string[]> {
-    this.send(messageOf('Q', sql))
+    this.send(encodeMessage('Q', sql))
     await this.answered()
-    const failure = textOf(this.answer)
+    const failure = findErrorMessage(this.answer)
     if (failure !== '' || this.state === 'gone') throw new Error(`${failure}: ${sql}`)
     return [...messagesIn(this.answer)]
       .filter(({ kind }) => kind === message.dataRow)
@@ -127,11 +135,11 @@ export class SocketConnection {
     this.#socket.destroy()
   }
 
-  #become(state: LineState): void {
+  #setState(state: LineState): void {
     this.state = state
     if (state === 'running') return
     this.answer = Buffer.concat(this.#bytes)
-    this.#changed()
+    this.#onStateChange()
   }
 
   #read(bytes: Buffer): void {
@@ -139,31 +147,31 @@ export class SocketConnection {
     while (rest.length >= 5) {
       const end = 1 + rest.readInt32BE(1)
       if (rest.length < end) break
-      const one = rest.subarray(0, end)
+      const frame = rest.subarray(0, end)
       rest = rest.subarray(end)
-      if (this.#unread === 0) this.#bytes.push(one)
-      this.#hear(one[0]!, one.subarray(5))
+      if (this.#unread === 0) this.#bytes.push(frame)
+      this.#handleMessage(frame[0]!, frame.subarray(5))
     }
     this.#tail = rest
   }
 
-  #hear(kind: number, body: Buffer): void {
+  #handleMessage(kind: number, body: Buffer): void {
     if (kind === keyData) this.process = body.readInt32BE(0)
-    else if (kind === authentication && body.readInt32BE(0) === passwordAsked) {
-      this.#socket.write(messageOf('p', this.#password))
+    else if (kind === authentication && body.readInt32BE(0) === passwordRequest) {
+      this.#socket.write(encodeMessage('p', this.#password))
     } else if (kind === message.notice) {
-      const word = told.exec(fieldOf(body, 'M'))?.[1]
-      if (word !== undefined) this.#become(word === 'acquired' ? 'running' : 'waiting')
+      const lockEvent = lockNoticePattern.exec(readField(body, 'M'))?.[1]
+      if (lockEvent !== undefined) this.#setState(lockEvent === 'acquired' ? 'running' : 'waiting')
     } else if (kind === message.ready) {
       this.isIdle = body[0] === idle
       if (this.#unread > 0) this.#unread--
-      if (--this.#expected === 0) this.#become('idle')
+      if (--this.#expected === 0) this.#setState('idle')
     }
   }
 }
 
-/** Of what is sent, these are followed by a ReadyForQuery each. */
-function answersTo(bytes: Uint8Array): number {
+/** Counts the messages that each produce a ReadyForQuery. */
+function countExpectedResponses(bytes: Uint8Array): number {
   let count = 0
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
   for (let at = 0; at < bytes.length; at += 1 + view.getInt32(at + 1)) {
@@ -172,7 +180,7 @@ function answersTo(bytes: Uint8Array): number {
   return count
 }
 
-/** The messages of an answer. */
+/** Yields the messages of a response. */
 export function* messagesIn(bytes: Buffer): Generator<{ kind: number; body: Buffer }> {
   for (let at = 0; at < bytes.length; ) {
     const end = at + 1 + bytes.readInt32BE(at + 1)
@@ -181,20 +189,20 @@ export function* messagesIn(bytes: Buffer): Generator<{ kind: number; body: Buff
   }
 }
 
-/** What the first error in an answer says; empty if there is none. */
-function textOf(answer: Buffer): string {
+/** Returns the message of the first error in a response, or an empty string. */
+function findErrorMessage(answer: Buffer): string {
   for (const { kind, body } of messagesIn(answer)) {
-    if (kind === message.error) return fieldOf(body, 'M')
+    if (kind === message.error) return readField(body, 'M')
   }
   return ''
 }
 
-function fieldOf(body: Buffer, letter: string): string {
+function readField(body: Buffer, letter: string): string {
   for (const field of body.toString('utf8').split('\0')) {
     if (field[0] === letter) return field.slice(1)
   }
   return ''
 }
 
-/** One message of the simple protocol. */
-export const queryOf = (sql: string): Buffer => messageOf('Q', sql)
+/** Encodes a simple query. */
+export const queryOf = (sql: string): Buffer => encodeMessage('Q', sql)

@@ -1,4 +1,3 @@
-/** Tables of a real server taken out, by COPY. */
 import { quotedName, schemaOf } from '../../../app/postgres/sql/roles.ts'
 import { message, Wire } from '../../../app/postgres/wire/message-writer.ts'
 import { type CopiedTable, type Owners, tablesSql } from '../copy-tables.ts'
@@ -8,7 +7,7 @@ import { rowsOf } from './reset-tables.ts'
 
 const copyData = 100
 
-/** The tables whose names are wanted, as they are for everybody. */
+/** Copies the committed rows of the named tables from a server, using COPY. */
 export function copyTables(
   port: LineBuffers,
   { services, isShared }: Owners,
@@ -16,15 +15,15 @@ export function copyTables(
 ): CopiedTable[] {
   return rowsOf(port, tablesSql).flatMap((row) => {
     const [schema, table, columns] = row as [string, string, string | null]
-    const service = services.find((one) => schemaOf(one, isShared) === schema)
+    const service = services.find((candidate) => schemaOf(candidate, isShared) === schema)
     if (service === undefined || columns === null || !names.has(table)) return []
-    const place = `${quotedName(schema)}.${quotedName(table)}`
+    const qualifiedName = `${quotedName(schema)}.${quotedName(table)}`
     const wire = new Wire(port)
-    wire.query(`copy (select * from ${place}) to stdout`)
+    wire.query(`copy (select * from ${qualifiedName}) to stdout`)
     wire.send()
-    const parts = [...messagesIn(port.answer)]
-    if (parts.some(({ kind }) => kind === message.error)) return []
-    const rows = parts.filter(({ kind }) => kind === copyData).map(({ body }) => body)
+    const messages = [...messagesIn(port.answer)]
+    if (messages.some(({ kind }) => kind === message.error)) return []
+    const rows = messages.filter(({ kind }) => kind === copyData).map(({ body }) => body)
     return { service, table, columns, rows: new Uint8Array(Buffer.concat(rows)) }
   })
 }

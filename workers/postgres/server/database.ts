@@ -1,6 +1,6 @@
 /**
- * A database on a server of its own, for a simulation: brought to where a run begins, stepped, and
- * taken back there.
+ * A simulation database on a dedicated server. It is prepared once, stepped during a run, and reset
+ * between runs.
  */
 
 import type { ConnectionPort, ServerPort } from '../../../app/postgres/server/port.ts'
@@ -15,12 +15,13 @@ import type { Operation } from './operation-log.ts'
 import { changesOf, keepRows, tryAll } from './reset-tables.ts'
 import { ServerEnded, ServerThread } from './sync-client.ts'
 
-/** How runs use a server. */
 export interface Use {
   readonly tenants: Tenants
-  /** Connections of each instance. */
+  /** The pool size of each instance. */
   readonly connections: number
-  /** Their code looks at numbers that go on from run to run: each has a new server. */
+  /**
+   * Whether each run needs a new server, because its code reads counters that persist across runs.
+   */
   readonly isExact: boolean
 }
 
@@ -29,61 +30,61 @@ interface Login extends Connected {
   readonly user: string
 }
 
-/** One database; all happens at once, while the thread that asks sleeps. */
+/** Every method is synchronous: the calling thread blocks while the server thread works. */
 export class ServerDatabase implements ServerPort {
   readonly isRepeatable = process.platform !== 'win32'
   readonly connections: number
-  /** The maintenance connection, whose `exec` returns the answer at once. */
+  /** The maintenance connection, whose `exec` returns the response synchronously. */
   readonly port: LineBuffers
-  /** Sees everything a run does. */
+  /** Called with every operation of a run. */
   watch: ((what: Operation) => void) | null = null
   readonly tenants: Tenants
   /** The operations that came before {@link snapshot}. */
   readonly setup: Operation[] = []
   readonly #thread: ServerThread
   readonly #isExact: boolean
-  /** Connections there are, and those of them that the run has not opened or has closed. */
+  /** All connections, and those that the run has not opened or has closed. */
   #connected: Login[] = []
   #free: Login[] = []
   /** The connections for queries from the SQL pane, by service. */
   readonly #queryPorts = new Map<string, LineBuffers>()
-  /** In the order in which the run opened them. */
-  #lines: LineBuffers[] = []
+  /** The run's connections, in the order in which it opened them. */
+  #runConnections: LineBuffers[] = []
   #settled: Settled[] = []
   #isPrepared = false
   #isUsed = false
-  /** Statements that put the first rows back; null where only a new server has them. */
-  #fill: string | null = null
+  /** The SQL that restores the initial rows, or null if that requires a new server. */
+  #refillSql: string | null = null
   #changes = ''
-  #isSpoilt = false
+  #isDirty = false
   #seed = 0
 
-  /** Starts it, empty. Throws a {@link ServerEnded} if it does not start. */
-  constructor(program: URL, place: Place, { tenants, connections, isExact }: Use) {
+  /** Starts an empty server. Throws {@link ServerEnded} if it does not start. */
+  constructor(program: URL, launchOptions: Place, { tenants, connections, isExact }: Use) {
     this.tenants = tenants
     this.connections = connections
     this.#isExact = isExact
-    this.#thread = new ServerThread(program, place)
+    this.#thread = new ServerThread(program, launchOptions)
     try {
-      this.port = this.#immediatePort(this.#start())
+      this.port = this.#createSyncPort(this.#start())
     } catch (error) {
       this.#thread.close()
       throw error
     }
   }
 
-  /** Runs begin where it is now: once, when the tables are made. */
+  /** Marks the current state as the start of every run. Call this once, after the migrations. */
   snapshot(): void {
     this.#isPrepared = true
-    this.#keep()
+    this.#saveInitialRows()
   }
 
-  /** Goes back there, and has chance follow a seed. */
+  /** Resets the database to its snapshot and seeds its randomness. */
   restore(seed: number): void {
     if ((this.#isExact && this.#isUsed) || !this.#refill()) {
       this.port.connected = this.#start()
       for (const operation of this.setup) this.repeat(operation)
-      this.#keep()
+      this.#saveInitialRows()
       this.#isUsed = false
       this.#refill()
     }
@@ -92,14 +93,14 @@ export class ServerDatabase implements ServerPort {
   }
 
   #begin(seed: number): void {
-    this.#lines = []
+    this.#runConnections = []
     this.#free = [...this.#connected]
     this.#settled = []
     this.#seed = seed
     this.#thread.ask('reseed', seed)
   }
 
-  /** Ends the server; nothing may be asked of it afterwards. */
+  /** Stops the server. The database cannot be used afterward. */
   close(): void {
     this.#thread.close()
   }
@@ -118,7 +119,7 @@ export class ServerDatabase implements ServerPort {
     if (operation.what === 'open') this.open(operation.service, operation.sql)
     else if (operation.what === 'rest') this.rest()
     else {
-      const line = this.#lines[operation.line]!
+      const line = this.#runConnections[operation.line]!
       if (operation.what === 'leave') this.leave(line)
       else if (operation.what === 'cancel') this.cancel(line)
       else this.send(line, operation.bytes, operation.timeUs)
@@ -130,14 +131,14 @@ export class ServerDatabase implements ServerPort {
   queryPortOf(service: string): LineBuffers {
     let port = this.#queryPorts.get(service)
     if (port === undefined) {
-      port = this.#immediatePort(this.#thread.ask('connect', loginOf(service)))
+      port = this.#createSyncPort(this.#thread.ask('connect', loginOf(service)))
       this.#queryPorts.set(service, port)
     }
     return port
   }
 
-  /** Creates a port that answers at once. A statement that would wait for a lock is canceled. */
-  #immediatePort(connected: Connected): LineBuffers {
+  /** Creates a synchronous port. A statement that would wait for a lock is canceled. */
+  #createSyncPort(connected: Connected): LineBuffers {
     const port: LineBuffers = new LineBuffers(connected, (bytes, timeUs) => {
       const { line } = port.connected
       const settled = this.#thread.ask('step', { line, bytes: timed(bytes), timeUs })
@@ -153,41 +154,44 @@ export class ServerDatabase implements ServerPort {
     this.watch?.(operation)
   }
 
-  #keep(): void {
+  #saveInitialRows(): void {
     this.#thread.ask('rest')
-    this.#fill = keepRows(this.port)
+    this.#refillSql = keepRows(this.port)
     this.#changes = changesOf(this.port)
-    this.#isSpoilt = false
+    this.#isDirty = false
   }
 
-  /** False where filling the tables is not enough, or the server has ended. */
+  /**
+   * Restores the initial rows. Returns false if that is not sufficient or the server has
+   * terminated.
+   */
   #refill(): boolean {
-    if (this.#isSpoilt || (this.#fill === null && this.#isUsed)) return false
+    if (this.#isDirty || (this.#refillSql === null && this.#isUsed)) return false
     try {
       this.#thread.ask('rest')
       if (changesOf(this.port) !== this.#changes) return false
       // The refill fails if a service has revoked its own privileges or added a rejecting trigger.
-      return this.#fill === null || tryAll(this.port, this.#fill) === null
+      return this.#refillSql === null || tryAll(this.port, this.#refillSql) === null
     } catch (error) {
       if (error instanceof ServerEnded) return false
       throw error
     }
   }
 
-  // ---- what a run does ---------------------------------------------------------------------
+  // The following methods implement the operations of a run.
 
   open(service: string, sql: string): ConnectionPort {
     this.#record({ what: 'open', service, sql })
-    const number = this.#lines.length
+    const index = this.#runConnections.length
     const connected = this.#takeConnection(loginOf(service))
     const { line } = connected
     const buffers: LineBuffers = new LineBuffers(connected, (bytes, timeUs) => {
       this.send(buffers, bytes, timeUs)
       return 0
     })
-    this.#lines.push(buffers)
-    const share = drawn(drawn(this.#seed) + number) / 2 ** 32
-    const bytes = queryOf(`select pg_catalog.setseed(${share}); ${sql}`)
+    this.#runConnections.push(buffers)
+    const fraction = drawn(drawn(this.#seed) + index) / 2 ** 32
+    const bytes = queryOf(`select pg_catalog.setseed(${fraction}); ${sql}`)
     this.#thread.ask('step', { line, bytes, timeUs: null })
     return buffers
   }
@@ -200,17 +204,17 @@ export class ServerDatabase implements ServerPort {
     return login
   }
 
-  /** Sends something to a connection, at a virtual time. */
+  /** Sends a request on a connection at a virtual time. */
   send(line: ConnectionPort, bytes: Uint8Array, timeUs: number | null): void {
-    const number = this.#lines.indexOf(line as LineBuffers)
-    this.#record({ what: 'send', line: number, bytes, timeUs })
-    this.#step(this.#lines[number]!.connected.line, timed(bytes), timeUs)
+    const index = this.#runConnections.indexOf(line as LineBuffers)
+    this.#record({ what: 'send', line: index, bytes, timeUs })
+    this.#step(this.#runConnections[index]!.connected.line, timed(bytes), timeUs)
   }
 
   leave(line: ConnectionPort): void {
-    const number = this.#lines.indexOf(line as LineBuffers)
-    this.#record({ what: 'leave', line: number })
-    const { connected } = this.#lines[number]!
+    const index = this.#runConnections.indexOf(line as LineBuffers)
+    this.#record({ what: 'leave', line: index })
+    const { connected } = this.#runConnections[index]!
     this.#step(connected.line, anew, null)
     this.#free.push(this.#connected.find((login) => login.line === connected.line)!)
   }
@@ -219,23 +223,23 @@ export class ServerDatabase implements ServerPort {
     const settled = this.#settled
     this.#settled = []
     return settled.flatMap(({ line, bytes }) => {
-      // A connection that was left may have been opened again.
-      const one = this.#lines.findLast(({ connected }) => connected.line === line)
-      one?.take(bytes)
-      return one ?? []
+      // A closed connection may have been reused, so find its latest user.
+      const candidate = this.#runConnections.findLast(({ connected }) => connected.line === line)
+      candidate?.take(bytes)
+      return candidate ?? []
     })
   }
 
   cancel(line: ConnectionPort): void {
-    const number = this.#lines.indexOf(line as LineBuffers)
-    this.#record({ what: 'cancel', line: number })
-    this.#settled.push(...this.#thread.ask('cancel', this.#lines[number]!.connected.line))
+    const index = this.#runConnections.indexOf(line as LineBuffers)
+    this.#record({ what: 'cancel', line: index })
+    this.#settled.push(...this.#thread.ask('cancel', this.#runConnections[index]!.connected.line))
   }
 
   blockersOf(line: ConnectionPort): readonly ConnectionPort[] {
     const { connected } = line as LineBuffers
     const blockers = this.#thread.ask('blockersOf', connected.line)
-    return this.#lines.filter((one) => blockers.includes(one.connected.line))
+    return this.#runConnections.filter((candidate) => blockers.includes(candidate.connected.line))
   }
 
   rest(): void {
@@ -245,7 +249,7 @@ export class ServerDatabase implements ServerPort {
   }
 
   spoil(): void {
-    this.#isSpoilt = true
+    this.#isDirty = true
   }
 
   #step(line: number, bytes: Uint8Array, timeUs: number | null): void {

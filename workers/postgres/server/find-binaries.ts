@@ -1,13 +1,13 @@
-/** Where a PostgreSQL server is on this computer, and what to do where there is none. */
+/** Locates a PostgreSQL installation, and explains how to install one if there is none. */
 import { execFileSync } from 'node:child_process'
 import { existsSync, readdirSync, realpathSync } from 'node:fs'
 import path from 'node:path'
 
-/** The programs of one installation. */
+/** The binaries of one installation. */
 export interface Programs {
-  /** Folder with `postgres` and `initdb`. */
+  /** The directory that contains `postgres` and `initdb`. */
   readonly folder: string
-  /** `18.6`. */
+  /** The full version, such as `18.6`. */
   readonly version: string
   readonly major: number
 }
@@ -18,12 +18,12 @@ export interface Programs {
  */
 export const programEnvironment = { PATH: '/usr/bin:/bin', LC_ALL: 'C' } as const
 
-/** Older ones lack what a run needs. */
-const leastMajor = 15
-const ending = process.platform === 'win32' ? '.exe' : ''
+/** Older versions lack features that runs need. */
+const minMajorVersion = 15
+const executableSuffix = process.platform === 'win32' ? '.exe' : ''
 
-/** Installers put each version into a folder of its own; `*` stands for it. */
-const usual: readonly string[] = [
+/** The standard installation directories. `*` stands for the version. */
+const standardDirectories: readonly string[] = [
   '/usr/lib/postgresql/*/bin',
   '/usr/pgsql-*/bin',
   '/usr/local/pgsql/bin',
@@ -33,7 +33,7 @@ const usual: readonly string[] = [
   'C:/Program Files/PostgreSQL/*/bin',
 ]
 
-const installing: Readonly<Record<string, string>> = {
+const installCommands: Readonly<Record<string, string>> = {
   linux: existsSync('/usr/bin/apt-get')
     ? 'sudo apt-get install postgresql'
     : 'sudo dnf install postgresql-server',
@@ -41,32 +41,36 @@ const installing: Readonly<Record<string, string>> = {
   win32: 'winget install PostgreSQL.PostgreSQL.18',
 }
 
-/** The one sentence for whoever opens a lab that needs a server; `asked` as for the search. */
-export const missing = (asked: string): string => {
-  const needs = `This lab runs on a PostgreSQL server (${leastMajor} or newer), and`
-  if (asked !== '') {
-    return `${needs} there is none in “${asked}”, which ORRERY_POSTGRES names: correct that, or leave it away.`
+/**
+ * Formats the error for a lab that needs a server when none is found. `configuredPath` is the value
+ * of ORRERY_POSTGRES.
+ */
+export const missing = (configuredPath: string): string => {
+  const requirement = `This lab runs on a PostgreSQL server (${minMajorVersion} or newer), and`
+  if (configuredPath !== '') {
+    return `${requirement} there is none in “${configuredPath}”, which ORRERY_POSTGRES names: correct that, or leave it away.`
   }
-  const command = installing[process.platform] ?? 'conda install -c conda-forge postgresql=18'
-  return `${needs} this computer has none: install it with “${command}” and run again.`
+  const command = installCommands[process.platform] ?? 'conda install -c conda-forge postgresql=18'
+  return `${requirement} this computer has none: install it with “${command}” and run again.`
 }
 
 /**
- * The newest installation. `asked` is the folder that a setting names, itself or its `bin`; only
- * without one is looked elsewhere: in `folders`, and where installers put it.
+ * Returns the newest installation. If `configuredPath` is set, only that directory and its `bin`
+ * are searched. Otherwise, `folders` and the standard directories are searched.
  */
-export function findPrograms(asked: string, folders: readonly string[]): Programs | null {
-  if (asked !== '') return programsIn(asked) ?? programsIn(path.join(asked, 'bin'))
-  const found = [...folders, ...usual.flatMap(matching)].flatMap(
-    (folder) => programsIn(folder) ?? [],
+export function findPrograms(configuredPath: string, folders: readonly string[]): Programs | null {
+  if (configuredPath !== '')
+    return inspectDirectory(configuredPath) ?? inspectDirectory(path.join(configuredPath, 'bin'))
+  const installations = [...folders, ...standardDirectories.flatMap(expandPattern)].flatMap(
+    (folder) => inspectDirectory(folder) ?? [],
   )
-  const numberOf = ({ version }: Programs) =>
+  const getSortKey = ({ version }: Programs) =>
     Number(version.replace(/^(\d+)\.(\d+).*/, (_, a, b) => a + b.padStart(3, '0')))
-  return found.sort((a, b) => numberOf(b) - numberOf(a))[0] ?? null
+  return installations.sort((a, b) => getSortKey(b) - getSortKey(a))[0] ?? null
 }
 
-/** The folders that a pattern with one `*` means. */
-function matching(pattern: string): string[] {
+/** Expands a pattern that contains at most one `*`. */
+function expandPattern(pattern: string): string[] {
   const at = pattern.indexOf('*')
   if (at < 0) return [pattern]
   const folder = path.dirname(pattern.slice(0, at + 1))
@@ -78,21 +82,23 @@ function matching(pattern: string): string[] {
     .map((name) => path.join(folder, name) + after)
 }
 
-function programsIn(folder: string): Programs | null {
-  const server = path.join(folder, `postgres${ending}`)
+function inspectDirectory(folder: string): Programs | null {
+  const server = path.join(folder, `postgres${executableSuffix}`)
   if (!existsSync(server)) return null
   try {
-    // It looks for its own files beside the place where it really lies.
+    // PostgreSQL locates its support files relative to its real path.
     const real = realpathSync(server)
-    const said = execFileSync(real, ['--version'], {
+    const output = execFileSync(real, ['--version'], {
       encoding: 'utf8',
       env: programEnvironment,
       stdio: ['ignore', 'pipe', 'ignore'],
     })
-    const version = /(\d+)(?:\.\d+|devel|beta\d+|rc\d+)*/.exec(said)?.[0] ?? '0'
+    const version = /(\d+)(?:\.\d+|devel|beta\d+|rc\d+)*/.exec(output)?.[0] ?? '0'
     const major = Number.parseInt(version, 10)
-    const isWhole = existsSync(path.join(path.dirname(real), `initdb${ending}`))
-    return isWhole && major >= leastMajor ? { folder: path.dirname(real), version, major } : null
+    const hasInitdb = existsSync(path.join(path.dirname(real), `initdb${executableSuffix}`))
+    return hasInitdb && major >= minMajorVersion
+      ? { folder: path.dirname(real), version, major }
+      : null
   } catch {
     return null
   }

@@ -1,7 +1,8 @@
 /**
- * Several connections to one server, stepped: one is sent something at a time, and the next only
- * when all have answered or wait for a lock. Who waits is stopped, so that one commit cannot set
- * several free at once: the seed says who goes on first.
+ * Steps several connections to one server in lockstep. One request is sent at a time, and the next
+ * is sent only when every connection has responded or is blocked on a lock. Blocked backends are
+ * suspended with SIGSTOP, so if one commit unblocks several of them, the seed determines which
+ * resumes first.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import {
@@ -13,39 +14,41 @@ import {
 } from './accounts.ts'
 import { type Address, queryOf, SocketConnection } from './connection.ts'
 
-/** A wait for a safe snapshot is told by nobody: looked for after so long, ms. */
-const silentMs = 50
-/** A wait for a lock is told, unless a session does not want to hear it: then after so many. */
-const silentTimes = 20
-/** A statement that has not ended after so many is taken to go on for ever: 60 s. */
-const endlessTimes = 1_200
+/** The polling interval. PostgreSQL sends no notice when a backend waits for a safe snapshot. */
+const pollIntervalMs = 50
+/**
+ * A lock wait sends a notice unless the session suppresses it, so locks are checked only after this
+ * many polls.
+ */
+const pollsBeforeLockCheck = 20
+/** A statement that is still running after this many polls (60 s) is assumed to run forever. */
+const maxPolls = 1_200
 
-/** A connection that has answered. */
+/** The response of one connection. */
 export interface Settled {
   readonly line: number
   readonly bytes: Uint8Array
 }
 
-/** What is sent to one connection. */
+/** A request for one connection. */
 export interface Sent {
   readonly line: number
   readonly bytes: Uint8Array
-  /** Virtual µs it is told beforehand; null to leave its clock as it is. */
+  /** The virtual time to set before the request, or null to leave the clock unchanged. */
   readonly timeUs: number | null
 }
 
-/** Has a session begin anew, as a new one would. */
+/** The messages that reset a session to the state of a new connection. */
 export const anew = Buffer.concat(['rollback', 'discard all'].map(queryOf))
 
-/** The connections of one server. */
 export class Cluster {
   readonly #address: Address
   readonly #monitor: SocketConnection
-  readonly #lines: SocketConnection[] = []
-  /** Who waits, in the order in which they began to. */
+  readonly #connections: SocketConnection[] = []
+  /** The blocked connections, in the order in which they began to wait. */
   #waiting: SocketConnection[] = []
   #random = 0
-  readonly #stops = process.platform !== 'win32'
+  readonly #canSuspend = process.platform !== 'win32'
 
   private constructor(address: Address, monitor: SocketConnection) {
     this.#address = address
@@ -69,86 +72,94 @@ export class Cluster {
       return [setting.slice(0, at), setting.slice(at + 1)] as const
     })
     const line = await SocketConnection.open(this.#address, user, defaults)
-    return { line: this.#lines.push(line) - 1, process: line.process }
+    return { line: this.#connections.push(line) - 1, process: line.process }
   }
 
-  /** Sends something to one connection; answers who was answered because of it, in order. */
+  /** Sends a request on one connection, and returns all responses that result from it, in order. */
   async step({ line, bytes, timeUs }: Sent): Promise<Settled[]> {
-    const one = this.#lines[line]!
-    if (timeUs === null) one.send(bytes)
-    else one.send(Buffer.concat([queryOf(clockSql(timeUs, one.isIdle)), bytes]), 1)
+    const connection = this.#connections[line]!
+    if (timeUs === null) connection.send(bytes)
+    else
+      connection.send(
+        Buffer.concat([queryOf(buildSetClockSql(timeUs, connection.isIdle)), bytes]),
+        1,
+      )
     const settled: Settled[] = []
-    await this.#settle(one, settled)
-    await this.#wake(settled)
+    await this.#settle(connection, settled)
+    await this.#resumeUnblocked(settled)
     return settled
   }
 
-  /** Has a connection that waits give up. */
+  /** Cancels the statement of a blocked connection. */
   async cancel(line: number): Promise<Settled[]> {
-    const one = this.#lines[line]!
+    const connection = this.#connections[line]!
     const settled: Settled[] = []
-    if (!this.#waiting.includes(one)) return settled
-    await this.#monitor.ask(`select pg_cancel_backend(${one.process})`)
-    this.#waiting = this.#waiting.filter((other) => other !== one)
-    await this.#resume(one, settled)
-    await this.#wake(settled)
+    if (!this.#waiting.includes(connection)) return settled
+    await this.#monitor.ask(`select pg_cancel_backend(${connection.process})`)
+    this.#waiting = this.#waiting.filter((other) => other !== connection)
+    await this.#resume(connection, settled)
+    await this.#resumeUnblocked(settled)
     return settled
   }
 
-  /** Whose locks a connection waits for. */
+  /** Returns the connections that hold the locks that this connection is waiting for. */
   async blockersOf(line: number): Promise<number[]> {
-    const { process } = this.#lines[line]!
+    const { process } = this.#connections[line]!
     const sql = `select unnest(pg_blocking_pids(${process}))`
     const processes = (await this.#monitor.ask(sql)).map(Number)
-    return this.#lines.flatMap((one, i) => (processes.includes(one.process) ? i : []))
+    return this.#connections.flatMap((connection, i) =>
+      processes.includes(connection.process) ? i : [],
+    )
   }
 
-  /** Ends whatever is open, and has all sessions begin anew. */
+  /** Cancels all blocked statements and resets every session. */
   async rest(): Promise<void> {
-    while (this.#waiting.length > 0) await this.cancel(this.#lines.indexOf(this.#waiting[0]!))
-    for (const line of this.#lines) {
+    while (this.#waiting.length > 0) await this.cancel(this.#connections.indexOf(this.#waiting[0]!))
+    for (const line of this.#connections) {
       line.send(anew)
       await line.answered()
     }
   }
 
-  /** Has it follow this seed who goes first. */
+  /** Seeds the order in which unblocked connections resume. */
   reseed(seed: number): void {
     this.#random = seed
   }
 
   close(): void {
     for (const line of this.#waiting) this.#signal(line, 'SIGCONT')
-    for (const line of [this.#monitor, ...this.#lines]) line.close()
+    for (const line of [this.#monitor, ...this.#connections]) line.close()
   }
 
-  /** Until it has answered or waits. */
+  /** Waits until a connection has responded or is blocked. */
   async #settle(line: SocketConnection, settled: Settled[]): Promise<void> {
-    for (let times = 1; !(await line.settled(silentMs)); times++) {
-      if (times > endlessTimes) throw new Error('a statement did not come to its end in 60 s')
-      // Not sooner for a lock: until it is told, the search for a deadlock may be still to come.
-      const waits = times > silentTimes ? this.#blocked([line]) : this.#wantsSnapshot(line)
+    for (let polls = 1; !(await line.settled(pollIntervalMs)); polls++) {
+      if (polls > maxPolls) throw new Error('a statement did not come to its end in 60 s')
+      // Locks are not checked earlier, because the deadlock check may not have run until the notice
+      // arrives.
+      const waits =
+        polls > pollsBeforeLockCheck ? this.#findBlocked([line]) : this.#findSnapshotWait(line)
       if ((await waits).length > 0 && line.state === 'running') line.state = 'waiting'
     }
     if (line.state === 'gone') throw new Error('the server has closed a connection')
-    if (await this.#stopped(line)) this.#waiting.push(line)
-    // It was given the lock meanwhile, and is not done yet.
+    if (await this.#suspendIfBlocked(line)) this.#waiting.push(line)
+    // The connection acquired the lock in the meantime and is still running.
     else if (line.isRunning) await this.#settle(line, settled)
-    else settled.push({ line: this.#lines.indexOf(line), bytes: line.answer })
+    else settled.push({ line: this.#connections.indexOf(line), bytes: line.answer })
   }
 
   /**
-   * Stops who waits; false for who does not. Now and then the server wakes it for a moment, and
-   * then it may hold one of the server's own latches, for which all others would wait for ever: so
-   * it is looked at where it was stopped.
+   * Suspends a blocked backend, and returns false if it is no longer blocked. A blocked backend
+   * wakes briefly from time to time and may then hold an internal latch that all other backends
+   * need, so its wait event is verified after it is suspended.
    */
-  async #stopped(line: SocketConnection): Promise<boolean> {
+  async #suspendIfBlocked(line: SocketConnection): Promise<boolean> {
     while (line.state === 'waiting') {
       this.#signal(line, 'SIGSTOP')
       const [event = ''] = await this.#monitor.ask(
         `select concat(wait_event_type, ' ', wait_event) from pg_stat_get_activity(${line.process})`,
       )
-      if (!this.#stops || /^Lock |SafeSnapshot/.test(event)) return true
+      if (!this.#canSuspend || /^Lock |SafeSnapshot/.test(event)) return true
       this.#signal(line, 'SIGCONT')
       await line.settled(1)
       await sleep(1)
@@ -156,50 +167,52 @@ export class Cluster {
     return false
   }
 
-  /** Lets those go on whom the last step set free, one after another; they may free others. */
-  async #wake(settled: Settled[]): Promise<void> {
+  /**
+   * Resumes the connections that the last step unblocked, one at a time. Each may unblock others.
+   */
+  async #resumeUnblocked(settled: Settled[]): Promise<void> {
     while (this.#waiting.length > 0) {
-      const blocked = await this.#blocked(this.#waiting)
-      const free = this.#waiting.filter((line) => !blocked.includes(line))
-      if (free.length === 0) return
+      const blocked = await this.#findBlocked(this.#waiting)
+      const unblocked = this.#waiting.filter((line) => !blocked.includes(line))
+      if (unblocked.length === 0) return
       this.#random = drawn(this.#random)
-      const next = free[this.#random % free.length]!
+      const next = unblocked[this.#random % unblocked.length]!
       this.#waiting = this.#waiting.filter((line) => line !== next)
       await this.#resume(next, settled)
     }
   }
 
   async #resume(line: SocketConnection, settled: Settled[]): Promise<void> {
-    // Where nobody can be stopped it may have got further already, even to its answer.
+    // If backends cannot be suspended, this one may already have continued or even responded.
     if (line.state === 'waiting') line.state = 'running'
     this.#signal(line, 'SIGCONT')
     await this.#settle(line, settled)
   }
 
-  #wantsSnapshot({ process }: SocketConnection): Promise<string[]> {
+  #findSnapshotWait({ process }: SocketConnection): Promise<string[]> {
     return this.#monitor.ask(`select 1 where pg_safe_snapshot_blocking_pids(${process}) <> '{}'`)
   }
 
-  async #blocked(lines: readonly SocketConnection[]): Promise<SocketConnection[]> {
-    const all = this.#lines.map(({ process }) => process)
-    const asked = lines.map(({ process }) => process)
+  async #findBlocked(lines: readonly SocketConnection[]): Promise<SocketConnection[]> {
+    const all = this.#connections.map(({ process }) => process)
+    const candidates = lines.map(({ process }) => process)
     const blocked = await this.#monitor.ask(
-      `select pid from unnest(array[${asked}]) pid
+      `select pid from unnest(array[${candidates}]) pid
        where pg_isolation_test_session_is_blocked(pid, array[${all}])`,
     )
     return lines.filter(({ process }) => blocked.includes(String(process)))
   }
 
-  #signal({ process: number }: SocketConnection, signal: 'SIGSTOP' | 'SIGCONT'): void {
-    if (this.#stops) process.kill(number, signal)
+  #signal({ process: pid }: SocketConnection, signal: 'SIGSTOP' | 'SIGCONT'): void {
+    if (this.#canSuspend) process.kill(pid, signal)
   }
 }
 
-/** In a transaction `now()` stays. */
-const clockSql = (timeUs: number, isIdle: boolean): string =>
+/** Within a transaction, `now()` does not change. */
+const buildSetClockSql = (timeUs: number, isIdle: boolean): string =>
   `set orrery.clock = '${timeUs}'${isIdle ? `; set orrery.now = '${timeUs}'` : ''}`
 
-/** The next of a sequence of whole numbers below 2³² that look like chance. */
+/** Returns the next value of a pseudorandom sequence of unsigned 32-bit integers. */
 export function drawn(last: number): number {
   let z = (last + 0x9e3779b9) | 0
   z = Math.imul(z ^ (z >>> 16), 0x21f0aaad)

@@ -1,8 +1,8 @@
-/** Everything a run does with a server, so that another server can do the same. */
+/** Records every operation of a run on a server, so that another server can replay them. */
 import type { Tenants } from './accounts.ts'
 import type { Place } from './launch.ts'
 
-/** One thing done, by the number that the run gave a connection. */
+/** One operation. `line` is the index of a connection in the order in which the run opened them. */
 export type Operation =
   | { readonly what: 'open'; readonly service: string; readonly sql: string }
   | { readonly what: 'rest' }
@@ -15,18 +15,21 @@ export type Operation =
       readonly timeUs: number | null
     }
 
-/** A log at rest. */
+/** The contents of a finished log. */
 export interface ServerLogData {
-  /** Trace row that each belongs to, ascending. */
+  /** The trace row of each operation, in ascending order. */
   readonly events: readonly number[]
   readonly operations: readonly Operation[]
-  /** First event that is no longer in it, since it was full; Infinity if it holds the whole run. */
+  /** The first event omitted because the log was full, or Infinity if the log is complete. */
   readonly cutAt: number
-  /** Memory it takes. */
+  /** The approximate memory usage. */
   readonly bytes: number
 }
 
-/** Where to begin again, and all that a run did from there: its server can be asked as it was. */
+/**
+ * The initial state and the operations of a run, from which its server can be reproduced at any
+ * event.
+ */
 export interface ServerStory {
   readonly place: Place
   readonly tenants: Tenants
@@ -36,13 +39,13 @@ export interface ServerStory {
   readonly log: ServerLogData
 }
 
-/** A run that sends more is recorded up to here. */
+/** Recording stops when the log reaches this size. */
 const maxBytes = 64 << 20
 
-/** Of each operation, beside what was sent. */
-const overhead = 100
+/** The estimated bytes per operation in addition to its request. */
+const overheadBytes = 100
 
-/** Grows while a run is made. */
+/** Collects operations during a run. */
 export class ServerLog {
   readonly #events: number[] = []
   readonly #operations: Operation[] = []
@@ -50,7 +53,7 @@ export class ServerLog {
   #cutAt = Number.POSITIVE_INFINITY
 
   add(event: number, operation: Operation): void {
-    this.#bytes += overhead + (operation.what === 'send' ? operation.bytes.length : 0)
+    this.#bytes += overheadBytes + (operation.what === 'send' ? operation.bytes.length : 0)
     if (this.#bytes > maxBytes) this.#cutAt = Math.min(this.#cutAt, event)
     if (event >= this.#cutAt) return
     this.#events.push(event)

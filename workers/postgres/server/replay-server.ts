@@ -1,6 +1,6 @@
 /**
- * A server's database as it was at any event of a run: another server, with which everything is
- * done again that the run did up to that event. The run's own is never asked.
+ * Reproduces a server database at any event of a run by replaying the run's operations on another
+ * server. The run's own server is never queried.
  */
 import { connectAsSql } from '../../../app/postgres/sql/roles.ts'
 import type { CopiedTable } from '../copy-tables.ts'
@@ -10,58 +10,58 @@ import { ServerDatabase } from './database.ts'
 import type { RecordedServer } from './operation-log.ts'
 import { executeAll } from './reset-tables.ts'
 
-/** One server that follows one run at a time. */
+/** A server that replays one run at a time. */
 export class ServerSpare {
   readonly #program: URL
   #database: ServerDatabase | null = null
-  #sealed: RecordedServer | null = null
-  /** Operations of the run that it has done. */
-  #done = 0
+  #recorded: RecordedServer | null = null
+  /** The number of operations replayed so far. */
+  #replayed = 0
 
   constructor(program: URL) {
     this.#program = program
   }
 
-  /** Asks as another session would at this event, in a service's name, where nothing changes. */
+  /** Runs a read-only query as a service, in a separate session, at the given event. */
   asService<T>(
-    sealed: RecordedServer,
+    recorded: RecordedServer,
     event: number,
     { service, timeUs }: { readonly service: string; readonly timeUs: number },
-    ask: (port: LineBuffers) => T,
+    runQuery: (port: LineBuffers) => T,
   ): T {
-    const port = this.#at(sealed, event).queryPortOf(service)
+    const port = this.#seek(recorded, event).queryPortOf(service)
     return withCleanup(port, () => {
       port.clock(timeUs)
-      executeAll(port, `${connectAsSql(service, sealed.isShared)}; begin transaction read only`)
-      return ask(port)
+      executeAll(port, `${connectAsSql(service, recorded.isShared)}; begin transaction read only`)
+      return runQuery(port)
     })
   }
 
-  /** Tables as they were committed by then, if their names are among these. */
-  copies(sealed: RecordedServer, event: number, names: ReadonlySet<string>): CopiedTable[] {
-    const { port } = this.#at(sealed, event)
-    return withCleanup(port, () => copyTables(port, sealed, names))
+  /** Copies the named tables as they were committed at the given event. */
+  copies(recorded: RecordedServer, event: number, names: ReadonlySet<string>): CopiedTable[] {
+    const { port } = this.#seek(recorded, event)
+    return withCleanup(port, () => copyTables(port, recorded, names))
   }
 
-  #at(sealed: RecordedServer, event: number): ServerDatabase {
-    const database = this.#standing(sealed)
-    const { events, operations } = sealed.story.log
-    if ((events[this.#done - 1] ?? 0) > event) {
-      database.restore(sealed.story.seed)
-      this.#done = 0
+  #seek(recorded: RecordedServer, event: number): ServerDatabase {
+    const database = this.#getDatabase(recorded)
+    const { events, operations } = recorded.story.log
+    if ((events[this.#replayed - 1] ?? 0) > event) {
+      database.restore(recorded.story.seed)
+      this.#replayed = 0
     }
-    while (this.#done < operations.length && events[this.#done]! <= event) {
-      database.repeat(operations[this.#done++]!)
+    while (this.#replayed < operations.length && events[this.#replayed]! <= event) {
+      database.repeat(operations[this.#replayed++]!)
     }
     return database
   }
 
-  /** The server at the beginning of this run, or further. */
-  #standing(sealed: RecordedServer): ServerDatabase {
-    if (this.#database !== null && this.#sealed === sealed) return this.#database
+  /** Returns the server for this run, at its start or at a later event. */
+  #getDatabase(recorded: RecordedServer): ServerDatabase {
+    if (this.#database !== null && this.#recorded === recorded) return this.#database
     this.#database?.close()
     this.#database = null
-    const { place, tenants, setup, seed } = sealed.story
+    const { place, tenants, setup, seed } = recorded.story
     const database = new ServerDatabase(this.#program, place, {
       tenants,
       connections: 0,
@@ -71,16 +71,16 @@ export class ServerSpare {
     database.snapshot()
     database.restore(seed)
     this.#database = database
-    this.#sealed = sealed
-    this.#done = 0
+    this.#recorded = recorded
+    this.#replayed = 0
     return database
   }
 }
 
-/** Calls `act`, and then ends the transaction and resets the session. */
-function withCleanup<T>(port: LineBuffers, act: () => T): T {
+/** Calls `operation`, and then ends the transaction and resets the session. */
+function withCleanup<T>(port: LineBuffers, operation: () => T): T {
   try {
-    return act()
+    return operation()
   } finally {
     executeAll(port, 'rollback')
     executeAll(port, 'discard all')

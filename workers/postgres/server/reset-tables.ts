@@ -1,4 +1,4 @@
-/** Takes a database back to where its runs begin, in milliseconds: all tables are filled anew. */
+/** Resets a server database to its initial state in milliseconds by reloading all tables. */
 
 import { ownSchema } from '../../../app/postgres/sql/bootstrap-sql.ts'
 import { Wire } from '../../../app/postgres/wire/message-writer.ts'
@@ -8,7 +8,7 @@ import { executeText } from '../../../app/postgres/wire/text-result.ts'
 
 const limits = { rows: 100_000, bytes: 64 << 20, cellBytes: 1 << 20 }
 
-/** Rows of a statement of ours, as text. */
+/** Runs an internal query and returns its rows as text. */
 export function rowsOf(port: PostgresPort, sql: string): (string | null)[][] {
   const { rows, error } = executeText(port, new Wire(port), sql, limits)
   if (error !== null) throw new Error(`PostgreSQL refused “${sql}”: ${error.message}`)
@@ -30,7 +30,7 @@ export function executeAll(port: PostgresPort, sql: string): void {
   if (failure !== null) throw new Error(`PostgreSQL refused “${sql}”: ${failure}`)
 }
 
-const isTheirs = (schema: string) =>
+const buildUserSchemaFilter = (schema: string) =>
   `${schema} !~ '^pg_' and ${schema} not in ('information_schema', '${ownSchema}')`
 
 const tablesSql = `
@@ -38,44 +38,46 @@ select format('%I.%I', s.nspname, t.relname), t.oid::text,
   (select string_agg(quote_ident(attname), ', ' order by attnum) from pg_attribute
     where attrelid = t.oid and attnum > 0 and not attisdropped and attgenerated = '')
 from pg_class t join pg_namespace s on s.oid = t.relnamespace
-where t.relkind = 'r' and t.relpersistence <> 't' and ${isTheirs('s.nspname')} order by t.oid`
+where t.relkind = 'r' and t.relpersistence <> 't' and ${buildUserSchemaFilter('s.nspname')} order by t.oid`
 
 const sequencesSql = `
 select format('select setval(%L, %s, %L)', format('%I.%I', schemaname, sequencename),
   coalesce(last_value, start_value), last_value is not null)
-from pg_sequences where ${isTheirs('schemaname')} order by 1`
+from pg_sequences where ${buildUserSchemaFilter('schemaname')} order by 1`
 
 const viewsSql = `
 select 1 from pg_class t join pg_namespace s on s.oid = t.relnamespace
-where t.relkind = 'm' and ${isTheirs('s.nspname')}`
+where t.relkind = 'm' and ${buildUserSchemaFilter('s.nspname')}`
 
 /**
- * Keeps a copy of all rows in tables of ours; answers the statements that put them back, in the
- * order in which they lay. Null where that would leave something out.
+ * Copies all rows to internal tables, and returns the SQL that restores them in their physical
+ * order. Returns null if that SQL could not restore everything.
  */
 export function keepRows(port: PostgresPort): string | null {
   if (rowsOf(port, viewsSql).length > 0) return null
   const tables = rowsOf(port, tablesSql)
-  const fill: string[] = []
-  for (const [place, number, columns] of tables) {
-    if (rowsOf(port, `select 1 from only ${place} limit 1`).length === 0) continue
+  const inserts: string[] = []
+  for (const [tableName, oid, columns] of tables) {
+    if (rowsOf(port, `select 1 from only ${tableName} limit 1`).length === 0) continue
     if (columns === null) return null
-    const kept = `${ownSchema}.kept_${number}`
-    rowsOf(port, `create table ${kept} as select ${columns} from only ${place}`)
-    fill.push(`insert into ${place} (${columns}) overriding system value select * from ${kept}`)
+    const backupTable = `${ownSchema}.kept_${oid}`
+    rowsOf(port, `create table ${backupTable} as select ${columns} from only ${tableName}`)
+    inserts.push(
+      `insert into ${tableName} (${columns}) overriding system value select * from ${backupTable}`,
+    )
   }
-  const places = tables.map(([place]) => place)
+  const tableNames = tables.map(([tableName]) => tableName)
   return [
-    // Neither triggers nor references are asked: the rows are as they were.
+    // Triggers and foreign keys are disabled, because the rows are restored exactly as they were.
     'set session_replication_role = replica',
-    ...(places.length > 0 ? [`truncate only ${places.join(', only ')}`] : []),
-    ...fill,
+    ...(tableNames.length > 0 ? [`truncate only ${tableNames.join(', only ')}`] : []),
+    ...inserts,
     ...rowsOf(port, sequencesSql).map(([sql]) => sql!),
     'reset session_replication_role',
     'deallocate all',
   ].join(';\n')
 }
 
-/** How often tables, functions and the like have changed. */
+/** Returns the number of DDL commands that have run. */
 export const changesOf = (port: PostgresPort): string =>
   rowsOf(port, `select last_value::text from ${ownSchema}.changes`)[0]![0]!

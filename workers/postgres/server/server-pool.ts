@@ -1,4 +1,3 @@
-/** The PostgreSQL servers of a lab process: each holds one prepared database, and is used again. */
 import type { PreparedDatabase } from '../../../app/postgres/prepared-database.ts'
 import type { Problem } from '../../../app/protocol/run.ts'
 import type * as api from '../../../app/runtime/realm-api.ts'
@@ -19,56 +18,61 @@ export interface ServerPoolOptions {
   readonly machine: Machine
 }
 
-/** What a server is brought to before a run. */
+/** The migrations and options with which a server is prepared. */
 export interface MigratingServer extends Migrating {
-  /** Each run has a new one, since its code sees numbers that go on. */
+  /**
+   * Whether each run needs a new server, because its code reads counters that persist across runs.
+   */
   readonly isExact?: boolean
 }
 
-interface Kept {
+interface PoolEntry {
   readonly key: string
   readonly database: ServerDatabase
   readonly prepared: PreparedDatabase
 }
 
-/** Each has some 30 MB and ten processes. */
-const mostKept = 2
+/** Each server uses about 30 MB and ten processes. */
+const maxServers = 2
 
-/** Servers, by what is in them. */
+/**
+ * The PostgreSQL servers of a lab process. Each holds one prepared database and is reused for runs
+ * with the same plan and migrations.
+ */
 export class ServerPool {
   readonly #servers: ServerPoolOptions | undefined
-  #kept: Kept[] = []
+  #entries: PoolEntry[] = []
 
   constructor(servers: ServerPoolOptions | undefined) {
     this.#servers = servers
   }
 
   /**
-   * A database at the state runs begin from, beside those that the run has already; that there is
-   * no server is a problem.
+   * Returns a database in its initial state, or a problem if no server is available. The databases
+   * in `inUse` are not evicted.
    */
   prepare(
     realm: typeof api,
     plan: DatabasePlan,
-    migrating: MigratingServer,
-    beside: readonly PreparedDatabase[],
+    options: MigratingServer,
+    inUse: readonly PreparedDatabase[],
   ): PreparedDatabase | Problem {
-    const { migrations, isExact = false } = migrating
+    const { migrations, isExact = false } = options
     const key = JSON.stringify([
       plan,
       migrations.map(({ service, sql }) => [service, sql]),
       isExact,
     ])
-    const known = this.#kept.find((kept) => kept.key === key)
-    if (known !== undefined) return known.prepared
-    const place = this.#place()
-    if (place === null)
+    const cached = this.#entries.find((entry) => entry.key === key)
+    if (cached !== undefined) return cached.prepared
+    const launchOptions = this.#getLaunchOptions()
+    if (launchOptions === null)
       return { code: 'database', message: missing(this.#servers?.machine.postgres ?? '') }
-    this.#makeRoom(beside)
-    migrating.doing?.({ what: 'the start of a PostgreSQL server' })
+    this.#evict(inUse)
+    options.doing?.({ what: 'the start of a PostgreSQL server' })
     let database: ServerDatabase
     try {
-      database = new ServerDatabase(new URL(this.#servers!.program), place, {
+      database = new ServerDatabase(new URL(this.#servers!.program), launchOptions, {
         tenants: {
           services: [...plan.services],
           isShared: plan.isShared,
@@ -81,63 +85,71 @@ export class ServerPool {
       if (error instanceof ServerEnded) return { code: 'database', message: `${error.message}.` }
       throw error
     }
-    const prepared = realm.prepareServerDatabase(plan, database, database.port, migrating)
+    const prepared = realm.prepareServerDatabase(plan, database, database.port, options)
     if ('code' in prepared) {
       database.close()
       return prepared
     }
     database.snapshot()
-    this.#kept.push({ key, database, prepared })
+    this.#entries.push({ key, database, prepared })
     return prepared
   }
 
-  /** Ends every server. */
+  /** Stops every server. */
   close(): void {
-    for (const { database } of this.#kept.splice(0)) database.close()
+    for (const { database } of this.#entries.splice(0)) database.close()
   }
 
-  /** Puts a database back and has its chance follow a seed; false if it is none of these. */
+  /** Resets and seeds a database. Returns false if it does not belong to this pool. */
   restore(prepared: PreparedDatabase, seed: number): boolean {
-    const database = this.#databaseOf(prepared)
+    const database = this.#findDatabase(prepared)
     database?.restore(seed)
     return database !== undefined
   }
 
-  /** Tables of a database whose run has ended, if their names are among these. */
+  /** Copies the named tables of a database whose run has ended. */
   copies(prepared: PreparedDatabase, names: ReadonlySet<string>): CopiedTable[] {
-    const database = this.#databaseOf(prepared)
+    const database = this.#findDatabase(prepared)
     if (database === undefined || names.size === 0) return []
     database.rest()
     return copyTables(database.port, prepared, names)
   }
 
-  /** Writes down what a run does, until the answer is called. */
+  /**
+   * Starts recording a run's operations. The returned function stops the recording and returns it.
+   */
   record(prepared: PreparedDatabase, seed: number, event: () => number): () => ServerStory {
-    const database = this.#databaseOf(prepared)!
-    const place = this.#place()!
+    const database = this.#findDatabase(prepared)!
+    const launchOptions = this.#getLaunchOptions()!
     const log = new ServerLog()
-    database.watch = (what) => log.add(event(), what)
+    database.watch = (operation) => log.add(event(), operation)
     return () => {
       database.watch = null
-      return { place, tenants: database.tenants, setup: database.setup, seed, log: log.data() }
+      return {
+        place: launchOptions,
+        tenants: database.tenants,
+        setup: database.setup,
+        seed,
+        log: log.data(),
+      }
     }
   }
 
-  #databaseOf(prepared: PreparedDatabase): ServerDatabase | undefined {
-    return this.#kept.find((kept) => kept.prepared === prepared)?.database
+  #findDatabase(prepared: PreparedDatabase): ServerDatabase | undefined {
+    return this.#entries.find((entry) => entry.prepared === prepared)?.database
   }
 
-  #place(): Place | null {
+  #getLaunchOptions(): Place | null {
     if (this.#servers === undefined) return null
     const { postgres, folders, temporary } = this.#servers.machine
     const programs = findPrograms(postgres, folders)
     return programs && { programs, temporary, cache: findCacheFolder(this.#servers.machine) }
   }
 
-  #makeRoom(beside: readonly PreparedDatabase[]): void {
-    for (const { prepared, database } of [...this.#kept]) {
-      if (this.#kept.length < mostKept || beside.includes(prepared)) continue
-      this.#kept = this.#kept.filter((kept) => kept.database !== database)
+  #evict(inUse: readonly PreparedDatabase[]): void {
+    for (const { prepared, database } of [...this.#entries]) {
+      if (this.#entries.length < maxServers || inUse.includes(prepared)) continue
+      this.#entries = this.#entries.filter((entry) => entry.database !== database)
       database.close()
     }
   }

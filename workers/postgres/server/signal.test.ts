@@ -2,10 +2,11 @@ import { Worker } from 'node:worker_threads'
 import { expect, test } from 'vitest'
 import { Signal } from './signal.ts'
 
-test('signal: the end of the one before wakes nobody for good', async () => {
+test('ignores a stale wake-up from the previous signal', async () => {
   const shared = new Int32Array(new SharedArrayBuffer(8))
   const signal = new Signal(shared)
-  // Wakes whoever sleeps, as a signal does that was seen before it had; only then it is set.
+  // The worker first causes a spurious wake-up, as a late notification would, and sets the signal
+  // only afterward.
   const program = `
     const { workerData: shared } = require('node:worker_threads')
     while (Atomics.notify(shared, 0) === 0);

@@ -1,6 +1,4 @@
-/** Has one thread sleep until another has done something. */
-
-/** Set by one thread, taken by another that must not await. */
+/** A signal that one thread sets and another thread waits for synchronously. */
 export class Signal {
   readonly shared: Int32Array
 
@@ -14,8 +12,8 @@ export class Signal {
   }
 
   /**
-   * Sleeps until it is set, and takes it back. Who is woken looks again: the signal before this one
-   * may have been seen between its two steps, and then it wakes whoever waits for the next.
+   * Blocks until the signal is set, and then clears it. The loop handles spurious wake-ups: the
+   * previous signal may have been consumed between its store and its notify.
    */
   take(): void {
     while (Atomics.exchange(this.shared, 0, 0) === 0) Atomics.wait(this.shared, 0, 0)

@@ -1,25 +1,24 @@
-/** Asks the thread that talks to a server, and sleeps until it answers. */
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads'
 import type { Asked, ServerData } from '../../server.worker.ts'
 import type { Place } from './launch.ts'
 import { Signal } from './signal.ts'
 
-/** The server ended, or did not do what it was asked; `message` says how. */
+/** The server terminated or failed to perform an operation, for the reason in `message`. */
 export class ServerEnded extends Error {
-  /** Known by this in other realms, whose errors are no instances of this class. */
+  /** Identifies this error in other realms, where `instanceof` does not work. */
   readonly isServerEnd = true
 }
 
-/** A server, as a thread that must not await sees it. */
+/** A synchronous client for the worker thread that communicates with a PostgreSQL server. */
 export class ServerThread {
-  readonly #answered = new Signal()
+  readonly #responseSignal = new Signal()
   readonly #port: MessagePort
   readonly #worker: Worker
 
   /** `program` is the built `server.worker.js`. */
   constructor(program: URL, place: Place) {
     const { port1, port2 } = new MessageChannel()
-    const data: ServerData = { place, answered: this.#answered.shared, port: port2 }
+    const data: ServerData = { place, answered: this.#responseSignal.shared, port: port2 }
     this.#port = port1
     port1.unref()
     this.#worker = new Worker(program, {
@@ -30,13 +29,16 @@ export class ServerThread {
     this.#worker.unref()
   }
 
-  /** Answers what the function of this name answers there. Throws a {@link ServerEnded}. */
+  /**
+   * Calls a function on the worker and blocks until it returns. Throws {@link ServerEnded} on
+   * failure.
+   */
   ask<Name extends keyof Asked>(
     name: Name,
-    ...words: Parameters<Asked[Name]>
+    ...args: Parameters<Asked[Name]>
   ): Awaited<ReturnType<Asked[Name]>> {
-    this.#port.postMessage([name, ...words])
-    this.#answered.take()
+    this.#port.postMessage([name, ...args])
+    this.#responseSignal.take()
     const { value, error } = receiveMessageOnPort(this.#port)!.message as {
       value: Awaited<ReturnType<Asked[Name]>>
       error?: string
@@ -45,7 +47,7 @@ export class ServerThread {
     return value
   }
 
-  /** Ends the server, and the thread. */
+  /** Stops the server and the worker. */
   close(): void {
     this.ask('stop')
     void this.#worker.terminate()

@@ -53,7 +53,7 @@ export function restoreTemplate(cache: string, name: string, target: string): bo
     const manifest = readFileSync(path.join(entry, manifestFile), 'utf8')
     copyFolder(path.join(entry, 'data'), target)
     // The copy is checked instead of the entry, which another process can replace at any time.
-    if (manifestOf(target) === manifest) return true
+    if (buildManifest(target) === manifest) return true
   } catch {
     // An unreadable template is recreated like a missing one.
   }
@@ -75,7 +75,7 @@ export function storeTemplate(cache: string, name: string, source: string): void
     const fresh = path.join(staging, 'new')
     mkdirSync(fresh, { mode: 0o700 })
     copyFolder(source, path.join(fresh, 'data'))
-    writeFileSync(path.join(fresh, manifestFile), manifestOf(source))
+    writeFileSync(path.join(fresh, manifestFile), buildManifest(source))
     const entry = path.join(cache, name)
     if (lstatSync(entry, { throwIfNoEntry: false })) renameSync(entry, path.join(staging, 'old'))
     renameSync(fresh, entry)
@@ -92,7 +92,7 @@ const isPrivateFolder = (stats: Stats): boolean =>
   stats.isDirectory() && isOwned(stats) && (isWindows || (stats.mode & 0o022) === 0)
 
 /** Lists every folder, and every file with its size. PostgreSQL also needs its empty folders. */
-function manifestOf(folder: string): string {
+function buildManifest(folder: string): string {
   const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).sort()
   const lines = names.map((name) => {
     const stats = lstatSync(path.join(folder, name))
@@ -109,7 +109,9 @@ function copyFolder(from: string, to: string): void {
 }
 
 function removeAbandoned(cache: string): void {
-  for (const name of readdirSync(cache).filter((one) => one.startsWith(stagingPrefix))) {
+  for (const name of readdirSync(cache).filter((entryName) =>
+    entryName.startsWith(stagingPrefix),
+  )) {
     const folder = path.join(cache, name)
     const stats = lstatSync(folder, { throwIfNoEntry: false })
     if (stats && Date.now() - stats.mtimeMs > abandonedAfterMs) removeIfPossible(folder)

@@ -63,34 +63,38 @@ export function withVirtualTimeouts(sql: string): string {
   if (!/_timeout/i.test(sql)) return sql
   let result = ''
   let copied = 0
-  let words: string[] = []
+  let tokens: string[] = []
   const replace = (from: number, to: number, text: string) => {
     result += sql.slice(copied, from) + text
     copied = to
   }
   for (const { 0: text, 1: tag, 2: body, 3: constant, index: from } of sql.matchAll(token)) {
     const to = from + text.length
-    const word = text.toLowerCase().replaceAll('"', '')
+    const normalized = text.toLowerCase().replaceAll('"', '')
     if (from < copied) continue
-    if (text === ';') words = []
+    if (text === ';') tokens = []
     else if (body !== undefined || constant !== undefined) {
       if (!/_timeout/i.test(text)) continue
-      if (beforeCode.test(words.join(' '))) {
+      if (beforeCode.test(tokens.join(' '))) {
         const code = withVirtualTimeouts(body ?? constant!.replaceAll("''", "'"))
         replace(from, to, tag ? `${tag}${code}${tag}` : `'${code.replaceAll("'", "''")}'`)
-      } else if (words.at(-1) === 'current_setting' && isTimeoutName(word.slice(1, -1))) {
-        replace(from, to, `'orrery.${word.slice(1)}`)
+      } else if (tokens.at(-1) === 'current_setting' && isTimeoutName(normalized.slice(1, -1))) {
+        replace(from, to, `'orrery.${normalized.slice(1)}`)
       }
-    } else if (isTimeoutName(word)) {
-      const before = words.join(' ')
-      if (setCommand.test(before)) replace(from, ...rewriteSetting(sql, word, to))
+    } else if (isTimeoutName(normalized)) {
+      const before = tokens.join(' ')
+      if (setCommand.test(before)) replace(from, ...rewriteSetting(sql, normalized, to))
       else if (setClause.test(before)) replace(from, to, inertSetting)
       else if (before === 'show') {
         const start = sql.toLowerCase().lastIndexOf('show', from)
-        replace(start, to, `select pg_catalog.current_setting('orrery.${word}') as ${word}`)
-      } else if (showCommand.test(before)) replace(from, to, `orrery.${word}`)
-      words.push(word)
-    } else if (/^[a-z_"]/i.test(text)) words.push(word)
+        replace(
+          start,
+          to,
+          `select pg_catalog.current_setting('orrery.${normalized}') as ${normalized}`,
+        )
+      } else if (showCommand.test(before)) replace(from, to, `orrery.${normalized}`)
+      tokens.push(normalized)
+    } else if (/^[a-z_"]/i.test(text)) tokens.push(normalized)
   }
   return result + sql.slice(copied)
 }

@@ -1,9 +1,10 @@
 /** Detects service code that needs a new PostgreSQL server for each run. */
 import type { RunInputs } from '../../../app/runtime/run-inputs.ts'
 
-/** Numbers that go on from run to run on a server whose tables are only filled anew. */
-const numbers = /\btxid_|\bpg_(?:current_(?:xact|snapshot)|xact)|\b(?:xmin|xmax|cmin|cmax)\b/i
+/** Transaction IDs keep increasing across runs on a server whose tables are only reloaded. */
+const transactionIdPattern =
+  /\btxid_|\bpg_(?:current_(?:xact|snapshot)|xact)|\b(?:xmin|xmax|cmin|cmax)\b/i
 
-/** Whether code asks for the numbers that a server gives to its transactions. */
+/** Whether any service's code reads transaction IDs. */
 export const seesNumbers = ({ services }: RunInputs): boolean =>
-  Object.values(services).some(({ code }) => numbers.test(code))
+  Object.values(services).some(({ code }) => transactionIdPattern.test(code))

@@ -1,4 +1,4 @@
-/** One schedule of many, run over restored databases. */
+/** Runs one schedule of a sweep on restored databases. */
 
 import type { Problem, RunSpec } from '../../../app/protocol/run.ts'
 import type { ReadyRun } from '../../../app/runtime/realm-api.ts'
@@ -11,46 +11,48 @@ import { traceLimitsFor } from '../run.ts'
 import { type PreparedRun, type SimulationRunner, sha256 } from '../simulation-runner.ts'
 import type { SweepMemory } from './trace-buffer-pool.ts'
 
-/** Why a run has no verdict; an error of the learner's that nobody caught leaves it one. */
+/**
+ * Returns the problem that aborted a run, or null. An uncaught error in the user's code does not
+ * abort a run.
+ */
 export function brokeOff({ error }: Outcome): Problem | null {
   return error === null || error.code === 'uncaught' ? null : error
 }
 
-const recordingIn = (memory: SweepMemory, parts: RunInputs): Recording => ({
+const createRecording = (memory: SweepMemory, parts: RunInputs): Recording => ({
   options: { ...traceLimitsFor(parts.limits), hash: null },
   ports: { allocate: (_kind, size) => memory.take(size), ...memory.ports },
   header: memory.header,
   history: false,
 })
 
-const stopped: Problem = { code: 'stopped', message: 'The search was stopped.' }
+const stoppedProblem: Problem = { code: 'stopped', message: 'The search was stopped.' }
 
-/** Makes one run with its fingerprint, as if it were made by itself. */
+/** Executes one run with a fingerprint, which matches that of the same single run. */
 export async function printed(
-  host: SimulationRunner,
+  runner: SimulationRunner,
   spec: RunSpec,
   memory: SweepMemory,
 ): Promise<ReadyRun | Problem> {
-  const prepared = await host.prepare(spec)
+  const prepared = await runner.prepare(spec)
   if (isProblem(prepared)) return prepared
   memory.reuse()
-  const recording = recordingIn(memory, prepared.parts)
+  const recording = createRecording(memory, prepared.parts)
   const options = { ...recording.options, hash: sha256() }
-  const ready = await host.begin(prepared, { ...recording, options })
+  const ready = await runner.begin(prepared, { ...recording, options })
   if (isProblem(ready)) return ready
-  await host.advance(ready.session)
-  return host.stopping ? stopped : ready
+  await runner.advance(ready.session)
+  return runner.stopping ? stoppedProblem : ready
 }
 
-/** What one run is asked for besides the lab's checks. */
 export interface Asked {
   /** Called before the first event, and again with a new session if the run is repeated. */
   readonly watch?: (session: RunSession) => void
-  /** Id of an exercise to judge too. */
+  /** The ID of an exercise whose check is also evaluated. */
   readonly exercise?: string
 }
 
-/** A run that is over, and judged. */
+/** A finished run and its outcome. */
 export interface Ran {
   readonly session: RunSession
   readonly outcome: Outcome
@@ -61,21 +63,21 @@ export interface Ran {
  * reads them in another way, such as through a computed name, the run is repeated with metrics.
  */
 export async function one(
-  host: SimulationRunner,
+  runner: SimulationRunner,
   prepared: PreparedRun,
   schedule: Pick<Schedule, 'seed' | 'faults'>,
   memory: SweepMemory,
-  asked: Asked = {},
+  options: Asked = {},
 ): Promise<Ran | Problem> {
-  const ran = await runOnce(host, prepared, schedule, memory, asked)
-  if (isProblem(ran) || !ran.session.missedMetrics) return ran
-  ran.session.release()
+  const completed = await runOnce(runner, prepared, schedule, memory, options)
+  if (isProblem(completed) || !completed.session.missedMetrics) return completed
+  completed.session.release()
   memory.keepsMetrics = true
-  return runOnce(host, prepared, schedule, memory, asked)
+  return runOnce(runner, prepared, schedule, memory, options)
 }
 
 async function runOnce(
-  host: SimulationRunner,
+  runner: SimulationRunner,
   prepared: PreparedRun,
   { seed, faults }: Pick<Schedule, 'seed' | 'faults'>,
   memory: SweepMemory,
@@ -89,10 +91,10 @@ async function runOnce(
     faults: [...prepared.parts.faults, ...faults],
     keepsMetrics,
   }
-  const ready = await host.begin({ ...prepared, parts }, recordingIn(memory, parts))
+  const ready = await runner.begin({ ...prepared, parts }, createRecording(memory, parts))
   if (isProblem(ready)) return ready
   const { session } = ready
   watch?.(session)
-  await host.advance(session)
-  return { session, outcome: await host.judge(prepared, ready, exercise) }
+  await runner.advance(session)
+  return { session, outcome: await runner.judge(prepared, ready, exercise) }
 }

@@ -1,4 +1,7 @@
-/** Many schedules of one lab, one after another over restored databases; no fingerprints. */
+/**
+ * Runs the schedules of a sweep one after another on restored databases, without computing
+ * fingerprints.
+ */
 
 import type { Problem } from '../../../app/protocol/run.ts'
 import type { SweepResult, SweepSpec } from '../../../app/protocol/sweep.ts'
@@ -22,88 +25,99 @@ import { fingerprintOf, reduceAll } from './shrink-violations.ts'
 import { SweepMemory } from './trace-buffer-pool.ts'
 
 const progressMs = 100
-/** Comes before any judgement of the run that was cut short by it. */
-const stopped: Problem = { code: 'stopped', message: 'The sweep was stopped.' }
-type Tell = (message: ThreadMessage) => void
+/** This problem takes precedence over the outcome of the interrupted run. */
+const stoppedProblem: Problem = { code: 'stopped', message: 'The sweep was stopped.' }
+type PostMessage = (message: ThreadMessage) => void
 
-/** Walks all schedules, or until stopped, and reports what broke; or reduces what did. */
+/**
+ * Runs all schedules until done or stopped and reports the violations, or shrinks known violations.
+ */
 export async function sweep(
-  host: SimulationRunner,
+  runner: SimulationRunner,
   run: number,
-  asked: SweepSpec,
-  tell: Tell,
+  request: SweepSpec,
+  post: PostMessage,
 ): Promise<void> {
-  if (asked.mode === 'comparisons') return compareRuns(host, run, asked, tell)
-  const began = performance.now()
-  const found = new Findings()
-  const withoutScenarioFaults = asked.mode !== 'seeds' || asked.base.withoutScenarioFaults === true
-  const spec: SweepSpec = { ...asked, base: { ...asked.base, withoutScenarioFaults } }
-  const walked = new Walk(host, run, spec, tell, found)
-  const reduced = spec.reduce === undefined ? null : await reduceAll(host, run, spec, tell)
-  const problem = reduced === null ? await walked.all() : reduced.problem
-  const seconds = (performance.now() - began) / 1000
-  const { first, unfinished } = found
+  if (request.mode === 'comparisons') return compareRuns(runner, run, request, post)
+  const startMs = performance.now()
+  const findings = new Findings()
+  const withoutScenarioFaults =
+    request.mode !== 'seeds' || request.base.withoutScenarioFaults === true
+  const spec: SweepSpec = { ...request, base: { ...request.base, withoutScenarioFaults } }
+  const executor = new SweepExecutor(runner, run, spec, post, findings)
+  const reduced = spec.reduce === undefined ? null : await reduceAll(runner, run, spec, post)
+  const problem = reduced === null ? await executor.all() : reduced.problem
+  const seconds = (performance.now() - startMs) / 1000
+  const { first, unfinished } = findings
   const fingerprint =
-    first === null || problem !== null ? '' : await fingerprintOf(host, run, spec.base, first, tell)
+    first === null || problem !== null
+      ? ''
+      : await fingerprintOf(runner, run, spec.base, first, post)
   const result: SweepResult = {
     lab: spec.base.lab.id,
     variant: spec.base.variant,
     scenario: spec.base.scenario,
-    schedules: found.schedules,
-    pruned: walked.pruned,
-    // More seeds than runs: some had none.
-    limited: walked.limited || spec.seeds > mostOf(spec),
-    perSecond: Math.round((found.schedules / seconds) * 10) / 10,
-    violations: found.violations,
-    byCheck: Object.fromEntries([...found.byCheck].sort(([a], [b]) => (a < b ? -1 : 1))),
+    schedules: findings.schedules,
+    pruned: executor.pruned,
+    // If there are more seeds than allowed runs, some seeds were skipped.
+    limited: executor.limited || spec.seeds > mostOf(spec),
+    perSecond: Math.round((findings.schedules / seconds) * 10) / 10,
+    violations: findings.violations,
+    byCheck: Object.fromEntries([...findings.byCheck].sort(([a], [b]) => (a < b ? -1 : 1))),
     first: first === null ? null : { ...first, fingerprint },
-    examples: found.examples,
+    examples: findings.examples,
     shrunk: reduced?.shrunk ?? [],
     unfinished,
     error: problem,
-    coverage: walked.coverage.summarize(found.schedules, problem !== null),
+    coverage: executor.coverage.summarize(findings.schedules, problem !== null),
   }
-  tell({ type: 'report', report: { type: 'sweep-done', run, result } })
+  post({ type: 'report', report: { type: 'sweep-done', run, result } })
 }
 
-/** One part of a sweep: seed after seed, and of each its plans one after another. */
-class Walk {
+/** Executes one part of a sweep: each seed in turn, and each plan of that seed. */
+class SweepExecutor {
   pruned = 0
   limited = false
   readonly coverage: CoverageRecorder
-  readonly #host: SimulationRunner
+  readonly #runner: SimulationRunner
   readonly #run: number
   readonly #spec: SweepSpec
-  readonly #tell: Tell
-  readonly #found: Findings
-  #toldAt = 0
-  /** Schedules of the seeds that are known, and how many seeds those are. */
+  readonly #post: PostMessage
+  readonly #findings: Findings
+  #reportedAt = 0
+  /** The number of schedules of the seeds seen so far, and the number of those seeds. */
   #total = 0
   #seeds = 0
 
-  constructor(host: SimulationRunner, run: number, spec: SweepSpec, tell: Tell, found: Findings) {
-    this.#host = host
+  constructor(
+    runner: SimulationRunner,
+    run: number,
+    spec: SweepSpec,
+    post: PostMessage,
+    findings: Findings,
+  ) {
+    this.#runner = runner
     this.#run = run
     this.#spec = spec
-    this.#tell = tell
-    this.#found = found
+    this.#post = post
+    this.#findings = findings
     this.coverage = new CoverageRecorder(spec)
   }
 
   async all(): Promise<Problem | null> {
     const { base, seeds } = this.#spec
-    const prepared = await this.#host.prepare(base)
+    const prepared = await this.#runner.prepare(base)
     if (isProblem(prepared)) return prepared
-    const memory = new SweepMemory(this.#run, this.#tell)
+    const memory = new SweepMemory(this.#run, this.#post)
     let problem: Problem | null = null
     for (let i = 0; i < seeds && problem === null; i++) {
-      const share = shareOf(this.#spec, i)
-      if (share !== null) problem = await this.#seed(prepared, memory, i, share)
+      const share = getShare(this.#spec, i)
+      if (share !== null) problem = await this.#runSeed(prepared, memory, i, share)
     }
-    return problem ?? (this.#host.stopping ? stopped : null)
+    return problem ?? (this.#runner.stopping ? stoppedProblem : null)
   }
 
-  async #seed(
+  async #runSeed(
     prepared: PreparedRun,
     memory: SweepMemory,
     index: number,
@@ -112,35 +126,41 @@ class Walk {
     const { base, seeds, mode } = this.#spec
     const seed = base.seed + index
     const needs = needsRun(mode)
-    let undisturbed: Undisturbed | null = null
+    let baseline: Undisturbed | null = null
     if (needs !== 'no') {
-      const ran = await one(
-        this.#host,
+      const completed = await one(
+        this.#runner,
         prepared,
         { seed, faults: [] },
         memory,
-        watching(needs === 'watched'),
+        createWatchOptions(needs === 'watched'),
       )
-      if (isProblem(ran)) return ran
-      if (this.#host.stopping) return stopped
-      if (brokeOff(ran.outcome) !== null) return brokeOff(ran.outcome)
-      undisturbed = { sim: ran.session.sim }
+      if (isProblem(completed)) return completed
+      if (this.#runner.stopping) return stoppedProblem
+      if (brokeOff(completed.outcome) !== null) return brokeOff(completed.outcome)
+      baseline = { sim: completed.session.sim }
     }
-    const source = sourceOf(this.#spec, seed, undisturbed, share)
+    const source = sourceOf(this.#spec, seed, baseline, share)
     this.#seeds++
     this.coverage.addSeed(source.scope)
     for (let plan = source.next(); plan !== null; plan = source.next()) {
       const { number, faults, watched } = plan
       const schedule = { place: number * seeds + index, seed, faults }
-      const ran = await one(this.#host, prepared, schedule, memory, watching(watched))
-      if (isProblem(ran)) return ran
-      if (this.#host.stopping) return stopped
-      // The choices of order in a watched run lead to further plans.
-      if (watched) source.ran(ran.session.sim.orders!)
-      ran.session.release()
-      const problem = this.#take(schedule, ran.outcome)
+      const completed = await one(
+        this.#runner,
+        prepared,
+        schedule,
+        memory,
+        createWatchOptions(watched),
+      )
+      if (isProblem(completed)) return completed
+      if (this.#runner.stopping) return stoppedProblem
+      // The ordering choices of a watched run generate further plans.
+      if (watched) source.ran(completed.session.sim.orders!)
+      completed.session.release()
+      const problem = this.#recordOutcome(schedule, completed.outcome)
       if (problem !== null) return problem
-      this.#progress(source)
+      this.#reportProgress(source)
     }
     this.#total += source.total
     this.pruned += source.pruned
@@ -148,35 +168,35 @@ class Walk {
     return null
   }
 
-  #take(schedule: Schedule, outcome: Outcome): Problem | null {
+  #recordOutcome(schedule: Schedule, outcome: Outcome): Problem | null {
     const problem = brokeOff(outcome)
     if (problem !== null && schedule.faults.length === 0) return problem
     this.coverage.addRun(schedule)
-    if (problem !== null) this.#found.unfinishedBy(schedule, problem)
-    else this.#found.add(schedule, outcome.checks)
+    if (problem !== null) this.#findings.unfinishedBy(schedule, problem)
+    else this.#findings.add(schedule, outcome.checks)
     return null
   }
 
-  #progress(source: Source): void {
+  #reportProgress(source: Source): void {
     const now = performance.now()
-    if (now - this.#toldAt < progressMs) return
-    this.#toldAt = now
-    const { schedules: done, violations } = this.#found
+    if (now - this.#reportedAt < progressMs) return
+    this.#reportedAt = now
+    const { schedules: done, violations } = this.#findings
     const known = this.#total + source.total
-    const mine = seedsOf(this.#spec)
-    // Other seeds have about as many schedules as those that are known.
-    const total = Math.max(done, Math.round((known / this.#seeds) * mine))
+    const seedCount = countSeeds(this.#spec)
+    // Assume that the remaining seeds have about as many schedules as those seen so far.
+    const total = Math.max(done, Math.round((known / this.#seeds) * seedCount))
     const counts = { done, total, violations }
     const report = { type: 'sweep-progress', run: this.#run, ...counts } as const
-    this.#tell({ type: 'report', report })
+    this.#post({ type: 'report', report })
   }
 }
 
 /**
- * What falls to a part of a seed's plans; null for nothing. With seeds enough each belongs to one
- * part, so that its undisturbed run is made once.
+ * Returns this part's share of a seed's plans, or null if it has none. If there are enough seeds,
+ * each belongs to one part, so that its fault-free run is executed only once.
  */
-function shareOf(spec: SweepSpec, seed: number): Share | null {
+function getShare(spec: SweepSpec, seed: number): Share | null {
   const { index, of } = spec.part ?? { index: 0, of: 1 }
   const limit = Math.ceil((mostOf(spec) - seed) / spec.seeds)
   if (limit <= 0) return null
@@ -186,12 +206,12 @@ function shareOf(spec: SweepSpec, seed: number): Share | null {
   return seed % of === index ? { index: 0, of: 1, limit } : null
 }
 
-function seedsOf(spec: SweepSpec): number {
-  let mine = 0
-  for (let seed = 0; seed < spec.seeds; seed++) if (shareOf(spec, seed) !== null) mine++
-  return mine
+function countSeeds(spec: SweepSpec): number {
+  let seedCount = 0
+  for (let seed = 0; seed < spec.seeds; seed++) if (getShare(spec, seed) !== null) seedCount++
+  return seedCount
 }
 
-/** Its choices of order are recorded. */
-const watching = (isWatched: boolean): Asked =>
+/** Returns options that record a run's ordering choices if it is watched. */
+const createWatchOptions = (isWatched: boolean): Asked =>
   isWatched ? { watch: (session) => session.watchOrders() } : {}

@@ -1,4 +1,4 @@
-/** Violations of a sweep, each reduced to the smallest schedule that breaks the same check. */
+/** Shrinks each violation of a sweep to the smallest schedule that fails the same check. */
 
 import type { Problem, RunSpec } from '../../../app/protocol/run.ts'
 import type { Shrunk, SweepSpec, Violation } from '../../../app/protocol/sweep.ts'
@@ -9,79 +9,94 @@ import type { PreparedRun, SimulationRunner } from '../simulation-runner.ts'
 import { one, printed } from './run-schedule.ts'
 import { SweepMemory } from './trace-buffer-pool.ts'
 
-type Tell = (message: ThreadMessage) => void
+type PostMessage = (message: ThreadMessage) => void
 
-/** Runs spent on one violation at most. */
+/** The maximum number of runs per violation. */
 const maxTries = 300
 
-/** Reduces all of `spec.reduce`, in turn; stops early, with what it has, when it is asked to. */
+/** Shrinks each violation in `spec.reduce`. If it is stopped, it returns the results so far. */
 export async function reduceAll(
-  host: SimulationRunner,
+  runner: SimulationRunner,
   run: number,
   spec: SweepSpec,
-  tell: Tell,
+  post: PostMessage,
 ): Promise<{ shrunk: Shrunk[]; problem: Problem | null }> {
   const shrunk: Shrunk[] = []
   const violations = spec.reduce ?? []
-  const prepared = await host.prepare(spec.base)
+  const prepared = await runner.prepare(spec.base)
   if (isProblem(prepared)) return { shrunk, problem: prepared }
   for (const [index, violation] of violations.entries()) {
     const progress = (tries: number) => {
       const counts = { done: index * maxTries + tries, total: violations.length * maxTries }
       const report = { type: 'sweep-progress', run, ...counts, violations: index } as const
-      tell({ type: 'report', report })
+      post({ type: 'report', report })
     }
-    const one = await reduced(host, run, prepared, spec.base, violation, tell, progress)
-    if (one !== null) shrunk.push(one)
-    if (host.stopping) return { shrunk, problem: { code: 'stopped', message: stoppedMessage } }
+    const result = await shrinkViolation(
+      runner,
+      run,
+      prepared,
+      spec.base,
+      violation,
+      post,
+      progress,
+    )
+    if (result !== null) shrunk.push(result)
+    if (runner.stopping) return { shrunk, problem: { code: 'stopped', message: stoppedMessage } }
   }
   return { shrunk, problem: null }
 }
 
 const stoppedMessage = 'The search was stopped before its findings were reduced.'
 
-async function reduced(
-  host: SimulationRunner,
+async function shrinkViolation(
+  runner: SimulationRunner,
   run: number,
   prepared: PreparedRun,
   base: RunSpec,
   violation: Violation,
-  tell: Tell,
+  post: PostMessage,
   progress: (tries: number) => void,
 ): Promise<Shrunk | null> {
-  const memory = new SweepMemory(run, tell)
-  let made = 0
-  const verdict = async (candidate: Candidate): Promise<Violation | null> => {
-    progress(++made)
-    if (host.stopping) return null
-    const ran = await one(host, prepared, candidate, memory)
-    if (isProblem(ran)) return null
-    ran.session.release()
-    const { error, checks } = ran.outcome
+  const memory = new SweepMemory(run, post)
+  let attempts = 0
+  const findViolation = async (candidate: Candidate): Promise<Violation | null> => {
+    progress(++attempts)
+    if (runner.stopping) return null
+    const completed = await one(runner, prepared, candidate, memory)
+    if (isProblem(completed)) return null
+    completed.session.release()
+    const { error, checks } = completed.outcome
     if (error !== null && error.code !== 'uncaught') return null
     const check = checks.find(({ name, held }) => name === violation.check && !held)
     if (check === undefined) return null
     const { event = 0, because = '' } = check.witness ?? {}
     return { ...candidate, check: check.name, event, because, schedule: violation.schedule }
   }
-  const fails = async (candidate: Candidate) => (await verdict(candidate)) !== null
+  const fails = async (candidate: Candidate) => (await findViolation(candidate)) !== null
   const { seed, faults } = violation
   const { smallest, tries } = await shrink({ seed, faults }, fails, maxTries)
-  const last = await verdict(smallest)
+  const last = await findViolation(smallest)
   if (last === null) return null
-  const fingerprint = await fingerprintOf(host, run, base, last, tell)
+  const fingerprint = await fingerprintOf(runner, run, base, last, post)
   return { ...last, fingerprint, from: faults.length, tries }
 }
 
-/** What a run of its own makes of a schedule; '' when there is none. */
+/**
+ * Returns the fingerprint of a schedule as a single run, or an empty string if the run does not
+ * start or is stopped.
+ */
 export async function fingerprintOf(
-  host: SimulationRunner,
+  runner: SimulationRunner,
   run: number,
   base: RunSpec,
   { seed, faults }: Candidate,
-  tell: Tell,
+  post: PostMessage,
 ): Promise<string> {
   const all = [...(base.faults ?? []), ...faults]
-  const ran = await printed(host, { ...base, seed, faults: all }, new SweepMemory(run, tell))
-  return isProblem(ran) ? '' : ran.session.sim.recorder.fingerprint()
+  const completed = await printed(
+    runner,
+    { ...base, seed, faults: all },
+    new SweepMemory(run, post),
+  )
+  return isProblem(completed) ? '' : completed.session.sim.recorder.fingerprint()
 }

@@ -1,29 +1,31 @@
-/** Memory of one run's trace, used by the next one again. */
 import type { RecorderPorts } from '../../../app/engine/recording/recorder-types.ts'
 import type { ThreadMessage } from '../messages.ts'
 
-/** Numbers in the header shared with the process. */
-const headerNumbers = 8
-const silent = { named: () => {}, joined: () => {} }
+/** The number of float64 fields in the header that is shared with the process. */
+const headerFieldCount = 8
+const silentPorts = { named: () => {}, joined: () => {} }
 
-/** The buffers of a sweep's runs, and the position all of them share. */
+/** The trace buffers that the runs of a sweep reuse, and the header that they share. */
 export class SweepMemory {
   readonly header: Float64Array
-  /** Told of names and lanes in the first run; those of the others are the same but for a few. */
+  /**
+   * Names and lanes are reported only for the first run, because later runs have nearly the same
+   * ones.
+   */
   ports: Pick<RecorderPorts, 'named' | 'joined'>
   /** Set once a check has turned out to need metrics, so that later runs record them. */
   keepsMetrics = false
   readonly #buffers = new Map<number, ArrayBuffer[]>()
   readonly #used: ArrayBuffer[] = []
 
-  constructor(run: number, tell: (message: ThreadMessage) => void) {
-    const header = new SharedArrayBuffer(headerNumbers * 8)
+  constructor(run: number, post: (message: ThreadMessage) => void) {
+    const header = new SharedArrayBuffer(headerFieldCount * 8)
     this.header = new Float64Array(header)
     this.ports = {
-      named: (name) => tell({ type: 'name', name }),
-      joined: (lane) => tell({ type: 'lane', lane: { ...lane } }),
+      named: (name) => post({ type: 'name', name }),
+      joined: (lane) => post({ type: 'lane', lane: { ...lane } }),
     }
-    tell({ type: 'begin', run, header })
+    post({ type: 'begin', run, header })
   }
 
   take(size: number): ArrayBuffer {
@@ -32,9 +34,9 @@ export class SweepMemory {
     return buffer
   }
 
-  /** The run that used them is no longer looked at. */
+  /** Makes all buffers available again. The previous run's trace must no longer be read. */
   reuse(): void {
-    if (this.#used.length > 0) this.ports = silent
+    if (this.#used.length > 0) this.ports = silentPorts
     for (const buffer of this.#used.splice(0)) {
       const free = this.#buffers.get(buffer.byteLength)
       if (free === undefined) this.#buffers.set(buffer.byteLength, [buffer])
