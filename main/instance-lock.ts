@@ -176,13 +176,19 @@ function notifyFirstInstance(address: string, files: readonly string[]): Promise
   return new Promise((resolve, reject) => {
     const socket = dial(address)
     socket.setTimeout(responseTimeoutMs, () =>
-      socket.destroy(new Error('Another Orrery uses this data folder and does not answer.')),
+      socket.destroy(
+        new Error(
+          'Another instance of Orrery is using this data folder and is not responding. Close it and try again.',
+        ),
+      ),
     )
     socket.once('data', () => {
       socket.end(files.length === 0 ? '' : JSON.stringify(files), resolve)
     })
     socket.once('error', reject)
-    socket.once('end', () => reject(new Error('Another Orrery was just closing: start again.')))
+    socket.once('end', () =>
+      reject(new Error('Another instance of Orrery was shutting down. Try again.')),
+    )
   })
 }
 

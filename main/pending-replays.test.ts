@@ -26,7 +26,7 @@ test('delivers each file to one window in order and reports unreadable files', a
       'notice',
       { message: expect.stringMatching(/^gone\.orrery could not be read: /), detail: missing },
     ],
-    ['notice', { message: 'picture.orrery is no replay file.', detail: image }],
+    ['notice', { message: 'picture.orrery is not a replay file.', detail: image }],
     ['replayGiven', {}],
   ])
   expect(pending.take()).toEqual({ name: 'a.orrery', text: 'A' })

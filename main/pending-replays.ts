@@ -28,7 +28,7 @@ export class Given {
         const { size } = await stat(file)
         const text = size > 2 * replayCharacters ? null : textOfFile(await readFile(file))
         if (text !== null) this.#queue.push({ name, text })
-        else this.#reportError(`${name} is no replay file.`, file)
+        else this.#reportError(`${name} is not a replay file.`, file)
       } catch (error) {
         this.#reportError(`${name} could not be read: ${reasonOf(error)}.`, file)
       }

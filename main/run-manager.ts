@@ -95,10 +95,13 @@ export class Runs {
 
   #checkCapacity(): void {
     if (this.#stopping.size >= maxStopping) {
-      throw createError('invalid', 'Runs are still being stopped: press Run again in a moment.')
+      throw createError('invalid', 'Earlier runs are still stopping. Try again in a moment.')
     }
     if (this.#jobs.size - this.#stopping.size >= maxRuns) {
-      throw createError('invalid', `${maxRuns} runs are under way: stop one of them first.`)
+      throw createError(
+        'invalid',
+        `${maxRuns} runs are already in progress. Stop one of them first.`,
+      )
     }
   }
 
@@ -115,12 +118,12 @@ export class Runs {
     if (this.#jobs.has(run)) {
       throw createError(
         'invalid',
-        'The run is still going: its tables can be asked when it has ended.',
+        'The run is still in progress. You can query its tables after it ends.',
       )
     }
     const existing = this.#finished.get(run)
     if (existing === undefined || existing.caller !== caller) {
-      throw createError('not-found', 'This run is no longer known: run it again to ask it.')
+      throw createError('not-found', 'This run is no longer available. Run it again to query it.')
     }
     return this.#supervisor.query(run, existing.spec, { ...query, rows: maxQueryRows })
   }
@@ -129,7 +132,7 @@ export class Runs {
   ended(run: number, caller: Caller): { spec: RunSpec; known: Known } {
     const existing = this.#finished.get(run)
     if (existing === undefined || existing.caller !== caller) {
-      throw createError('not-found', 'This run is no longer known: run it again to keep it.')
+      throw createError('not-found', 'This run is no longer available. Run it again to save it.')
     }
     return existing
   }

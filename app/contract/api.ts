@@ -117,28 +117,28 @@ export const methods = {
       platform: z.string(),
       host: z.enum(['electron', 'node']),
     }),
-    says: 'Version, data folder, platform and host, for the About box and for bug reports.',
+    says: 'Returns the version, data folder, platform, and host for the About dialog and bug reports.',
   },
   catalogue: {
     params: noParams,
     result: catalogue,
-    says: 'Chapters and labs in reading order, with progress; answers at once, also on a first start.',
+    says: 'Lists the chapters and labs in reading order, with progress. It does not wait for descriptions.',
   },
   simulationPage: {
     params: noParams,
     result: z.object({ markdown: z.string() }),
-    says: 'The page about what a run models and what it does not, the same for all labs.',
+    says: 'Returns the page that explains what the simulation does and does not model.',
   },
   openLab: {
     params: z.strictObject({ lab: labId }),
     result: labContents,
-    says: 'Everything the panes of one lab show: note, files of each variant, edits, cards, own note.',
+    says: 'Returns the lesson, variant files, edits, cards, and user note of a lab.',
   },
   ...ownLabMethods,
   saveFile: {
     params: z.strictObject({ lab: labId, file: fileName, text: sourceText, baseHash }),
     result: emptyResult,
-    says: 'Keeps an edited service file; may be called on every key, answers when it is on the disk.',
+    says: 'Saves an edited service file and returns when it is on disk. It can be called on every keystroke.',
   },
   resetFile: {
     params: z.strictObject({
@@ -147,17 +147,17 @@ export const methods = {
       baseHashes: z.record(z.string(), textHash).optional(),
     }),
     result: z.object({ removed: files }),
-    says: 'Removes one edited file, or all of a lab, and answers their texts so it can be undone.',
+    says: 'Removes one edited file, or all edits of a lab, and returns their text so that the reset can be undone.',
   },
   saveNote: {
     params: z.strictObject({ lab: labId, text: sourceText, baseHash }),
     result: emptyResult,
-    says: "Keeps the reader's own note on a lab; an empty text removes it.",
+    says: 'Saves the user’s note for a lab. Empty text deletes the note.',
   },
   markProgress: {
     params: z.strictObject({ lab: labId, progress }),
     result: z.object({ progress }),
-    says: 'Raises the progress of a lab and answers where it stands; `new` starts it over.',
+    says: 'Advances the progress of a lab and returns the current stage. `new` resets it.',
   },
   ...exerciseMethods,
   startRun: {
@@ -171,12 +171,12 @@ export const methods = {
       exercise: exerciseId.optional(),
     }),
     result: z.object({ run: z.int() }),
-    says: 'Starts a run in a lab process; its `trace`, `progress` and `done` go to this window.',
+    says: 'Starts a run in a lab process. Its `trace`, `progress`, and `done` events go to the calling window.',
   },
   stopRun: {
     params: z.strictObject({ run: z.int() }),
     result: emptyResult,
-    says: 'Stops a run; its `done` follows with what there is. Harmless for a run that has ended.',
+    says: 'Stops a run, which then sends `done` with its partial result. It has no effect on a finished run.',
   },
   ...sweepMethods,
   queryTables: {
@@ -192,7 +192,7 @@ export const methods = {
       sql: z.string().max(100_000),
     }),
     result: uncheckedSchema<SqlAnswer>('SqlAnswer'),
-    says: 'Asks a finished run of this window in SQL; nothing a query does stays.',
+    says: 'Runs a SQL query against a finished run of this window. Changes that the query makes are discarded.',
   },
   ...replayMethods,
   ...historyMethods,
@@ -241,49 +241,49 @@ export interface Connection {
 export const events = {
   trace: {
     payload: uncheckedSchema<TracePart>('TracePart'),
-    says: 'New rows of a running trace; to the window that started the run.',
+    says: 'Carries new trace rows to the window that started the run.',
   },
   progress: {
     payload: uncheckedSchema<Progress>('Progress'),
-    says: 'How far a run is; to the window that started it, a few times a second.',
+    says: 'Reports the progress of a run to the window that started it, several times per second.',
   },
   done: {
     payload: uncheckedSchema<RunDoneReport>('Done'),
-    says: 'A run has ended, well or not; always the last event of a run.',
+    says: 'Reports that a run has ended, with or without an error. It is always the last event of a run.',
   },
   runProblem: {
     payload: uncheckedSchema<RunProblem>('RunProblem'),
-    says: 'Why a run did not complete, as soon as it is known; `done` follows and carries it too.',
+    says: 'Reports why a run did not complete as soon as the cause is known. The `done` event follows and also includes it.',
   },
   ...sweepEvents,
   ...exerciseEvents,
   alive: {
     payload: uncheckedSchema<Alive>('Alive'),
-    says: 'Heartbeat of a run: memory, and the event, handler and line it is at.',
+    says: 'Reports a run’s memory use and its current event, handler, and source line as a heartbeat.',
   },
   fileSaved: {
     payload: uncheckedSchema<FileSaved>('FileSaved'),
-    says: 'A service edit, a note, or a file of a custom lab was saved or removed; to every window.',
+    says: 'Notifies every window that a service edit, a note, or a file of a custom lab was saved or removed.',
   },
   fileConflict: {
     payload: uncheckedSchema<FileConflict>('FileConflict'),
-    says: 'A save replaced a version other than its `baseHash`, which is kept in `copy`; to every window.',
+    says: 'Notifies every window that a save replaced a version other than its `baseHash`. That version is kept in `copy`.',
   },
   labChanged: {
     payload: uncheckedSchema<LabSummary>('LabSummary'),
-    says: "A lab's entry in the catalogue changed: described, edited, reset, or progress made.",
+    says: 'Reports that a lab’s summary changed because the lab was described, edited, or reset, or its progress changed.',
   },
   replayGiven: {
     payload: noParams,
-    says: 'A replay file was opened outside the window: whoever calls `takeReplay` first has it.',
+    says: 'Reports that a replay file was opened from outside the app. The first window to call `takeReplay` receives it.',
   },
   notice: {
     payload: uncheckedSchema<Notice>('Notice'),
-    says: 'Something the reader should know: a damaged file set aside, a disk that is full.',
+    says: 'Carries a message for the user, such as a report of a damaged file or a full disk.',
   },
   connection: {
     payload: uncheckedSchema<Connection>('Connection'),
-    says: 'Main was reached, or lost: made in the window itself; a new listener hears the last one.',
+    says: 'Reports whether the main process is reachable. The window generates it, and a new listener receives the latest state.',
   },
 } satisfies Record<string, { payload: z.ZodType; says: string }>
 

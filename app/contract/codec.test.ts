@@ -51,7 +51,7 @@ test('preserves the bytes of a trace part and does not modify the input', () => 
 })
 
 test('rejects data that cannot be encoded', () => {
-  expect(() => pack({ run: () => 1 })).toThrow('cannot carry a function (at run)')
+  expect(() => pack({ run: () => 1 })).toThrow('cannot contain a function (at run)')
   let deep: unknown = []
   for (let i = 0; i < 2_000; i++) deep = [deep]
   expect(() => pack(deep)).toThrow('deeper than 1000')
@@ -68,19 +68,19 @@ function buildFrame(header: unknown, attached: readonly number[] = []): Uint8Arr
 }
 
 test.each([
-  ['nothing', new Uint8Array()],
-  ['a head longer than the frame', new Uint8Array([255, 255, 255, 255, 1])],
-  ['a head that is no JSON', new Uint8Array([1, 0, 0, 0, 123])],
-  ['a head that is no UTF-8', new Uint8Array([1, 0, 0, 0, 255])],
-  ['a head without patches', buildFrame({})],
-  ['a patch without a place', buildFrame([null, [7]])],
+  ['no bytes', new Uint8Array()],
+  ['a header that is longer than the frame', new Uint8Array([255, 255, 255, 255, 1])],
+  ['a header that is not JSON', new Uint8Array([1, 0, 0, 0, 123])],
+  ['a header that is not UTF-8', new Uint8Array([1, 0, 0, 0, 255])],
+  ['a header without patches', buildFrame({})],
+  ['a patch without a path', buildFrame([null, [7]])],
   ['a patch that overwrites', buildFrame([{ a: 1 }, [[['a'], 'number', '2']]])],
   ['a patch through a prototype', buildFrame([{}, [[['constructor', 'x'], 'number', '2']]])],
-  ['a patch at a new place', buildFrame([{}, [[['__proto__'], 'undefined', '']]])],
-  ['a patch of no known kind', buildFrame([null, [[[], 'code', '1']]])],
+  ['a patch for a missing property', buildFrame([{}, [[['__proto__'], 'undefined', '']]])],
+  ['a patch of an unknown kind', buildFrame([null, [[[], 'code', '1']]])],
   ['an attachment longer than the frame', buildFrame([null, [[[], 'bytes', 9]]], [1])],
   ['an attachment of negative length', buildFrame([null, [[[], 'bytes', -1]]], [1])],
-  ['bytes nobody asked for', buildFrame([null, []], [1])],
+  ['trailing bytes', buildFrame([null, []], [1])],
 ])('rejects a frame with %s', (_, frame) => {
   expect(() => unpack(frame)).toThrow()
 })

@@ -48,7 +48,9 @@ class Packer {
       case 'object':
         return this.#liftObject(value as object)
       default:
-        throw new TypeError(`a message cannot carry a ${typeof value} (at ${this.#path.join('.')})`)
+        throw new TypeError(
+          `A message cannot contain a ${typeof value} (at ${this.#path.join('.')})`,
+        )
     }
   }
 
@@ -60,7 +62,7 @@ class Packer {
     }
     if (value instanceof Date) return this.#patch('date', String(value.getTime()))
     if (this.#path.length >= maxDepth) {
-      throw new RangeError(`a message cannot be nested deeper than ${maxDepth}`)
+      throw new RangeError(`A message cannot be nested deeper than ${maxDepth} levels.`)
     }
     return Array.isArray(value) ? this.#liftArray(value) : this.#liftRecord(value)
   }
@@ -147,25 +149,26 @@ export function pack(value: unknown): Uint8Array {
 export function unpack(frame: Uint8Array): unknown {
   const view = new DataView(frame.buffer, frame.byteOffset, frame.byteLength)
   const headerEnd = lengthBytes + view.getUint32(0, true)
-  if (headerEnd > frame.length) throw new RangeError('the frame ends inside its head')
+  if (headerEnd > frame.length) throw new RangeError('The frame header is truncated.')
   const header: unknown = JSON.parse(decoder.decode(frame.subarray(lengthBytes, headerEnd)))
   if (!Array.isArray(header) || header.length !== 2 || !Array.isArray(header[1])) {
-    throw new TypeError('the head is not a value and its patches')
+    throw new TypeError('The frame header must be a [value, patches] array.')
   }
   // Wrapping the value lets a patch of the root be handled like any other patch.
   const root: unknown[] = [header[0]]
   let offset = headerEnd
   for (const patch of header[1] as unknown[]) {
     const [path, kind, content] = Array.isArray(patch) ? patch : []
-    if (!Array.isArray(path)) throw new TypeError('a patch names no place')
+    if (!Array.isArray(path)) throw new TypeError('A patch has no path.')
     if (kind === 'bytes') {
       const end = offset + Number(content)
-      if (!(end >= offset && end <= frame.length)) throw new RangeError('an attachment is cut off')
+      if (!(end >= offset && end <= frame.length))
+        throw new RangeError('An attachment is truncated.')
       applyPatch(root, path, frame.subarray(offset, end))
       offset = end
     } else applyPatch(root, path, decodeSpecialValue(kind, String(content)))
   }
-  if (offset !== frame.length) throw new RangeError('the frame holds more than its head says')
+  if (offset !== frame.length) throw new RangeError('The frame has unexpected trailing bytes.')
   return root[0]
 }
 
@@ -174,7 +177,7 @@ function decodeSpecialValue(kind: unknown, content: string): unknown {
   if (kind === 'bigint') return BigInt(content)
   if (kind === 'date') return new Date(Number(content))
   if (kind === 'number') return Number(content)
-  throw new TypeError(`a patch is of no known kind: ${String(kind)}`)
+  throw new TypeError(`Unknown patch kind: ${String(kind)}`)
 }
 
 /**
@@ -185,12 +188,15 @@ function applyPatch(root: unknown[], path: readonly unknown[], value: unknown): 
   let step: string | number = 0
   for (const next of path) {
     const inner = getOwnValue(holder, step)
-    if (typeof inner !== 'object' || inner === null) throw new TypeError('a patch leads nowhere')
+    if (typeof inner !== 'object' || inner === null)
+      throw new TypeError('A patch path does not exist.')
     holder = inner
-    if (typeof next !== 'string' && typeof next !== 'number') throw new TypeError('not a step')
+    if (typeof next !== 'string' && typeof next !== 'number')
+      throw new TypeError('A patch path must contain only strings and numbers.')
     step = next
   }
-  if (getOwnValue(holder, step) !== null) throw new TypeError('a patch would overwrite a value')
+  if (getOwnValue(holder, step) !== null)
+    throw new TypeError('A patch would overwrite an existing value.')
   define(holder, step, value)
 }
 

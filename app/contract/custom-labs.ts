@@ -10,7 +10,7 @@ const labFilePath = z.string().refine((path) => {
   if ((definitionParts as readonly string[]).includes(path)) return true
   const [folder, file, ...more] = path.split('/')
   return folder === 'services' && more.length === 0 && fileName.safeParse(file).success
-}, 'must be lab.ts, checks.ts, exercises.ts, or a service as services/order.ts')
+}, 'must be lab.ts, checks.ts, exercises.ts, or a service file such as services/order.ts')
 
 const labParams = z.strictObject({ lab: labId })
 
@@ -18,7 +18,7 @@ export const ownLabMethods = {
   copyLab: {
     params: labParams,
     result: z.object({ lab: labId, folder: z.string() }),
-    says: 'Makes a lab of the reader’s own of one there is, with their edits; answers where it lies.',
+    says: 'Copies a lab, including the user’s edits, into a custom lab and returns its ID and folder.',
   },
   saveLabFile: {
     params: z.strictObject({
@@ -29,21 +29,21 @@ export const ownLabMethods = {
       baseHash,
     }),
     result: z.object({}),
-    says: 'Keeps a part of a lab of the reader’s own; `labChanged` tells how the lab is described then.',
+    says: 'Saves a file of a custom lab. A `labChanged` event then delivers the new description.',
   },
   renameLab: {
     params: z.strictObject({ lab: labId, title: z.string().trim().min(1).max(120) }),
     result: z.object({}),
-    says: 'Gives a lab of the reader’s own another title; its id stays.',
+    says: 'Changes the title of a custom lab. Its ID does not change.',
   },
   removeLab: {
     params: labParams,
     result: z.object({ folder: z.string() }),
-    says: 'Moves a lab of the reader’s own into the bin, and answers where it lies there.',
+    says: 'Moves a custom lab to the bin and returns its new folder.',
   },
   restoreLab: {
     params: labParams,
     result: z.object({}),
-    says: 'Takes a lab back out of the bin.',
+    says: 'Restores a custom lab from the bin.',
   },
 }

@@ -97,7 +97,7 @@ async function dispatchCall(
     const handle = handlers[methodName] as (params: unknown, caller: Caller) => unknown
     const result = methods[methodName].result.safeParse(await handle(checked.data, caller))
     if (!result.success)
-      throw new Error(`${methodName} answered ${describeFirstIssue(result.error)}`)
+      throw new Error(`${methodName} returned ${describeFirstIssue(result.error)}`)
     return { result: result.data }
   } catch (error) {
     return { failure: failureOf(error) }
@@ -107,7 +107,7 @@ async function dispatchCall(
 function describeFirstIssue(error: z.ZodError): string {
   const issue = error.issues[0]
   const at = issue?.path.length ? ` at ${issue.path.map(String).join('.')}` : ''
-  return `what it does not take${at}: ${issue?.message ?? 'unknown'}`
+  return `an invalid value${at}: ${issue?.message ?? 'unknown'}`
 }
 
 function formatForError(value: unknown): string {

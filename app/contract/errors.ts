@@ -39,5 +39,5 @@ export function failureOf(error: unknown): Failure {
     return { code: error.code, message: error.message, detail: error.detail }
   }
   const detail = error instanceof Error ? (error.stack ?? error.message) : String(error)
-  return { code: 'internal', message: 'Something in Orrery itself went wrong.', detail }
+  return { code: 'internal', message: 'An internal error occurred in Orrery.', detail }
 }

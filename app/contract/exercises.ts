@@ -46,12 +46,12 @@ export const exerciseMethods = {
       seeds: z.int().min(1).max(1_000).optional(),
     }),
     result: z.object({ run: z.int() }),
-    says: 'Tries the reader’s files as an answer, in all its runs; `judged` tells, `stopRun` ends it.',
+    says: 'Grades the user’s files on all runs of an exercise. `judged` reports the verdict, and `stopRun` cancels grading.',
   },
   exerciseResults: {
     params: z.strictObject({ lab: labId }),
     result: z.object({ results: z.array(result) }),
-    says: 'What the reader’s answers to the exercises of a lab came to, the first one first.',
+    says: 'Lists the results of the user’s submissions for a lab, oldest first.',
   },
   exerciseSolution: {
     params: z.strictObject(exerciseKey),
@@ -60,22 +60,22 @@ export const exerciseMethods = {
       /** The Markdown answer to the task's closing question, or an empty string. */
       answer: z.string(),
     }),
-    says: 'How an exercise is solved, as a diff of the shipped files, and the answer to its question.',
+    says: 'Returns the solution of an exercise as a diff against the shipped files, with the answer to its question.',
   },
   markExercise: {
     params: z.strictObject({ ...exerciseKey, solved: z.boolean() }),
     result: z.object({ solved: z.array(z.string()), progress }),
-    says: 'Keeps that an exercise is solved, or is not; a lab is passed when all of its are.',
+    says: 'Marks an exercise as solved or unsolved. A lab is passed when all of its exercises are solved.',
   },
 }
 
 export const exerciseEvents = {
   judging: {
     payload: uncheckedSchema<SweepProgress>('SweepProgress'),
-    says: 'How many runs of an answer are made; to the window that asked, a few times a second.',
+    says: 'Reports grading progress to the window that requested it, several times per second.',
   },
   judged: {
     payload: uncheckedSchema<Judged>('Judged'),
-    says: 'What is said of an answer, with the run that speaks against it; always the last event.',
+    says: 'Reports the verdict on a submission and the failing run, if any. It is always the last event of grading.',
   },
 }

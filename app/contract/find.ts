@@ -18,6 +18,6 @@ export const findMethods = {
       /** False while labs are still being indexed after startup. The caller should retry. */
       isWhole: z.boolean(),
     }),
-    says: 'Finds in lessons, code, cards, terms and the reader’s own; an empty query reads them anew.',
+    says: 'Searches lessons, code, cards, glossary terms, and user content. An empty query refreshes the index.',
   },
 }

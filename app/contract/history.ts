@@ -39,11 +39,11 @@ export const historyMethods = {
   pastRuns: {
     params: z.strictObject({ lab: labId.optional(), most: z.int().positive().optional() }),
     result: z.object({ runs: z.array(pastRun) }),
-    says: 'The runs the reader made, of a lab or of all, also on other days; the last first.',
+    says: 'Lists the run history of one lab or all labs, newest first.',
   },
   keepPastRun: {
     params: z.strictObject({ run: z.int(), ...summaryFields }),
     result: z.object({}),
-    says: 'Keeps what makes a finished run of this window again, in place of the same one before.',
+    says: 'Adds a finished run of this window to the history, replacing any earlier entry for the same run.',
   },
 }

@@ -20,7 +20,7 @@ export const preferenceMethods = {
   readPreferences: {
     params: z.strictObject({}),
     result: preferences,
-    says: 'What the window remembers: theme, zoom, layout, last lab.',
+    says: 'Returns the user’s preferences, such as the theme, zoom, layout, and last lab.',
   },
   savePreferences: {
     params: z
@@ -32,6 +32,6 @@ export const preferenceMethods = {
       })
       .catchall(json),
     result: preferences,
-    says: 'Lays the given keys over the preferences and answers them all; null clears a key.',
+    says: 'Merges the given keys into the preferences and returns the result. Null clears a key.',
   },
 }

@@ -36,31 +36,31 @@ export const replayMethods = {
   replayText: {
     params: z.strictObject({ run: z.int(), rows: z.array(z.string().max(100)) }),
     result: z.object({ name: z.string(), text: z.string() }),
-    says: 'A finished run of this window as the text of a replay file, with the rows given.',
+    says: 'Returns a finished run of this window as the text of a replay file that includes the given rows.',
   },
   keepReplay: {
     params: z.strictObject({ text }),
     result: z.object({ file }),
-    says: 'Keeps a replay file in the data folder; answers when it is on the disk.',
+    says: 'Saves a replay file in the data folder and returns when it is on disk.',
   },
   keptReplays: {
     params: z.strictObject({}),
     result: z.object({ replays: z.array(savedReplay), unread: z.array(z.string()) }),
-    says: 'Kept replay files, the last first, and the names of those that could not be read.',
+    says: 'Lists the saved replay files, newest first, and the names of those that could not be read.',
   },
   readReplay: {
     params: z.union([z.strictObject({ text }), z.strictObject({ file }), z.strictObject({ at })]),
     result: z.object({ replay: uncheckedSchema<Replay>('Replay'), labChanged: z.boolean() }),
-    says: 'What a replay file, or a run of another day, says, checked against the lab; a sentence of why it can’t be run.',
+    says: 'Reads a replay file or a history entry and validates it against the lab. It fails with the reason if it cannot be run.',
   },
   takeReplay: {
     params: z.strictObject({}),
     result: z.object({ replay: openedReplay.nullable() }),
-    says: 'The next replay file that was opened outside the window; to one window, once.',
+    says: 'Returns the next replay file that was opened from outside the app. Each file is delivered to one window.',
   },
   removeReplay: {
     params: z.strictObject({ file }),
     result: z.object({ text: z.string() }),
-    says: 'Removes a kept replay file and answers its text, so that it can be kept again.',
+    says: 'Deletes a saved replay file and returns its text so that the deletion can be undone.',
   },
 }

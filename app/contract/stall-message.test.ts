@@ -12,7 +12,7 @@ test('reports the source line of a run that has spent a long time on one event',
     line: 31,
   }
   expect(standing(at, 2_999)).toBe('')
-  expect(standing(at, 5_900)).toBe('order.ts:31 has been at one event for 5 s')
-  expect(standing({ ...at, line: 0 }, 3_000)).toBe('order.ts has been at one event for 3 s')
+  expect(standing(at, 5_900)).toBe('order.ts:31 has been processing one event for 5 s')
+  expect(standing({ ...at, line: 0 }, 3_000)).toBe('order.ts has been processing one event for 3 s')
   expect(standing({ ...at, instance: '' }, 60_000)).toBe('')
 })

@@ -12,5 +12,5 @@ export function standing(position: RunPosition | null, stillMs: number): string 
   if (position === null || position.instance === '' || stillMs < stallThresholdMs) return ''
   const file = `${position.instance.split('#')[0]}.ts`
   const location = position.line > 0 ? `${file}:${position.line}` : file
-  return `${location} has been at one event for ${Math.floor(stillMs / 1_000)} s`
+  return `${location} has been processing one event for ${Math.floor(stillMs / 1_000)} s`
 }

@@ -54,27 +54,27 @@ export const studyMethods = {
   study: {
     params: z.strictObject({}),
     result: z.object({ cards: z.array(card), reviews: z.array(review) }),
-    says: 'The cards of all labs, then the reader’s own, and everything the reader said to them.',
+    says: 'Returns the cards of all labs, the user’s custom cards, and all reviews.',
   },
   addReview: {
     params: review,
     result: z.object({}),
-    says: 'Keeps what the reader said to a card; answers when it is on the disk.',
+    says: 'Records a review of a card and returns when it is on disk.',
   },
   undoReview: {
     params: z.strictObject({}),
     result: z.object({ review: review.nullable() }),
-    says: 'Takes the last review back, and answers it.',
+    says: 'Removes the last review and returns it.',
   },
   keepCard: {
     params: card,
     result: z.object({}),
-    says: 'Keeps a card of the reader’s own, in place of one with the same question.',
+    says: 'Saves a custom card, replacing any card of the same lab that has the same question.',
   },
   removeCard: {
     params: z.strictObject({ lab: labId, question }),
     result: z.object({ card: card.nullable() }),
-    says: 'Removes a card of the reader’s own and answers it, so that it can be kept again.',
+    says: 'Deletes a custom card and returns it so that the deletion can be undone.',
   },
   saveAnswer: {
     params: z.strictObject({
@@ -84,6 +84,6 @@ export const studyMethods = {
       answer: lessonAnswer.nullable(),
     }),
     result: z.object({}),
-    says: 'Keeps what the reader said to a question of a lesson; null asks it again.',
+    says: 'Saves the user’s answer to a question in a lesson. Null clears the answer.',
   },
 }

@@ -25,17 +25,17 @@ export const sweepMethods = {
       crashes: z.enum(['all', 'calls']).optional(),
     }),
     result: z.object({ run: z.int() }),
-    says: 'Starts a search for a schedule that breaks a check; `stopRun` ends it, `sweepDone` tells.',
+    says: 'Starts a search for a schedule that makes a check fail. `sweepDone` reports the result, and `stopRun` cancels the search.',
   },
 }
 
 export const sweepEvents = {
   sweepProgress: {
     payload: uncheckedSchema<SweepProgress>('SweepProgress'),
-    says: 'How far a search is; to the window that started it, a few times a second.',
+    says: 'Reports the progress of a sweep to the window that started it, several times per second.',
   },
   sweepDone: {
     payload: uncheckedSchema<SweepDone>('SweepDone'),
-    says: 'What a search has found, also when it was stopped; always its last event.',
+    says: 'Reports the result of a sweep, even if it was stopped. It is always the last event of a sweep.',
   },
 }

@@ -16,7 +16,9 @@ export function parseCards(text: string): Parsed<readonly Card[]> {
   const problems: string[] = []
   const [before, ...sections] = normalizeText(text).split(/^##[ \t\u00A0]+/m)
   if (before!.replace(/^# .*$/m, '').trim() !== '') {
-    problems.push('there is text before the first "## question".')
+    problems.push(
+      'there is text before the first "## question" heading. Remove it or move it below a heading.',
+    )
   }
   const cards = sections.map((section) => {
     const end = section.indexOf('\n')
@@ -26,9 +28,9 @@ export function parseCards(text: string): Parsed<readonly Card[]> {
   const seen = new Set<string>()
   for (const { question, answer } of cards) {
     if (answer === '') problems.push(`the question "${question}" has no answer.`)
-    if (seen.has(question)) problems.push(`the question "${question}" is there twice.`)
+    if (seen.has(question)) problems.push(`the question "${question}" appears more than once.`)
     seen.add(question)
   }
-  if (cards.length === 0) problems.push('there is no "## question".')
+  if (cards.length === 0) problems.push('the file has no "## question" heading. Add at least one.')
   return parsed(cards, problems)
 }

@@ -70,11 +70,13 @@ test('reports missing and unexpected files', () => {
   const { 'cards.md': _cards, ...rest } = files
   expect(folderProblems({ ...rest, 'naive/mail.ts': '', 'notes.txt': '' })).toEqual([
     'cards.md is missing.',
-    'naive/mail.ts takes the place of no service: services/ has order.ts and shipping.ts.',
-    'notes.txt has no place in a lab: beside services/ and variants are only note.md, lab.ts, ' +
-      'checks.ts, exercises.ts and cards.md, and files are named in lower case with dashes.',
+    'naive/mail.ts does not match any service. The services/ folder contains order.ts and shipping.ts.',
+    'notes.txt is not a valid lab file. In addition to services/ and variant folders, a lab contains only note.md, lab.ts, ' +
+      'checks.ts, exercises.ts and cards.md. File names must use lowercase letters, digits, and dashes.',
   ])
-  expect(folderProblems({})).toContain('there is no service in services/.')
+  expect(folderProblems({})).toContain(
+    'the services/ folder must contain at least one service file.',
+  )
 })
 
 test('parses cards and reports their errors', () => {
@@ -88,9 +90,9 @@ test('parses cards and reports their errors', () => {
   expect(parseCards('Hello\n## Why?\n## Why?\nSo.')).toEqual({
     ok: false,
     problems: [
-      'there is text before the first "## question".',
+      'there is text before the first "## question" heading. Remove it or move it below a heading.',
       'the question "Why?" has no answer.',
-      'the question "Why?" is there twice.',
+      'the question "Why?" appears more than once.',
     ],
   })
   expect(parseCards('').ok).toBe(false)
@@ -129,12 +131,15 @@ test('orders labs by prerequisites, then by chapter and ID', () => {
 test('reports cycles and unknown names in the reading order', () => {
   expect(
     readingOrder([lab('a', 'Data', 'c'), lab('b', 'Data', 'a'), lab('c', 'Data', 'b')]),
-  ).toEqual({ ok: false, problems: ['These labs wait for one another: a → c → b → a.'] })
+  ).toEqual({
+    ok: false,
+    problems: ['The prerequisites of these labs form a cycle: a → c → b → a.'],
+  })
   expect(readingOrder([lab('outbox', 'Dato', 'outbix')])).toMatchObject({
     ok: false,
     problems: [
-      expect.stringMatching(/^outbox: no chapter is called "Dato": .* Did you mean Data\?$/),
-      'outbox: comes after "outbix", which is no lab: there is outbox. Did you mean outbox?',
+      expect.stringMatching(/^outbox: unknown chapter "Dato": .* Did you mean Data\?$/),
+      'outbox: unknown prerequisite "outbix": there is outbox. Did you mean outbox?',
     ],
   })
 })

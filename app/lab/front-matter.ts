@@ -29,7 +29,7 @@ export function parseFrontMatter(text: string): Parsed<Headed> {
     )
   }
   if (!isDelimiter(lines[start]!)) {
-    return fail('the note does not begin with front matter between two --- lines.')
+    return fail('the lesson must begin with front matter between two --- lines.')
   }
   const end = lines.findIndex((line, index) => index > start && isDelimiter(line))
   if (end < 0) {
@@ -68,7 +68,8 @@ class FrontMatterParser {
       this.problems.push(`line ${lineNumber}: expected "key: value", found "${line}".`)
       return
     }
-    if (this.head.has(key)) this.problems.push(`line ${lineNumber}: "${key}" is there twice.`)
+    if (this.head.has(key))
+      this.problems.push(`line ${lineNumber}: "${key}" appears more than once.`)
     const value = rest!.trim()
     this.#item = null
     this.#appendLine = null
@@ -82,7 +83,7 @@ class FrontMatterParser {
 
   #addItem(text: string, lineNumber: number): void {
     if (this.#list === null) {
-      this.problems.push(`line ${lineNumber}: an item without a "key:" line above it.`)
+      this.problems.push(`line ${lineNumber}: a list item must follow a "key:" line.`)
       return
     }
     this.#item = null
@@ -113,7 +114,10 @@ class FrontMatterParser {
     const field = parseField(text)
     if (this.#item !== null && field !== null) this.#set(this.#item, field)
     else if (this.#appendLine !== null) this.#appendLine(text)
-    else this.problems.push(`line ${lineNumber}: "${text}" belongs to no item.`)
+    else
+      this.problems.push(
+        `line ${lineNumber}: "${text}" is indented but does not follow a list item.`,
+      )
   }
 
   #parseInlineList(text: string, lineNumber: number): Item[] {

@@ -109,7 +109,8 @@ export function folderProblems(files: Files): readonly string[] {
   const problems: string[] = []
   const services = folder(files, 'services')
   for (const part of labParts) if (!(part in files)) problems.push(describeMissingPart(files, part))
-  if (Object.keys(services).length === 0) problems.push('there is no service in services/.')
+  if (Object.keys(services).length === 0)
+    problems.push('the services/ folder must contain at least one service file.')
   for (const [path, text] of Object.entries(files)) {
     const name = stripTopFolder(path)
     if (text.includes('\uFFFD')) problems.push(`${path} is not saved as UTF-8.`)
@@ -119,12 +120,12 @@ export function folderProblems(files: Files): readonly string[] {
         problems.push(`${path} is a version of ${first}, which is missing.`)
       if (getTopFolder(path) !== 'services' && !(name in services)) {
         const names = formatList(Object.keys(services))
-        problems.push(`${path} takes the place of no service: services/ has ${names}.`)
+        problems.push(`${path} does not match any service. The services/ folder contains ${names}.`)
       }
     } else if (!labParts.some((part) => path === part || path === findMiscased(files, part))) {
       problems.push(
-        `${path} has no place in a lab: beside services/ and variants are only ` +
-          `${formatList(labParts)}, and files are named in lower case with dashes.`,
+        `${path} is not a valid lab file. In addition to services/ and variant folders, a lab contains only ` +
+          `${formatList(labParts)}. File names must use lowercase letters, digits, and dashes.`,
       )
     }
   }

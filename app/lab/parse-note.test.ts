@@ -76,10 +76,10 @@ test('reports every error in a lesson', () => {
     problems: [
       'unknown key "sumary": there are title, summary, chapter, after, sources, models, ' +
         'doesNotModel and figures. Did you mean summary?',
-      `line 20: a block's settings are name="value", found "???".`,
+      `line 20: expected a block setting of the form name="value", found "???".`,
       'line 20: {run} has no setting "sohw": there are scenario, variant, show, seed and knobs. ' +
         'Did you mean show?',
-      'line 26: no block is called "topolgy": there are run, topology, sequence and table. ' +
+      'line 26: unknown block "topolgy": there are run, topology, sequence and table. ' +
         'Did you mean topology?',
       '"summary" is missing from the front matter, or is not one line of text.',
     ],
@@ -91,28 +91,29 @@ test('requires each figure to have one name and one query', () => {
     const result = parseNote(note.replace(/figures:\n( {2}.*\n)+/, figures))
     return result.ok ? result.value.figures : result.problems
   }
-  const expectedError = 'each of "figures" is "- name: select …", its name one word of letters.'
+  const expectedError =
+    'each item in "figures" must have the form "- name: select …", where the name contains only letters.'
   expect(read('')).toEqual({})
   expect(read('figures:\n  - 2nd: select 1\n')).toEqual([expectedError])
   expect(read('figures:\n  - one: select 1\n    two: select 2\n')).toEqual([expectedError])
   expect(read('figures:\n  - one: select 1\n  - one: select 2\n')).toEqual([
-    '"one" is there twice in "figures".',
+    '"one" is defined more than once in "figures".',
   ])
 })
 
 test('rejects unsupported front matter syntax', () => {
   expect(parseFrontMatter('# No head\n')).toEqual({
     ok: false,
-    problems: ['the note does not begin with front matter between two --- lines.'],
+    problems: ['the lesson must begin with front matter between two --- lines.'],
   })
   expect(parseFrontMatter('---\n- item\ntitle\n  deep: 1\na: [1\na: 2\n---\n')).toEqual({
     ok: false,
     problems: [
-      'line 2: an item without a "key:" line above it.',
+      'line 2: a list item must follow a "key:" line.',
       'line 3: expected "key: value", found "title".',
-      'line 4: "deep: 1" belongs to no item.',
+      'line 4: "deep: 1" is indented but does not follow a list item.',
       'line 5: the list is not closed with ].',
-      'line 6: "a" is there twice.',
+      'line 6: "a" appears more than once.',
     ],
   })
 })

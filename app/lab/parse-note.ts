@@ -111,7 +111,9 @@ function readItems(head: FrontMatter, key: string): readonly Item[] {
 function readStrings(head: FrontMatter, key: string, problems: string[]): readonly string[] {
   return readItems(head, key).flatMap((item) => {
     if (typeof item === 'string') return [item]
-    problems.push(`"${key}" is a list of texts; put quotes around one with a colon in it.`)
+    problems.push(
+      `"${key}" must be a list of strings. Put quotes around any item that contains a colon.`,
+    )
     return []
   })
 }
@@ -121,7 +123,7 @@ function readSources(head: FrontMatter, problems: string[]): readonly Source[] {
     const course = typeof item === 'string' ? '' : (item.get('course') ?? '')
     const section = typeof item === 'string' ? '' : (item.get('section') ?? '')
     if (course === '' || section === '') {
-      problems.push('each of "sources" is { course: …, section: … }.')
+      problems.push('each item in "sources" must have the form { course: …, section: … }.')
     }
     return { course, section }
   })
@@ -132,10 +134,12 @@ function readFigures(head: FrontMatter, problems: string[]): Readonly<Record<str
   for (const item of readItems(head, 'figures')) {
     const fields = typeof item === 'string' ? [] : [...item]
     if (fields.length !== 1) {
-      problems.push('each of "figures" is "- name: select …", its name one word of letters.')
+      problems.push(
+        'each item in "figures" must have the form "- name: select …", where the name contains only letters.',
+      )
     }
     for (const [name, query] of fields) {
-      if (figures.has(name)) problems.push(`"${name}" is there twice in "figures".`)
+      if (figures.has(name)) problems.push(`"${name}" is defined more than once in "figures".`)
       figures.set(name, query)
     }
   }
@@ -170,9 +174,7 @@ function readBlocks(body: string, bodyLine: number, problems: string[]): readonl
     const [, name, rest] = match as unknown as [string, string, string]
     const location = `line ${bodyLine + index}`
     if (!names.includes(name)) {
-      problems.push(
-        `${location}: no block is called "${name}": ${suggestAlternatives(name, names)}`,
-      )
+      problems.push(`${location}: unknown block "${name}": ${suggestAlternatives(name, names)}`)
       continue
     }
     const block = name as Block['name']
@@ -182,7 +184,9 @@ function readBlocks(body: string, bodyLine: number, problems: string[]): readonl
       settings.set(key!, quoted ?? plain!)
     const remainder = rest.replace(pattern, '').trim()
     if (remainder !== '')
-      problems.push(`${location}: a block's settings are name="value", found "${remainder}".`)
+      problems.push(
+        `${location}: expected a block setting of the form name="value", found "${remainder}".`,
+      )
     for (const key of settings.keys()) {
       const valid = blockSettings[block]
       if (!valid.includes(key)) {

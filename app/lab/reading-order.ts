@@ -39,14 +39,12 @@ export function readingOrder<T extends Placed>(labs: readonly T[]): Parsed<reado
   for (const { id, chapter, after } of labs) {
     if (!(chapters as readonly string[]).includes(chapter)) {
       problems.push(
-        `${id}: no chapter is called "${chapter}": ${suggestAlternatives(chapter, chapters)}`,
+        `${id}: unknown chapter "${chapter}": ${suggestAlternatives(chapter, chapters)}`,
       )
     }
     for (const other of after) {
       if (!ids.includes(other)) {
-        problems.push(
-          `${id}: comes after "${other}", which is no lab: ${suggestAlternatives(other, ids)}`,
-        )
+        problems.push(`${id}: unknown prerequisite "${other}": ${suggestAlternatives(other, ids)}`)
       }
     }
   }
@@ -63,7 +61,9 @@ export function readingOrder<T extends Placed>(labs: readonly T[]): Parsed<reado
   while (remaining.length > 0) {
     const next = remaining.findIndex((lab) => lab.after.every((id) => done.has(id)))
     if (next < 0) {
-      problems.push(`These labs wait for one another: ${findCycle(remaining).join(' → ')}.`)
+      problems.push(
+        `The prerequisites of these labs form a cycle: ${findCycle(remaining).join(' → ')}.`,
+      )
       break
     }
     const [lab] = remaining.splice(next, 1) as [T]

@@ -85,13 +85,13 @@ export function spacedAddresses(file: string): readonly Spaced[] {
   return [...blankOutCode(file).matchAll(pattern)].map(({ index: at, 1: text, 2: a, 3: b }) => {
     const advice = a!.startsWith('@')
       ? `write \`(${a}:${b!.replace(/\s+/g, '-')})\`.`
-      : 'a name has no spaces.'
+      : 'remove the spaces from the name.'
     const address = `${a} ${b}`
     return {
       at,
       text: text!,
       address,
-      problem: `\`(${address})\` is no link in Markdown: ${advice}`,
+      problem: `\`(${address})\` is not a valid Markdown link: ${advice}`,
     }
   })
 }

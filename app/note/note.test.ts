@@ -13,7 +13,7 @@ const listNumberRuns = (markdown: string) =>
   [...linksIn(parseBlocks(markdown))].flatMap((link) => {
     if (link.kind === 'instant') return []
     const { scenario = '?', variant = '?' } = link.run ?? {}
-    return [`${link.text} ${link.run ? `${scenario}/${variant}` : 'nobody’s'}`]
+    return [`${link.text} ${link.run ? `${scenario}/${variant}` : 'no run'}`]
   })
 
 test('assigns a number to the run that a link or live block named last', () => {
@@ -41,7 +41,7 @@ test('assigns a number to the run that a link or live block named last', () => {
 [10](=a)
 `
   expect(listNumberRuns(text)).toEqual([
-    '1 nobody’s',
+    '1 no run',
     // A paragraph's first run applies from the start of the paragraph.
     '2 crash/pattern',
     '3 crash/pattern',
@@ -129,14 +129,14 @@ test('verifies knobs, metrics, checks, and figures against the run', async () =>
 wait is [1.2 s](=shoppers.checkout.max); [4](=check:a-sale) of
 [21](=still).`
   expect(await verify(text, figures)).toEqual([
-    '8: `gone` is in the head and nowhere in the text.',
+    '8: `gone` is defined in the front matter but is not used in the lesson.',
     '12: true',
     '13: true',
     '13: true',
     '14: true',
   ])
   expect(await verify('Only [60](=still).', 'figures:\n  - still: 21\n')).toEqual([
-    '11: The note says 60, the run 21 (`still`, outage, pattern, seed 7).',
+    '11: The lesson has 60, but the run produced 21 (`still`, outage, pattern, seed 7).',
   ])
 })
 
@@ -155,24 +155,24 @@ test('reports each number that cannot be resolved', async () => {
 [gone](@outage/naive?opnMs=1) [1](=openMs)`
   expect(await verify(text, figures)).toMatchInlineSnapshot(`
     [
-      "13: \`three\` gives 3 rows: one value is needed.",
-      "13: \`none\` gives nothing (null): one value is needed.",
+      "13: \`three\` returned 3 rows, but a figure must return exactly one value.",
+      "13: \`none\` returned null, but a figure must return exactly one value.",
       "13: \`bad\`: Postgres: no such table.",
-      "13: "sixty" is no number: write 30, and words outside the brackets.",
-      "15: There is no figure and no knob "opnMs": there are three, none, bad and openMs. Did you mean openMs?",
+      "13: "sixty" is not a number. Write 30, and move any words outside the brackets.",
+      "15: Unknown figure or parameter "opnMs": there are three, none, bad and openMs. Did you mean openMs?",
       "15: This run has no metric "shopper.checkout": did you mean shoppers.checkout?",
       "15: shoppers.checkout has no "avg": there are count, rate and max.",
-      "17: 2 checks begin with "a": write more of the name.",
-      "17: There is no check that begins with "z": there are a-seat-is-sold-once, a-sale-ends and someone-waits.",
-      "17: "Someone waits" is not asked in outage.",
-      "17: \`(=open Ms)\` is no link in Markdown: a name has no spaces.",
-      "17: \`(@crash order)\` is no link in Markdown: write \`(@crash:order)\`.",
-      "19: There is no scenario "outtage": there is outage. Did you mean outage?",
-      "19: There is no scenario "outtage": there is outage. Did you mean outage?",
-      "21: There is no variant "niave": there are pattern and naive. Did you mean naive?",
-      "21: There is no variant "niave": there are pattern and naive. Did you mean naive?",
-      "23: There is no knob "opnMs": there is openMs. Did you mean openMs?",
-      "23: There is no knob "opnMs": there is openMs. Did you mean openMs?",
+      "17: 2 checks begin with "a". Use a longer prefix.",
+      "17: No check name begins with "z": there are a-seat-is-sold-once, a-sale-ends and someone-waits.",
+      "17: "Someone waits" is not evaluated in the scenario outage.",
+      "17: \`(=open Ms)\` is not a valid Markdown link: remove the spaces from the name.",
+      "17: \`(@crash order)\` is not a valid Markdown link: write \`(@crash:order)\`.",
+      "19: Unknown scenario "outtage": there is outage. Did you mean outage?",
+      "19: Unknown scenario "outtage": there is outage. Did you mean outage?",
+      "21: Unknown variant "niave": there are pattern and naive. Did you mean naive?",
+      "21: Unknown variant "niave": there are pattern and naive. Did you mean naive?",
+      "23: Unknown parameter "opnMs": there is openMs. Did you mean openMs?",
+      "23: Unknown parameter "opnMs": there is openMs. Did you mean openMs?",
     ]
   `)
 })

@@ -156,8 +156,8 @@ test('reports an event that does not occur and still resolves later links', () =
   ).toMatchInlineSnapshot(`
     [
       13,
-      "\`call:reserve\` happens only before \`crash:order\`, the link in front of it: tell it first, or count (\`call:reserve,1\`).",
-      "There is no "crashed": there are crash, restart, start, launch, drain, stop, pause, unpause, slow, unslow, partition, heal, drop, duplicate, delay, call, answer, timeout, refused, lost, fail, publish, deliver, dead, copy, assign, select, insert, update, delete, commit, check and end. Did you mean crash? A value in \`state\` is name=value.",
+      "\`call:reserve\` occurs only before the previous link, \`crash:order\`. Reorder the links, or select an occurrence by number (\`call:reserve,1\`).",
+      "Unknown event selector "crashed": there are crash, restart, start, launch, drain, stop, pause, unpause, slow, unslow, partition, heal, drop, duplicate, delay, call, answer, timeout, refused, lost, fail, publish, deliver, dead, copy, assign, select, insert, update, delete, commit, check and end. Did you mean crash? To select a value in \`state\`, write name=value.",
       17,
     ]
   `)
@@ -173,13 +173,13 @@ test('reports an event that does not occur and still resolves later links', () =
     ].map((what) => resolveSelectors(what)[0]),
   ).toMatchInlineSnapshot(`
     [
-      "\`breaker=opened\` does not happen: \`breaker\` was open.",
-      "\`braker=open\` does not happen: in \`state\` there is breaker. Did you mean breaker?",
-      "\`call:resrve\` does not happen: there are buy, order.buy, reserve, seats.reserve, release, seats.release, charge and payments.charge. Did you mean reserve?",
-      "\`call:reserve,20\` does not happen: there are 2.",
-      "\`pause:order\` does not happen, nor anything of the kind.",
-      ""All is well" held: there is no place where it fails.",
-      ""It rains" was not seen: there is no place where it happens.",
+      "\`breaker=opened\` does not occur: \`breaker\` was open.",
+      "\`braker=open\` does not occur: in \`state\` there is breaker. Did you mean breaker?",
+      "\`call:resrve\` does not occur: there are buy, order.buy, reserve, seats.reserve, release, seats.release, charge and payments.charge. Did you mean reserve?",
+      "\`call:reserve,20\` does not occur: the number of matching events is 2.",
+      "\`pause:order\` does not occur, and the run has no events of this kind.",
+      ""All is well" passed, so there is no failure to link to.",
+      ""It rains" was not observed, so there is no event to link to.",
     ]
   `)
 })
@@ -235,12 +235,12 @@ test('determines the correct answer from the run', async () => {
   ])
   expect(await verify(ask('Nothing', 'Something'))).toEqual([
     '6: 7',
-    '6: No answer is a link: which one does the run prove?',
+    '6: No answer contains an event link. Link the correct answer to an event in the run.',
   ])
   expect(await verify(ask('[Dies](@crash:order)', '[Opens](@breaker=open)'))).toEqual([
     '6: 7',
     '7: 13',
-    '7: Two answers are links, and both come true: `@crash:order`, `@breaker=open`.',
+    '7: Only one answer can be correct, but the events of two answers occur: `@crash:order`, `@breaker=open`.',
     '8: 12',
   ])
   // A quote with five answers or only one is an ordinary block quote.
@@ -254,9 +254,9 @@ test('requires an event link to have a run and a valid pane title', async () => 
       '[a](@crash:order)\n\n[a](@rush/pattern "Waits") [b](@crash "Wait") [c](@end "tables")',
     ),
   ).toEqual([
-    '6: The first moment names no run: `@scenario/variant/…`.',
+    '6: The first event link must name a run, as in `@scenario/variant/…`.',
     '8: 7',
-    '8: There is no pane "Wait": there are latency, errors, throughput, sequence, tables, checks and Waits. Did you mean Waits?',
+    '8: Unknown pane "Wait": there are latency, errors, throughput, sequence, tables, checks and Waits. Did you mean Waits?',
     '8: 21',
   ])
 })
@@ -283,7 +283,7 @@ So.
     '5: 5',
     '5: 9',
     '7: 10',
-    '7: `answer:reserve` happens only before `call:release`, the link in front of it: tell it first, or count (`answer:reserve,1`). (rush, pattern, seed 1)',
-    '9: The first moment names no run: `@scenario/variant/…`.',
+    '7: `answer:reserve` occurs only before the previous link, `call:release`. Reorder the links, or select an occurrence by number (`answer:reserve,1`). (rush, pattern, seed 1)',
+    '9: The first event link must name a run, as in `@scenario/variant/…`.',
   ])
 })

@@ -80,7 +80,10 @@ function findSelectedRow(
   const rows = findMatchingRows(trace, parsed)
   if (rows.length === 0) return describeNoMatch(trace, selectorText, parsed)
   if (count !== undefined) {
-    return rows[Number(count) - 1] ?? `\`${what}\` does not happen: there are ${rows.length}.`
+    return (
+      rows[Number(count) - 1] ??
+      `\`${what}\` does not occur: the number of matching events is ${rows.length}.`
+    )
   }
   const next = rows.filter((row) => row > from.row)
   const isSame = (row: number) => from.request > 0 && getRequestRow(trace, row) === from.request
@@ -104,25 +107,25 @@ function getRequestRow(trace: TraceReader, row: number): number {
 
 /** A selector and its target. A null target matches any name. */
 interface ParsedSelector {
-  readonly word: Word
-  readonly whom: string | null
+  readonly selector: Word
+  readonly target: string | null
 }
 
 function parseSelector(selectorText: string): ParsedSelector | string {
   const [, state, value] = /^([^=:]+)=(.*)$/.exec(selectorText) ?? []
-  if (state !== undefined) return { word: stateWord(state), whom: value! }
+  if (state !== undefined) return { selector: stateWord(state), target: value! }
   const colon = selectorText.indexOf(':')
   const name = colon < 0 ? selectorText : selectorText.slice(0, colon)
   const selector = words.get(name)
   if (selector !== undefined)
-    return { word: selector, whom: colon < 0 ? null : selectorText.slice(colon + 1) }
+    return { selector, target: colon < 0 ? null : selectorText.slice(colon + 1) }
   const all = [...words.keys(), 'check', 'end']
-  return `There is no "${name}": ${suggestAlternatives(name, all)} A value in \`state\` is name=value.`
+  return `Unknown event selector "${name}": ${suggestAlternatives(name, all)} To select a value in \`state\`, write name=value.`
 }
 
 function findMatchingRows(
   trace: TraceReader,
-  { word: selector, whom: target }: ParsedSelector,
+  { selector, target }: ParsedSelector,
 ): readonly number[] {
   return getRowsByKind(trace, selector.kinds).filter((row) => {
     const names = selector.names(trace, row)
@@ -161,7 +164,7 @@ function findEntryRow(trace: TraceReader): Place {
   const fromOutside = requests.find((row) => trace.lane(trace.instance(row)).kind === 'load')
   const first = fromOutside ?? requests[0]
   const faults = getRowsByKind(trace, firstFaults)
-  if (first === undefined) return faults[0] ?? 'Nothing happens in this run: no fault, no request.'
+  if (first === undefined) return faults[0] ?? 'This run has no fault or request to link to.'
   return faults.find((row) => row > first) ?? findDeepestRow(trace, first)
 }
 
@@ -188,11 +191,12 @@ function findWitnessRow(prefix: string, lab: LabChecks, { trace, result }: Trace
   const check = checkOf(prefix, lab, result)
   if (typeof check === 'string') return check
   const { name, kind, held, judged, witness } = check
-  if (!judged) return `"${name}" was not judged: ${witness?.because ?? 'there is no reason.'}`
+  if (!judged)
+    return `"${name}" was not evaluated: ${witness?.because ?? 'no reason was recorded.'}`
   if (held !== (kind === 'sometimes')) {
     return held
-      ? `"${name}" held: there is no place where it fails.`
-      : `"${name}" was not seen: there is no place where it happens.`
+      ? `"${name}" passed, so there is no failure to link to.`
+      : `"${name}" was not observed, so there is no event to link to.`
   }
   // A witness without an event applies to the entire run, so the link goes to the end.
   return witness?.event || trace.count
@@ -202,9 +206,9 @@ function findWitnessRow(prefix: string, lab: LabChecks, { trace, result }: Trace
 function describeNoMatch(
   trace: TraceReader,
   selectorText: string,
-  { word: selector, whom: target }: ParsedSelector,
+  { selector, target }: ParsedSelector,
 ): string {
-  const never = `\`${selectorText}\` does not happen`
+  const never = `\`${selectorText}\` does not occur`
   const [state] = selectorText.split('=')
   const seen = new Set(
     getRowsByKind(trace, selector.kinds).flatMap((row) => selector.names(trace, row)),
@@ -214,11 +218,11 @@ function describeNoMatch(
     const names = new Set(getRowsByKind(trace, selector.kinds).map((row) => trace.name(row)))
     return `${never}: in \`state\` ${suggestAlternatives(state!, [...names])}`
   }
-  if (target === null || seen.size === 0) return `${never}, nor anything of the kind.`
+  if (target === null || seen.size === 0) return `${never}, and the run has no events of this kind.`
   return `${never}: ${suggestAlternatives(target, [...seen])}`
 }
 
 function describeEarlierMatch(selectorText: string, { what }: EventLink): string {
   const link = what === '' ? 'the run’s first fault' : `\`${what}\``
-  return `\`${selectorText}\` happens only before ${link}, the link in front of it: tell it first, or count (\`${selectorText},1\`).`
+  return `\`${selectorText}\` occurs only before the previous link, ${link}. Reorder the links, or select an occurrence by number (\`${selectorText},1\`).`
 }

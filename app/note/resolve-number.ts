@@ -40,7 +40,7 @@ export async function numberOf(
   if (dot > 0) return readMetric(source.slice(0, dot), source.slice(dot + 1), result)
   const names = [...Object.keys(figures), ...lab.knobs.map(({ id }) => id)]
   return createProblem(
-    `There is no figure and no knob "${source}": ${suggestAlternatives(source, names)}`,
+    `Unknown figure or parameter "${source}": ${suggestAlternatives(source, names)}`,
   )
 }
 
@@ -77,15 +77,15 @@ export function checkOf(
   const matches = lab.checks.filter(({ name }) => slugOf(name).startsWith(prefix))
   const exact = matches.find(({ name }) => slugOf(name) === prefix)
   if (exact === undefined && matches.length > 1) {
-    return `${matches.length} checks begin with "${prefix}": write more of the name.`
+    return `${matches.length} checks begin with "${prefix}". Use a longer prefix.`
   }
   const check = exact ?? matches[0]
   if (check === undefined) {
     const names = lab.checks.map(({ name }) => slugOf(name))
-    return `There is no check that begins with "${prefix}": ${suggestAlternatives(prefix, names)}`
+    return `No check name begins with "${prefix}": ${suggestAlternatives(prefix, names)}`
   }
   const evaluated = checks.find(({ name }) => name === check.name)
-  return evaluated ?? `"${check.name}" is not asked in ${scenario}.`
+  return evaluated ?? `"${check.name}" is not evaluated in the scenario ${scenario}.`
 }
 
 function countWitnesses(
@@ -101,12 +101,17 @@ function readScalarResult(name: string, { columns, rows, problem }: SqlAnswer): 
   if (problem !== null) return createProblem(`\`${name}\`: ${problem.message}`)
   if (rows.length !== 1) {
     const count = rows.length === 1 ? '1 row' : `${rows.length} rows`
-    return createProblem(`\`${name}\` gives ${count}: one value is needed.`)
+    return createProblem(
+      `\`${name}\` returned ${count}, but a figure must return exactly one value.`,
+    )
   }
   if (columns.length !== 1) {
-    return createProblem(`\`${name}\` gives ${columns.length} columns: one value is needed.`)
+    return createProblem(
+      `\`${name}\` returned ${columns.length} columns, but a figure must return exactly one value.`,
+    )
   }
   const cell = rows[0]![0] ?? null
-  if (cell === null) return createProblem(`\`${name}\` gives nothing (null): one value is needed.`)
+  if (cell === null)
+    return createProblem(`\`${name}\` returned null, but a figure must return exactly one value.`)
   return { is: /^-?[\d.]+(e[-+]?\d+)?$/.test(cell) ? Number(cell) : cell, unit: '' }
 }

@@ -17,10 +17,10 @@ export function meantRun(name: RunName, lab: LabRunOptions): ResolvedRun | strin
   const ids = lab.scenarios.map(({ id }) => id)
   const id = name.scenario ?? ids[0] ?? ''
   const scenario = lab.scenarios.find((candidate) => candidate.id === id)
-  if (scenario === undefined) return `There is no scenario "${id}": ${suggestAlternatives(id, ids)}`
+  if (scenario === undefined) return `Unknown scenario "${id}": ${suggestAlternatives(id, ids)}`
   const variant = name.variant ?? scenario.variant
   if (!lab.variants.includes(variant)) {
-    return `There is no variant "${variant}": ${suggestAlternatives(variant, lab.variants)}`
+    return `Unknown variant "${variant}": ${suggestAlternatives(variant, lab.variants)}`
   }
   const knobs: Record<string, number | string> = {}
   for (const [knob, text] of Object.entries(name.knobs)) {
@@ -39,14 +39,14 @@ function parseKnobValue(
   const knob = knobs.find((candidate) => candidate.id === id)
   if (knob === undefined) {
     const ids = knobs.map((candidate) => candidate.id)
-    return { problem: `There is no knob "${id}": ${suggestAlternatives(id, ids)}` }
+    return { problem: `Unknown parameter "${id}": ${suggestAlternatives(id, ids)}` }
   }
   if (knob.options === null) {
     const value = Number(text)
-    return Number.isNaN(value) ? { problem: `${id} is a number, not "${text}".` } : value
+    return Number.isNaN(value) ? { problem: `${id} must be a number, not "${text}".` } : value
   }
   if (knob.options.includes(text)) return text
-  return { problem: `${id} is one of ${formatList(knob.options)}, not "${text}".` }
+  return { problem: `${id} must be one of ${formatList(knob.options)}, not "${text}".` }
 }
 
 /** Formats a run for a message, such as `outage, pattern, seed 1`. */

@@ -163,13 +163,13 @@ async function verifyNumber(
   const found = writtenAs(text, reading)
   if (found === text) return { run, found, event: null, problem: null }
   const problem = canStandFor(text, reading)
-    ? `The note says ${text}, the run ${found} (\`${source}\`, ${runInWords(run)}).`
-    : `"${text}" is no number: write ${found}, and words outside the brackets.`
+    ? `The lesson has ${text}, but the run produced ${found} (\`${source}\`, ${runInWords(run)}).`
+    : `"${text}" is not a number. Write ${found}, and move any words outside the brackets.`
   return { run, found, event: null, problem }
 }
 
 const missingRunMessage =
-  'No run is named before this number: a link (@scenario/variant) or {run scenario="…"} names one.'
+  'This number does not belong to a run. Add a link (@scenario/variant) or {run scenario="…"} before it.'
 
 async function verifyEventLink(
   link: EventLink,
@@ -177,13 +177,13 @@ async function verifyEventLink(
   runner: MakeRun,
 ): Promise<Outcome> {
   if (link.run === null)
-    return createFailure('The first moment names no run: `@scenario/variant/…`.')
+    return createFailure('The first event link must name a run, as in `@scenario/variant/…`.')
   const run = meantRun(link.run, lab)
   if (typeof run === 'string') return createFailure(run)
   const panes = [...paneNames, ...lab.charts.map(({ title }) => title)]
   if (link.pane !== null && !panes.includes(link.pane)) {
     return createFailure(
-      `There is no pane "${link.pane}": ${suggestAlternatives(link.pane, panes)}`,
+      `Unknown pane "${link.pane}": ${suggestAlternatives(link.pane, panes)}`,
       run,
     )
   }
@@ -218,8 +218,8 @@ function verifyQuestion(
     const at = (linked[0] ?? questionEvent)?.at ?? Math.max(0, file.indexOf(text.slice(0, 20)))
     const problem =
       linked.length === 0
-        ? 'No answer is a link: which one does the run prove?'
-        : `Two answers are links, and both come true: \`${firstCorrect!.address}\`, \`${secondCorrect!.address}\`.`
+        ? 'No answer contains an event link. Link the correct answer to an event in the run.'
+        : `Only one answer can be correct, but the events of two answers occur: \`${firstCorrect!.address}\`, \`${secondCorrect!.address}\`.`
     assertions.push({ ...unresolved, at, line: lineOf(file, at), text, address: '', problem })
   }
 }
@@ -234,7 +234,7 @@ function findUnusedFigures(
     .filter((name) => !used.has(`=${name}`))
     .map((name) => {
       const at = Math.max(0, file.search(new RegExp(`^\\s*- ${name}:`, 'm')))
-      const problem = `\`${name}\` is in the head and nowhere in the text.`
+      const problem = `\`${name}\` is defined in the front matter but is not used in the lesson.`
       return { ...unresolved, at, line: lineOf(file, at), text: name, address: `=${name}`, problem }
     })
 }

@@ -91,7 +91,7 @@ test('creates a document with a location for each text in a lab', () => {
       markdown: 'One [dies](@a/b).\n\n## Why\n\n- So [3](=n)\n\n## Exercises\n\nTry it.',
     },
     cards: [{ question: 'Who [dies](@a/b)?', answer: 'It.' }],
-    exercises: [{ id: 'x', title: 'Mend it', task: 'Now.' }],
+    exercises: [{ id: 'x', title: 'Fix it', task: 'Now.' }],
   })
   expect(texts.map(({ kind, title, text }) => `${kind}: ${title}: ${text}`)).toEqual([
     'lab: Saga: Long.\nWork',
@@ -100,7 +100,7 @@ test('creates a document with a location for each text in a lab', () => {
     'lesson: Why: So 3',
     'lesson: Exercises: Exercises',
     'lesson: Exercises: Try it.',
-    'exercise: Mend it: Now.',
+    'exercise: Fix it: Now.',
     'card: Who dies?: It.',
     'code: order.ts: a',
     'code: a,order@v2.ts: b',

@@ -53,9 +53,9 @@ async function start(data: Readonly<Record<string, string>> = {}): Promise<void>
   launch()
 }
 
-async function restart(meanwhile: () => void = () => {}): Promise<void> {
+async function restart(whileStopped: () => void = () => {}): Promise<void> {
   await app.close()
-  meanwhile()
+  whileStopped()
   launch()
 }
 

@@ -192,7 +192,8 @@ function serveWindow({ webContents }: BrowserWindow, host: Host): void {
   webContents.once('destroyed', () => apiSession.close())
   ipcMain.handle(callChannel, ({ senderFrame }, method: unknown, params: unknown) => {
     const isAppOrigin = senderFrame === webContents.mainFrame && senderFrame.origin === origin
-    if (!isAppOrigin) throw new Error('refused')
+    if (!isAppOrigin)
+      throw new Error('The call was rejected because it did not come from the app page.')
     return apiSession.call(method, params)
   })
 }

@@ -8,7 +8,7 @@ const methods = new Set(methodsArg.slice(methodsArgument.length).split(','))
 
 const bridge: Transport = {
   call: (method, params) => {
-    if (!methods.has(method)) return Promise.reject(new Error(`no method ${method}`))
+    if (!methods.has(method)) return Promise.reject(new Error(`Unknown method: ${method}`))
     return ipcRenderer.invoke(callChannel, method, params)
   },
   receive: (listener) => {

@@ -23,9 +23,11 @@ test('allows editing every file of a custom lab and no file of a shipped lab', a
     expect('exercises.ts' in copy.definition).toBe(true)
 
     expect(await trySave('lab.ts', '// mine', 'outbox')).toBe(
-      'invalid: outbox is no lab of your own: copy it, and change the copy.',
+      'invalid: outbox is not a custom lab and cannot be changed. Copy it and edit the copy.',
     )
-    expect(await trySave('lab.ts', null)).toBe('invalid: A lab can’t be without lab.ts.')
+    expect(await trySave('lab.ts', null)).toBe(
+      'invalid: lab.ts cannot be deleted because every lab requires it.',
+    )
     for (const file of ['../lab.ts', 'services/../lab.ts', 'note.md', 'services/a/b.ts', '/x.ts']) {
       expect(await trySave(file, '')).toMatch(/^invalid: /)
     }

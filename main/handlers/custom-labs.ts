@@ -14,7 +14,10 @@ export function ownLabHandlers(
 ): Pick<Handlers, keyof typeof ownLabMethods> {
   const requireCustomLab = (id: string) => {
     if (customLabs.has(id)) return
-    throw createError('invalid', `${id} is no lab of your own: copy it, and change the copy.`)
+    throw createError(
+      'invalid',
+      `${id} is not a custom lab and cannot be changed. Copy it and edit the copy.`,
+    )
   }
   return {
     copyLab: ({ lab }) =>
@@ -34,7 +37,7 @@ export function ownLabHandlers(
     saveLabFile: async ({ lab, file, text, baseHash }) => {
       requireCustomLab(lab)
       if (text === null && !file.startsWith('services/')) {
-        throw createError('invalid', `A lab can’t be without ${file}.`)
+        throw createError('invalid', `${file} cannot be deleted because every lab requires it.`)
       }
       // Loading the lab restricts it if it holds pending code, so this change stays pending too.
       if (consent.hasPending) await labService.inTurn(() => labService.lab(lab))

@@ -142,7 +142,7 @@ test('keeps other labs in order when one lesson is invalid', async () => {
   const { chapters, labs } = await open().shelf()
   expect(chapters).toEqual([
     { title: 'Workflows and transactions', labs: ['outbox'] },
-    { title: 'Labs with faults', labs: ['queue'] },
+    { title: 'Labs with errors', labs: ['queue'] },
   ])
   expect(labs[1]!.note.markdown).toBe('no head')
 })
@@ -151,8 +151,8 @@ test('lists labs with cyclic prerequisites and reports the cycle', async () => {
   lab('outbox', 'Traffic', 'queue')
   lab('queue', 'Traffic', 'outbox')
   const { chapters, labs } = await open().shelf()
-  expect(chapters).toEqual([{ title: 'Labs with faults', labs: ['outbox', 'queue'] }])
-  for (const { faults } of labs) expect(faults.join()).toMatch(/wait for one another/)
+  expect(chapters).toEqual([{ title: 'Labs with errors', labs: ['outbox', 'queue'] }])
+  for (const { faults } of labs) expect(faults.join()).toMatch(/form a cycle/)
 })
 
 test('lists custom labs in a separate chapter', async () => {
@@ -168,7 +168,7 @@ test('lists custom labs in a separate chapter', async () => {
     ['Traffic', 'outbox'],
     ['Your labs', 'my-outbox', 'my-outbox-2'],
   ])
-  expect(labs.map(({ note }) => note.title)).toEqual(['outbox', 'outbox, my way', 'outbox, my way'])
+  expect(labs.map(({ note }) => note.title)).toEqual(['outbox', 'outbox (copy)', 'outbox (copy)'])
   expect((await catalogue.lab(copy.lab))?.files.files['services/order.ts']).toBe('// mine')
 })
 

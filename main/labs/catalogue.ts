@@ -151,7 +151,7 @@ export class Catalogue {
   async #requestDescription(lab: Lab, hash: string): Promise<Description> {
     const { lab: description, error } = await this.#describe(lab.files)
     if (description === null) {
-      const message = `${lab.id} could not be described.`
+      const message = `The definition of ${lab.id} could not be loaded.`
       return { description: null, problem: error ?? { code: 'lab', message } }
     }
     // A custom lab changes whenever the user pauses typing, so only its latest description is kept.

@@ -28,7 +28,7 @@ test('gives concurrent copies distinct IDs that have not been used before', asyn
   const copies = await Promise.all([1, 2, 3].map(() => store.copy(retry, {}, isKnown)))
   expect(copies.map(({ lab }) => lab)).toEqual(['my-retry', 'my-retry-3', 'my-retry-4'])
   expect(readdirSync(path.join(data, 'labs')).sort()).toEqual(copies.map(({ lab }) => lab))
-  expect(readTitle('my-retry')).toBe('Retry, my way')
+  expect(readTitle('my-retry')).toBe('Retry (copy)')
 })
 
 test.each(['Patience', 'What "retry" costs: $1, twice', "'tis retried"])(

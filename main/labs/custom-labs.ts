@@ -84,7 +84,7 @@ export class OwnLabs {
     )
     const contents = new Map([...Object.entries(files), ...services])
     const note = contents.get('note.md') ?? ''
-    contents.set('note.md', withTitle(note, `${readTitle(note) || id}, my way`))
+    contents.set('note.md', withTitle(note, `${readTitle(note) || id} (copy)`))
     const tempFolder = this.#getTempFolder(lab)
     try {
       // The folder is created synchronously so that a concurrent copy chooses another ID.
@@ -120,7 +120,10 @@ export class OwnLabs {
   /** Restores a lab from the bin. */
   async restore(id: string): Promise<void> {
     if (this.has(id))
-      throw createError('invalid', `There is a lab “${id}” again: rename one of the folders.`)
+      throw createError(
+        'invalid',
+        `The lab cannot be restored because “${id}” already exists. Rename one of the two folders.`,
+      )
     if (!existsSync(this.#getBinFolder(id)))
       throw createError('not-found', `There is no lab “${id}” in the bin.`)
     await this.#move(this.#getBinFolder(id), this.#getLabFolder(id))

@@ -22,7 +22,7 @@ export interface Lab {
 }
 
 /** The chapter that lists labs whose errors prevent them from being ordered. */
-export const unplaced = 'Labs with faults'
+export const unplaced = 'Labs with errors'
 
 /**
  * Reads a lab's files on every request and parses them only if they have changed. The reads are
@@ -96,7 +96,7 @@ function parseLab({ id, files }: LabFiles, isCustom: boolean): Lab {
 
 const blankNote: Note = {
   title: '',
-  summary: 'This lab has faults.',
+  summary: 'This lab has errors.',
   chapter: unplaced,
   after: [],
   sources: [],

@@ -80,21 +80,21 @@ function downloadElectron(folder, stateFolder, timeoutMs) {
  */
 export async function findElectron(stateFolder) {
   const folder = findPackageFolder()
-  if (folder === null) return { why: 'Electron is not installed beside it' }
+  if (folder === null) return { why: 'Electron is not installed' }
   const found = findBinary(folder)
   if (found !== null) {
     rmSync(path.join(stateFolder, 'fetch'), { force: true })
     return { program: found }
   }
   const { tried, isRunning } = readDownloadState(stateFolder)
-  if (isRunning) return { why: 'Electron is still being fetched' }
-  if (!tried) process.stderr.write('Fetching Electron, once …\n')
+  if (isRunning) return { why: 'Electron is still downloading' }
+  if (!tried) process.stderr.write('Downloading Electron (first launch only) …\n')
   await downloadElectron(folder, stateFolder, tried ? 0 : downloadWaitMs)
-  if (tried) return { why: 'Electron could not be fetched the last time, and is tried again' }
+  if (tried) return { why: 'The previous Electron download failed and is being retried' }
   const downloaded = findBinary(folder)
   if (downloaded !== null) return { program: downloaded }
   const why = readDownloadState(stateFolder).isRunning
-    ? 'is still being fetched'
-    : 'could not be fetched'
+    ? 'is still downloading'
+    : 'could not be downloaded'
   return { why: `Electron ${why}` }
 }

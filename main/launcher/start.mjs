@@ -19,7 +19,7 @@ const startupFailureMs = 10_000
 async function openWindow(args) {
   const { DISPLAY, WAYLAND_DISPLAY } = process.env
   if (process.platform === 'linux' && !DISPLAY && !WAYLAND_DISPLAY) {
-    return { why: 'There is no display' }
+    return { why: 'No display is available' }
   }
   const { program, why } = await findElectron(path.join(root, 'out', '.electron'))
   if (program === undefined) return { why }
@@ -37,7 +37,7 @@ export async function start(args) {
   if (!isWeb) {
     const { code, why } = await openWindow(args)
     if (code !== undefined) return code
-    process.stderr.write(`${why}: Orrery is served to your browser instead.\n`)
+    process.stderr.write(`${why}. Orrery will open in your browser instead.\n`)
   }
   return (await run(process.execPath, [path.join(root, 'out/main/node.js'), ...args])).code
 }

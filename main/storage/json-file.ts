@@ -96,9 +96,9 @@ export class Entries {
     if (isObject && lost.length === 0 && isText) return
     const copy = this.#backUp()
     const problem = isObject
-      ? 'is damaged: what can be read of it is taken'
-      : 'could not be understood'
-    const backupNote = copy === null ? '.' : `; the file as it was is kept as ${copy}.`
+      ? 'is damaged, so only its readable entries were loaded'
+      : 'could not be parsed'
+    const backupNote = copy === null ? '.' : `. The original file was backed up as ${copy}.`
     this.#notify(`${this.#name} ${problem}${backupNote}`, lost.join('\n'))
     // The backup has the original content, so the file can be rewritten as valid JSON.
     if (copy !== null) this.change({}).catch(() => {})

@@ -76,7 +76,9 @@ test.each([
 
 test('does not overwrite a file that cannot be opened', () => {
   mkdirSync(file)
-  expect(() => openReviews().add(createReview('Why?'))).toThrow('can’t be read: it is a folder.')
+  expect(() => openReviews().add(createReview('Why?'))).toThrow(
+    'could not be read: it is a folder.',
+  )
 })
 
 test('replaces a custom card that has the same question', async () => {

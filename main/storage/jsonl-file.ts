@@ -147,7 +147,7 @@ export class Lines<Value extends object> {
       bytes = readFileSync(this.#file)
     } catch (error) {
       if (!isMissing(error)) {
-        const message = `${this.#entryType.called} can’t be read: ${reasonOf(error)}.`
+        const message = `${this.#entryType.called} could not be read: ${reasonOf(error)}.`
         throw createError('storage', message, this.#file)
       }
     }

@@ -74,11 +74,13 @@ test('reports an unreadable file and leaves it unchanged', async () => {
   writeFileSync(path.join(folder, 'runs', 'cut.orrery'), text.slice(0, -10))
   writeFileSync(path.join(folder, 'runs', 'notes.txt'), 'x')
   expect(await replays.list()).toEqual({ replays: [], unread: [file, 'cut.orrery'].sort() })
-  await expect(replays.read({ file })).rejects.toThrow('This is no replay file')
+  await expect(replays.read({ file })).rejects.toThrow('This is not a replay file')
   expect(await replays.keep(text)).toBe(`${replay.fingerprint}-2.orrery`)
   expect(readFileSync(path.join(folder, 'runs', file), 'utf8')).toBe('half a f')
-  await expect(replays.keep('{}')).rejects.toThrow('This is no replay file')
-  await expect(replays.remove(`${'0'.repeat(64)}.orrery`)).rejects.toThrow('is no longer among')
+  await expect(replays.keep('{}')).rejects.toThrow('This is not a replay file')
+  await expect(replays.remove(`${'0'.repeat(64)}.orrery`)).rejects.toThrow(
+    'was not found in the saved runs',
+  )
 })
 
 test('reads a file that the user added, regardless of its name and encoding', async () => {

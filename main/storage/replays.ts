@@ -46,7 +46,7 @@ export class Replays {
     }
     throw createError(
       'storage',
-      `${maxReplaysPerFingerprint} kept runs have this fingerprint: remove one of them first.`,
+      `${maxReplaysPerFingerprint} saved runs already have this fingerprint. Delete one of them first.`,
     )
   }
 
@@ -82,7 +82,7 @@ export class Replays {
       if (isMissing(error)) return []
       throw createError(
         'storage',
-        `The kept runs could not be read: ${reasonOf(error)}.`,
+        `The saved runs could not be read: ${reasonOf(error)}.`,
         this.#folder,
       )
     }
@@ -112,7 +112,7 @@ export class Replays {
 
   async #readRequired(file: string): Promise<string> {
     const text = await this.#readText(file)
-    if (text === null) throw createError('not-found', `${file} is no longer among the kept runs.`)
+    if (text === null) throw createError('not-found', `${file} was not found in the saved runs.`)
     return text
   }
 

@@ -17,7 +17,7 @@ export class History {
   readonly #lines: Lines<PastEntry>
 
   constructor(folder: string, writer = new AtomicWriter(), notify?: Say) {
-    const entry = { called: 'The runs of other days', isValid: isPastEntry }
+    const entry = { called: 'The run history', isValid: isPastEntry }
     this.#lines = new Lines(path.join(folder, 'history.jsonl'), entry, writer, notify)
   }
 

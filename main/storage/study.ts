@@ -19,12 +19,12 @@ export class Study {
       new Lines(path.join(folder, file), entryType, writer, notify)
     this.#writer = writer
     this.reviews = openFile('reviews.jsonl', {
-      called: 'What you said to cards',
+      called: 'Your card reviews',
       isValid: isReview,
     })
-    this.cards = openFile('cards.jsonl', { called: 'The cards that you made', isValid: isCard })
+    this.cards = openFile('cards.jsonl', { called: 'Your custom cards', isValid: isCard })
     this.results = openFile('results.jsonl', {
-      called: 'What your answers came to',
+      called: 'Your exercise results',
       isValid: isResult,
     })
   }

@@ -46,7 +46,7 @@ export class Texts {
   async read(file: string): Promise<string | null> {
     const unsaved = this.#writer.unsaved(file)
     if (unsaved !== undefined) return unsaved
-    let reason = 'it is no text in UTF-8 or UTF-16; save it as UTF-8'
+    let reason = 'it is not UTF-8 or UTF-16 text. Save it as UTF-8'
     try {
       const text = textOfFile(await readFile(file))
       if (text !== null) {
@@ -58,7 +58,10 @@ export class Texts {
       reason = reasonOf(error)
     }
     this.#unreadable.add(file)
-    this.#notify(`${path.basename(file)} could not be read and is left as it is: ${reason}.`, file)
+    this.#notify(
+      `${path.basename(file)} could not be read and was left unchanged: ${reason}.`,
+      file,
+    )
     return null
   }
 
@@ -114,9 +117,9 @@ export class Texts {
     const backupName = getBackupName(name)
     try {
       renameSync(file, path.join(path.dirname(file), backupName))
-      this.#notify(`The ${name} that could not be read is kept as ${backupName}.`, file)
+      this.#notify(`The unreadable ${name} was renamed to ${backupName}.`, file)
     } catch (error) {
-      const reason = `it is there, can’t be read, and can’t be moved: ${reasonOf(error)}`
+      const reason = `the existing file is unreadable and could not be renamed: ${reasonOf(error)}`
       if (!isMissing(error))
         throw createError('storage', `${name} could not be saved: ${reason}.`, file)
     }

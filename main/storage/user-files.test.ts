@@ -105,7 +105,9 @@ test('preserves unrecognized entries and still reads the others', async () => {
   expect(['cqrs', 'retry'].map((lab) => files.progress.of(lab))).toEqual(['opened', 'run'])
   expect(['cqrs', 'retry'].map((lab) => files.progress.solved(lab))).toEqual([['split'], []])
   expect(events).toEqual([
-    notice('does not know the theme "sepia", the progress "mastered" of cqrs, the progress 7 of'),
+    notice(
+      'does not recognize the theme "sepia", the progress "mastered" of cqrs, the progress 7 of',
+    ),
   ])
   expect(files.progress.answers('cqrs')).toEqual({ 'Who?': { said: null, shown: null } })
   files.progress.answer('cqrs', 'Who?', null)
@@ -135,7 +137,7 @@ test.each<[string, string | Buffer]>([
   ['as Windows does', `\uFEFF${preferencesText}`],
   ['in UTF-16', littleEndian],
   ['in UTF-16, the other way round', Buffer.from(littleEndian).swap16()],
-  ['with a comma too many', preferencesText.replace('] }', '],},')],
+  ['with a comma at the end', preferencesText.replace('] }', '],},')],
   ['with a comment', `// mine\n${preferencesText}`],
 ])('reads hand-edited preferences (%s) without losing data', async (label, text) => {
   writeFileSync(dataPath('preferences.json'), text)
@@ -203,8 +205,8 @@ test('reports an unreadable text file and never overwrites it', async () => {
   expect(await files.edits('outbox')).toEqual({ 'stock.ts': '// sound' })
   expect(await files.note('outbox')).toBe('')
   expect(events).toEqual([
-    notice('order.ts could not be read and is left as it is: it is no text in UTF-8'),
-    notice('relay.ts could not be read and is left as it is: it is a folder.'),
+    notice('order.ts could not be read and was left unchanged: it is not UTF-8 or UTF-16 text'),
+    notice('relay.ts could not be read and was left unchanged: it is a folder.'),
     notice('outbox.md could not be read'),
   ])
   await files.removeEdits('outbox')
@@ -224,12 +226,12 @@ test('opens an unwritable folder for reading and reports the problem', async () 
   writeFileSync(dataPath('workspace'), '')
   const files = open()
   const message = expect.stringMatching(
-    /^Nothing can be saved in .*orrery-files-.*: what should be/,
+    /^Nothing can be saved in .*orrery-files-.*: a part of its path/,
   )
   expect(files.refusal()).toMatchObject({ message })
   expect(files.progress.of('cqrs')).toBe('run')
   const saved = expect(files.saveEdit('outbox', 'order.ts', 'mine')).rejects.toMatchObject({
-    message: 'order.ts could not be saved: what should be its folder is a file.',
+    message: 'order.ts could not be saved: a part of its path is not a folder.',
   })
   await Promise.all([saved, files.flush()])
   expect(await files.edits('outbox')).toEqual({ 'order.ts': 'mine' })

@@ -85,7 +85,7 @@ export class UserFiles {
       rmSync(probe)
     } catch (error) {
       const problem = `Nothing can be saved in ${this.#folder}: ${reasonOf(error)}.`
-      const message = `${problem} What you change is there only until Orrery is closed.`
+      const message = `${problem} Your changes will be lost when you close Orrery.`
       this.#storageNotice = { message, detail: String(error) }
     }
     return this.#storageNotice
@@ -105,7 +105,7 @@ export class UserFiles {
     if (unknown.length === 0) return
     const named = unknown.slice(0, maxListedEntries).join(', ')
     this.#notifyOnce(
-      `This Orrery does not know ${named}${more}: it stays in the file as it is.`,
+      `This version of Orrery does not recognize ${named}${more}. Unrecognized entries are left unchanged.`,
       '',
     )
   }
@@ -151,7 +151,7 @@ export class UserFiles {
     } catch (error) {
       if (!isMissing(error)) {
         const name = path.basename(folder)
-        this.#notifyOnce(`Your files of ${name} could not be read: ${reasonOf(error)}.`, folder)
+        this.#notifyOnce(`Your edits to ${name} could not be read: ${reasonOf(error)}.`, folder)
       }
       return []
     }

@@ -43,8 +43,7 @@ export interface LoopbackOptions {
 }
 
 /** The response to opening or reloading a page whose server process has exited. */
-const expiredPageMessage =
-  'This page is of an earlier start of Orrery. Start Orrery again: it opens the present one.\n'
+const expiredPageMessage = 'This page has expired. Start Orrery again to open a new one.\n'
 
 /** Starts the server. Rejects if the port is in use. */
 export async function serveLoopback(options: LoopbackOptions): Promise<Loopback> {

@@ -17,10 +17,10 @@ import { addressBefore, keepAddress } from './last-address.ts'
 import { openBrowser } from './open-browser.ts'
 
 const usage = `Usage: npm start -- [--web] [--port N] [--data DIR] [--no-open] [FILE.orrery]
-  --port N    serve at this port of 127.0.0.1 (default: the last one, or one that is free)
-  --data DIR  keep edits, notes and progress there
-  --no-open   do not open the browser
-  FILE        a run that was kept, to be made again
+  --port N    Listen on this port of 127.0.0.1 (default: the last port used, or any free port)
+  --data DIR  Store edits, notes, and progress in this folder
+  --no-open   Do not open the browser
+  FILE        Open this replay file
 `
 /** Saving normally takes milliseconds. This timeout stops a stalled disk from blocking the exit. */
 const closeTimeoutMs = 2_000
@@ -46,10 +46,10 @@ function parseSettings(args: string[]): Settings {
     allowPositionals: true,
   })
   const unknown = positionals.find((arg) => !isReplayWord(arg))
-  if (unknown !== undefined) throw new TypeError(`${unknown} is no .orrery file.`)
+  if (unknown !== undefined) throw new TypeError(`${unknown} is not an .orrery file.`)
   const port = Number(values.port ?? 0)
   if (!Number.isInteger(port) || port < 0 || port > 65_535) {
-    throw new TypeError(`--port takes a number from 0 to 65535, not "${values.port}".`)
+    throw new TypeError(`--port must be an integer from 0 to 65535, not "${values.port}".`)
   }
   const dataFolder = path.resolve(values.data ?? defaultDataFolder())
   const files = positionals.map((file) => path.resolve(file))

@@ -254,7 +254,9 @@ describe.each(Object.keys(transports))('contract %s', (name) => {
   test('delivers startup notices to the first window', async () => {
     const notice = next(client, 'notice')
     await client.about()
-    expect((await notice).message).toMatch(/^preferences\.json could not be understood; .* kept as/)
+    expect((await notice).message).toMatch(
+      /^preferences\.json could not be parsed\. .* backed up as/,
+    )
     const backups = readdirSync(orrery.dataFolder).filter((item) => item.includes('.as-it-was-'))
     expect(backups).toHaveLength(1)
   })
@@ -265,7 +267,7 @@ describe.each(Object.keys(transports))('contract %s', (name) => {
     expect(chapters.map((chapter) => chapter.labs)).toEqual([['outbox'], ['queue']])
     const { faults } = await client.openLab({ lab: 'queue' })
     expect(faults).toEqual([
-      'note.md: the note does not begin with front matter between two --- lines.',
+      'note.md: the lesson must begin with front matter between two --- lines.',
     ])
   })
 
@@ -274,7 +276,7 @@ describe.each(Object.keys(transports))('contract %s', (name) => {
     ['a path for a lab', { lab: '../../etc' }, 'invalid'],
     ['a number', 7, 'invalid'],
     ['nothing', null, 'invalid'],
-    ['a key too many', { lab: 'outbox', also: 1 }, 'invalid'],
+    ['an extra key', { lab: 'outbox', also: 1 }, 'invalid'],
   ])('rejects openLab with an error code and a message when given %s', async (_, params, code) => {
     await expect(client.openLab(params as { lab: string })).rejects.toMatchObject({
       name: 'OrreryError',
@@ -309,7 +311,7 @@ describe.each(Object.keys(transports))('contract %s', (name) => {
     const running = await client.startRun({ ...spec, scenario: 'endless', history: true })
     await expect(client.queryTables({ run: running.run, ...query })).rejects.toMatchObject({
       code: 'invalid',
-      message: 'The run is still going: its tables can be asked when it has ended.',
+      message: 'The run is still in progress. You can query its tables after it ends.',
     })
     await client.stopRun({ run: running.run })
   })

@@ -321,8 +321,8 @@ describe('WebSockets', () => {
   test.each<[string, (socket: WebSocket) => void, number]>([
     ['a frame of 5 MB', (socket) => socket.send(Buffer.alloc(5 << 20)), 1009],
     ['text', (socket) => socket.send('{"id":1}'), 1003],
-    ['bytes that are no envelope', (socket) => socket.send(Buffer.from([1, 2, 3])), 1003],
-    ['a head beyond the frame', (socket) => socket.send(Buffer.alloc(8, 255)), 1003],
+    ['bytes that are not a message', (socket) => socket.send(Buffer.from([1, 2, 3])), 1003],
+    ['a header that is longer than the frame', (socket) => socket.send(Buffer.alloc(8, 255)), 1003],
     ['no number', (socket) => socket.send(pack({ id: 'x', method: 'about' })), 1003],
     [
       'JSON nested 100,000 deep',

@@ -31,7 +31,7 @@ interface Started {
   readonly child: ChildProcess
   /** The first line of output. */
   readonly line: string
-  readonly ended: Promise<{ code: number | null; said: string }>
+  readonly ended: Promise<{ code: number | null; output: string }>
 }
 
 function start(...parameters: string[]): Promise<Started> {
@@ -39,8 +39,8 @@ function start(...parameters: string[]): Promise<Started> {
   const child = spawn(process.execPath, args, { stdio: 'pipe' })
   started.push(child)
   let output = ''
-  const ended = new Promise<{ code: number | null; said: string }>((resolve) =>
-    child.once('close', (code) => resolve({ code, said: output })),
+  const ended = new Promise<{ code: number | null; output: string }>((resolve) =>
+    child.once('close', (code) => resolve({ code, output })),
   )
   return new Promise((resolve) => {
     const onData = (bytes: Buffer) => {
@@ -121,7 +121,7 @@ test('uses the requested port or reports why it cannot', async () => {
 test.each([['--port', 'abc'], ['--port', '70000'], ['--colour', 'blue'], ['outbox']])(
   'reports a usage error for %s %s',
   async (...args) => {
-    const { code, said: output } = await (await start(...args)).ended
+    const { code, output } = await (await start(...args)).ended
     expect(code).toBe(2)
     expect(output).toContain('Usage: npm start')
   },

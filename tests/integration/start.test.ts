@@ -40,8 +40,8 @@ const window = (source: string) => `#!${process.execPath}\n${source}\n`
 interface Started {
   readonly child: ChildProcess
   /** Resolves when the output contains this text. */
-  says(args: string): Promise<void>
-  readonly ended: Promise<{ code: number | null; said: string }>
+  waitForOutput(args: string): Promise<void>
+  readonly ended: Promise<{ code: number | null; output: string }>
 }
 
 function start(args: readonly string[] = [], extraEnv: NodeJS.ProcessEnv = {}): Started {
@@ -61,13 +61,13 @@ function start(args: readonly string[] = [], extraEnv: NodeJS.ProcessEnv = {}): 
   child.stderr.on('data', onData)
   return {
     child,
-    says: (text) =>
+    waitForOutput: (text) =>
       new Promise((resolve) => {
         const check = () => void (output.includes(text) && resolve())
         listeners.add(check)
         check()
       }),
-    ended: new Promise((resolve) => child.once('close', (code) => resolve({ code, said: output }))),
+    ended: new Promise((resolve) => child.once('close', (code) => resolve({ code, output }))),
   }
 }
 
@@ -82,12 +82,12 @@ test.runIf(isPosix)('forwards a duplicated Ctrl-C to the window once', async () 
       console.log('window', ...process.argv.slice(3))
       setInterval(() => {}, 1_000)`),
   )
-  const { child, says, ended } = start(['--data', 'here'])
-  await says('window --data here')
+  const { child, waitForOutput, ended } = start(['--data', 'here'])
+  await waitForOutput('window --data here')
   child.kill('SIGINT')
   child.kill('SIGINT')
   // The window exited early with an error, but on request, so the browser does not open.
-  expect(await ended).toEqual({ code: 11, said: 'window --data here\n' })
+  expect(await ended).toEqual({ code: 11, output: 'window --data here\n' })
 })
 
 test.runIf(isPosix)('falls back to the browser if the window fails immediately', async () => {
@@ -96,8 +96,8 @@ test.runIf(isPosix)('falls back to the browser if the window fails immediately',
   const { ended } = start([], { ELECTRON_OVERRIDE_DIST_PATH: path.dirname(customBinary) })
   expect(await ended).toEqual({
     code: 0,
-    said:
-      'Electron could not open a window: Orrery is served to your browser instead.\n' +
+    output:
+      'Electron could not open a window. Orrery will open in your browser instead.\n' +
       'in the browser\n',
   })
 })
@@ -109,19 +109,21 @@ test.runIf(isPosix)('waits for the Electron download only on the first launch', 
     process.exit(1)
   }, 200)`)
   const first = await start().ended
-  expect(first.said).toMatch(/^Fetching Electron, once …\nElectron could not be fetched: /)
+  expect(first.output).toMatch(
+    /^Downloading Electron \(first launch only\) …\nElectron could not be downloaded\. /,
+  )
   expect(existsSync(markerFile)).toBe(true)
   rmSync(markerFile)
   const second = await start().ended
-  expect(second.said).toMatch(/^Electron could not be fetched the last time, and is tried again: /)
+  expect(second.output).toMatch(/^The previous Electron download failed and is being retried\. /)
   await expect.poll(() => existsSync(markerFile), { timeout: 20_000 }).toBe(true)
 })
 
 test('uses the browser if Electron is not installed or --web is given', async () => {
-  expect((await start().ended).said).toMatch(/^Electron is not installed beside it: Orrery is /)
-  expect((await start(['--web']).ended).said).toBe('in the browser --web\n')
+  expect((await start().ended).output).toMatch(/^Electron is not installed\. Orrery will /)
+  expect((await start(['--web']).ended).output).toBe('in the browser --web\n')
 })
 
 test('opens the app for a replay file', async () => {
-  expect((await start(['--web', 'a.orrery']).ended).said).toBe('in the browser --web a.orrery\n')
+  expect((await start(['--web', 'a.orrery']).ended).output).toBe('in the browser --web a.orrery\n')
 })

@@ -78,7 +78,7 @@ async function at({ done, spec }: CompletedRun, service: string, event: number) 
   const query = { service, at: event, sql: 'select * from kept', rows: 100 }
   const { rows, problem } = await supervisor.query(done.run, spec, query)
   expect(problem).toBeNull()
-  return { told: recorded.sort(), asked: rows.map((cells) => cells.join(' ')).sort() }
+  return { recorded: recorded.sort(), queried: rows.map((cells) => cells.join(' ')).sort() }
 }
 
 const each = `{ replicas: 2, database: { each: 'instance' }, restartAfterMs: 20 }`
@@ -89,8 +89,8 @@ test('isolates the database of each instance at every point in the run', async (
   expect(numbers(completed, 'store#1')).toEqual([0, 1, 3, 5, 7, 9])
   expect(numbers(completed, 'store#2')).toEqual([0, 2, 4, 6, 8, 10])
   for (const event of [20, completed.done.result.events]) {
-    const { told, asked } = await at(completed, 'store#2', event)
-    expect(told).toEqual(asked)
+    const { recorded, queried } = await at(completed, 'store#2', event)
+    expect(recorded).toEqual(queried)
   }
   const again = await run(lab(each), [], false)
   expect(again.done.result.fingerprint).toBe(completed.done.result.fingerprint)
@@ -104,8 +104,8 @@ test('restarts an instance with its initial data after it loses its disk', async
   expect(numbers(completed, 'store#2')).toEqual([0, 2, 4, 5, 6, 8, 10])
   const { events } = completed.done.result
   for (const event of [30, Math.round(events / 2), Math.round(events * 0.8), events]) {
-    const { told, asked } = await at(completed, 'store#1', event)
-    expect(told).toEqual(asked)
+    const { recorded, queried } = await at(completed, 'store#1', event)
+    expect(recorded).toEqual(queried)
   }
 })
 
@@ -157,11 +157,14 @@ test('delays responses from a paused or slow database', async () => {
 
 test.each([
   [{ kind: 'pause', target: 'database/shop', fromMs: 1, untilMs: 2 }, 'database/store'],
-  [{ kind: 'stop', target: 'database/store', atMs: 1 }, 'but no stop so'],
-  [{ kind: 'crash', target: 'store', when: { atMs: 1 }, losesDisk: true }, 'no disk of its own'],
-] as const)('rejects the invalid fault %j', async (fault, told) => {
+  [
+    { kind: 'stop', target: 'database/store', atMs: 1 },
+    'This stop fault is not supported for a database',
+  ],
+  [{ kind: 'crash', target: 'store', when: { atMs: 1 }, losesDisk: true }, 'has no dedicated disk'],
+] as const)('rejects the invalid fault %j', async (fault, message) => {
   const { done } = await run(lab('{ database: true }'), [fault])
-  expect(done.result.error?.message).toContain(told)
+  expect(done.result.error?.message).toContain(message)
 })
 
 test('does not start an additional instance that would need its own disk', async () => {

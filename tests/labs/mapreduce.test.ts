@@ -23,11 +23,14 @@ const crashAfter = (target: string, point: string, nth: number): Fault => {
   return { kind: 'crash', target, when, restartAfterMs: 100 }
 }
 const plans: readonly (readonly [name: string, faults: readonly Fault[]])[] = [
-  ['nobody dies', []],
-  ['a worker dies while it maps', [crashAfter('worker#2', 'work', 3)]],
-  ['a worker dies while it reduces', [crashAfter('worker#1', 'call:fetch', 2)]],
-  ['the master dies early', [crashAfter('master', 'query', 6)]],
-  ['master and worker die', [crashAfter('master', 'query', 20), crashAfter('worker#3', 'work', 2)]],
+  ['no crashes', []],
+  ['a worker crashes during a map task', [crashAfter('worker#2', 'work', 3)]],
+  ['a worker crashes during a reduce task', [crashAfter('worker#1', 'call:fetch', 2)]],
+  ['the master crashes early', [crashAfter('master', 'query', 6)]],
+  [
+    'the master and a worker crash',
+    [crashAfter('master', 'query', 20), crashAfter('worker#3', 'work', 2)],
+  ],
 ]
 
 let supervisor: Supervisor

@@ -164,7 +164,7 @@ describe.each(runnable)('%s', (id) => {
       'cards.md',
       await provedCards(text, figures, description, runner),
     )
-    return [...(hasEventLink ? [] : ['cards.md: no question links to an instant']), ...problems]
+    return [...(hasEventLink ? [] : ['cards.md: no question links to an event']), ...problems]
   })
 
   /** A variant that no scenario targets is an alternative correct implementation. */
@@ -214,7 +214,7 @@ describe.each(runnable)('%s', (id) => {
     programs,
     async () => {
       const targeted = description.scenarios.filter(({ variant }) => !isCorrectVariant(variant))
-      if (targeted.length === 0) return ['no scenario is meant for a mistake']
+      if (targeted.length === 0) return ['no scenario uses a faulty variant']
       return allWrong(targeted, async ({ id: scenario, variant }) => {
         const { checks } = await runShipped(variant, scenario)
         const missingFailure = checks.some(isViolated) ? [] : [`${variant} passes in ${scenario}`]
@@ -237,8 +237,8 @@ describe.each(runnable)('%s', (id) => {
       const seen = new Set(asked.filter(({ held }) => held).map(({ name }) => name))
       const named = new Set(asked.map(({ name }) => name))
       return description.checks.flatMap(({ kind, name }) => {
-        if (!named.has(name)) return [`never asked: ${name}`]
-        return kind === 'sometimes' && !seen.has(name) ? [`never seen: ${name}`] : []
+        if (!named.has(name)) return [`never evaluated: ${name}`]
+        return kind === 'sometimes' && !seen.has(name) ? [`never observed: ${name}`] : []
       })
     },
   )
@@ -282,6 +282,6 @@ function formatSweepProblems(result: SweepResult): string[] {
   if (violations === 0) return []
   const where = `seed ${first?.seed}: ${first?.check}: ${first?.because}`
   return [
-    `${variant} in ${scenario}: ${violations} of ${schedules} broke a check, the first at ${where}`,
+    `${variant} in ${scenario}: ${violations} of ${schedules} failed a check, first at ${where}`,
   ]
 }

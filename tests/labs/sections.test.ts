@@ -68,7 +68,7 @@ test('lists the sections without a lab in open-sections.md', async () => {
   })
   const head = `# Sections of the courses that no lab covers yet
 
-Behind each stand the labs that are to cover it. \`npx vitest run tests/labs/sections.test.ts -u\` writes this list anew.
+Each section is followed by the labs that are planned to cover it. Run \`npx vitest run tests/labs/sections.test.ts -u\` to regenerate this list.
 `
   await expect([head, ...open].join('\n')).toMatchFileSnapshot('../../patterns/open-sections.md')
 })
