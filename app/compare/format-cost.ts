@@ -27,7 +27,7 @@ export function shareText({ a, b }: CostLine): string {
   if (b / a >= 2) return `× ${formatCount(roundForDisplay(b / a))}`
   const percent = Math.abs(((b - a) / a) * 100)
   const digits = percent < 1 ? Number(percent.toPrecision(1)) : Math.round(percent)
-  return `${b > a ? '+' : '−'}${digits} %`
+  return `${b > a ? '+' : '−'}${digits}%`
 }
 
 /** Rounds a fraction to about three significant digits. The integer part is never shortened. */

@@ -18,23 +18,23 @@ export const signs: Readonly<Record<MatchCode, string>> = {
 }
 
 const fieldLabels: Readonly<Record<RowField, string>> = {
-  kind: 'what happens',
-  time: 'when',
-  instance: 'where',
-  peer: 'with whom',
-  name: 'the name',
-  value: 'how much',
-  parent: 'what led to it',
-  request: 'for which request',
-  payload: 'the payload',
+  kind: 'event type',
+  time: 'time',
+  instance: 'instance',
+  peer: 'peer',
+  name: 'name',
+  value: 'value',
+  parent: 'cause',
+  request: 'request',
+  payload: 'payload',
 }
 const differenceLabels: Readonly<Record<Difference, string>> = {
-  time: 'another time',
-  kind: 'another outcome',
-  place: 'another instance',
-  name: 'another statement',
-  value: 'another number',
-  payload: 'another payload',
+  time: 'different time',
+  kind: 'different outcome',
+  place: 'different instance',
+  name: 'different statement',
+  value: 'different value',
+  payload: 'different payload',
 }
 
 /** Lists how two matched rows differ. The time is mentioned only if nothing else differs. */
@@ -52,32 +52,32 @@ export function partingText(
   names: { readonly a: string; readonly b: string },
 ): string {
   const { a, b } = alignment
-  if (divergence === null) return `Both runs are the same in all ${pluralize(a.count, 'event')}.`
+  if (divergence === null) return `The runs are identical in all ${pluralize(a.count, 'event')}.`
   const { row, ended, fields } = divergence
   if (ended !== null) {
-    return `${names[ended]} ends after ${pluralize(row - 1, 'event')}, the other goes on.`
+    return `${names[ended]} ends after ${pluralize(row - 1, 'event')}, but the other run continues.`
   }
   const formatPosition = (at: number, timeUs: number) =>
-    `event ${formatCount(at)}, at ${formatTime(timeUs)} s`
+    `event ${formatCount(at)}, at ${formatTime(timeUs)}`
   if (row < findFirstRequestRow(a)) {
     // The runs differ during startup (in their tables or top-level code), so the first difference
     // within a request is more informative.
-    const start = `They start differently, from event ${formatCount(row)} on`
+    const start = `The runs differ during startup, beginning at event ${formatCount(row)}`
     const line = firstRequestParting(alignment)
-    if (line < 0) return `${start}, and do the same for every request.`
+    if (line < 0) return `${start}, but they handle every request identically.`
     const [rowA, rowB] = [alignment.rowA(line), alignment.rowB(line)]
     const position =
       rowA === 0 ? formatPosition(rowB, b.time(rowB)) : formatPosition(rowA, a.time(rowA))
-    return `${start}. In the work for requests they part at ${position}.`
+    return `${start}. The first difference within a request is at ${position}.`
   }
-  const where = `They part at ${formatPosition(row, Math.min(a.time(row), b.time(row)))}`
+  const where = `The runs diverge at ${formatPosition(row, Math.min(a.time(row), b.time(row)))}`
   // If the event kinds differ, the differences in the other fields add no information.
   if (fields.includes('kind')) return `${where}.`
   const isStatement = a.kind(row) === EventKind.query
   const labels = fields.map((field) =>
-    field === 'name' && isStatement ? 'the statement' : fieldLabels[field],
+    field === 'name' && isStatement ? 'statement' : fieldLabels[field],
   )
-  return `${where}, in ${labels.join(', ')}.`
+  return `${where} (different ${labels.join(', ')}).`
 }
 
 /** Returns the row of the first request, or one past the last row if there is no request. */
@@ -93,10 +93,10 @@ function findFirstRequestRow(trace: TraceReader): number {
 export function countsText({ counts }: Alignment, names: { a: string; b: string }): string {
   const { same, moved, changed, onlyA, onlyB, apart } = counts
   const parts = [
-    `${pluralize(same, 'event')} the same`,
-    `${formatCount(moved)} at another time`,
-    `${formatCount(changed)} with other contents`,
-    ...(apart === 0 ? [] : [`${formatCount(apart)} in another order`]),
+    pluralize(same, 'identical event'),
+    `${formatCount(moved)} at a different time`,
+    `${formatCount(changed)} with different contents`,
+    ...(apart === 0 ? [] : [`${formatCount(apart)} in a different order`]),
     `${formatCount(onlyA)} only in ${names.a}`,
     `${formatCount(onlyB)} only in ${names.b}`,
   ]

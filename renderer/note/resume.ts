@@ -49,7 +49,7 @@ function capturePosition(): LastPlace | null {
       excerpt.length > maxExcerptLength
         ? `${excerpt.slice(0, maxExcerptLength).trimEnd()} …`
         : excerpt,
-    instant: phase === 'done' ? `${formatTime(nowUs)} s` : '',
+    instant: phase === 'done' ? formatTime(nowUs) : '',
     // Outside follow mode, the full URL restores the view. In follow mode, the lesson restores it.
     address: followingStore.get().isLeading ? `#${id}` : location.hash,
   }

@@ -1,7 +1,7 @@
 import type { Verdict } from '../../app/replay/verdict.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
 import { describeEventDetail, partnersOf } from '../../app/trace/text/describe-event.ts'
-import { formatCount, formatTime } from '../../app/trace/text/format-value.ts'
+import { formatCount, formatTimestamp } from '../../app/trace/text/format-value.ts'
 import { Button } from '../controls/Button.tsx'
 import { Dialog } from '../controls/Dialog.tsx'
 import { runStore } from '../current-run/run-store.ts'
@@ -79,7 +79,7 @@ function TraceColumn(props: { title: string; trace: TraceReader; event: number; 
         {rows.map((row) => (
           <li key={row} className={row < event ? 'dim' : marked && row === event ? 'parts' : ''}>
             <span className="num">{formatCount(row)}</span>
-            <span className="num">{formatTime(trace.time(row))} s</span>
+            <span className="num">{formatTimestamp(trace.time(row))}</span>
             <b>{trace.lane(trace.instance(row)).name}</b>
             <span>{trace.kindName(row)}</span>
             <span className="cut" title={describeEventDetail(trace, row)}>

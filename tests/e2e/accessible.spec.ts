@@ -48,7 +48,7 @@ for (const theme of themes) {
       await expectAccessible(view)
     }
     await page.getByRole('button', { name: 'With pattern' }).click()
-    for (const part of ['Costs', 'Checks', 'Events']) {
+    for (const part of ['Metrics', 'Checks', 'Events']) {
       await page.getByRole('button', { name: part, exact: true }).click()
       await expectAccessible(`both runs: ${part}`)
     }
@@ -87,7 +87,7 @@ async function checkStudyScreens(
 ): Promise<void> {
   const { page, note } = panes
   await note.getByRole('button', { name: 'Shipping, as soon' }).click()
-  await expect(note).toContainText('You said')
+  await expect(note).toContainText('Your answer')
   await expectAccessible('an answered question')
   await page.getByRole('link', { name: 'Orrery', exact: true }).click()
   await page.getByRole('button', { name: /^Cloud patterns/ }).click()
@@ -132,9 +132,9 @@ test.describe('at 200% zoom', () => {
     await panes.pick('transactional-outbox')
     await panes.show('Code')
     await expect(panes.lines).toContainText("from 'orrery'", { timeout: 60_000 })
-    await panes.show('Note')
+    await panes.show('Lesson')
     await expect(panes.note.getByRole('heading', { level: 1 })).toHaveText('Transactional outbox')
-    await expectNoClipping('Note')
+    await expectNoClipping('Lesson')
     await panes.show('Code')
     await expect(panes.lines).toContainText('publish')
     await expectNoClipping('Code')

@@ -23,12 +23,12 @@ test('shows where edited code diverges from the pattern and compares the metrics
   await page.keyboard.press('m')
 
   const view = page.getByRole('region', { name: 'Comparison' })
-  await expect(view).toContainText('Choose what the shown run is compared with')
+  await expect(view).toContainText('Choose what to compare the current run with')
   await view.getByRole('button', { name: 'With pattern' }).click()
-  await expect(view).toContainText(/They part at event \d+/, { timeout: 90_000 })
+  await expect(view).toContainText(/The runs diverge at event \d+/, { timeout: 90_000 })
 
   // The statement exists only in run A, and the timeline moves to it.
-  await view.getByRole('button', { name: 'go there' }).click()
+  await view.getByRole('button', { name: 'go to event' }).click()
   const events = view.getByRole('listbox', { name: 'Events of both runs' })
   const selected = events.getByRole('option', { selected: true })
   await expect(selected).toContainText('only in A')
@@ -40,12 +40,12 @@ test('shows where edited code diverges from the pattern and compares the metrics
   await page.keyboard.press('Shift+F7')
   await expect.poll(async () => (await panes.event()).at).toBe(at)
 
-  await view.getByRole('button', { name: 'Costs' }).click()
+  await view.getByRole('button', { name: 'Metrics' }).click()
   const row = (name: string) => view.getByRole('row', { name: new RegExp(`^${name}`) })
   // Run B, the pattern, has fewer statements.
   await expect(row('SQL statements').first()).toContainText('−')
   // The number of requests is unchanged.
   await expect(row('Requests of loads')).toContainText('=')
   await view.getByRole('button', { name: 'Checks' }).click()
-  await expect(row('every stored order is announced')).toContainText(/held.*held/)
+  await expect(row('every stored order is announced')).toContainText(/passed.*passed/)
 })

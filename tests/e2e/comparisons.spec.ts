@@ -16,7 +16,7 @@ test('evaluates comparisons on request and opens one of their runs', async ({
   await panes.finished()
 
   const { checks } = panes
-  await checks.getByRole('button', { name: 'make and compare them' }).click()
+  await checks.getByRole('button', { name: 'run comparisons' }).click()
   const claim = checks.getByRole('listitem').filter({ hasText: 'a third of the calls' })
   await expect(claim).toContainText('phone 3', { timeout: 60_000 })
   await expect(claim).toContainText('gateway 1')
@@ -26,5 +26,5 @@ test('evaluates comparisons on request and opens one of their runs', async ({
 
   await claim.getByRole('button', { name: 'open phone' }).click()
   // The opened run has different comparisons, which have not been evaluated yet.
-  await expect(checks.getByRole('button', { name: 'make and compare them' })).toBeVisible()
+  await expect(checks.getByRole('button', { name: 'run comparisons' })).toBeVisible()
 })

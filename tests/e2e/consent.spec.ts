@@ -38,7 +38,7 @@ async function importFiles(page: Page, files: Record<string, string>): Promise<v
   const buffer = Buffer.from(JSON.stringify({ orrery: 'data', format: 1, files }))
   const loaded = page.waitForEvent('load')
   await new Panes(page).giveFile({ name: 'data.json', mimeType: 'application/json', buffer }, () =>
-    page.getByRole('button', { name: 'Bring it back' }).click(),
+    page.getByRole('button', { name: 'Import data' }).click(),
   )
   await page.getByRole('button', { name: /^Import \d+ files$/ }).click()
   await page.getByRole('button', { name: 'Close and reload' }).click()
@@ -187,10 +187,10 @@ test('consent: imported labs, workspace files, and cards wait for approval', asy
   })
 
   await test.step('a card asks before it runs its code', async () => {
-    await page.getByRole('button', { name: 'Follow' }).click()
+    await page.getByRole('button', { name: 'Follow lesson' }).click()
     await page.getByRole('tab', { name: /^Cards/ }).click()
     // The user's cards follow the lab's cards, and the list wraps around.
-    await page.getByRole('button', { name: 'Card before' }).click()
+    await page.getByRole('button', { name: 'Previous card' }).click()
     await expect(bar).toContainText('This card contains imported code')
     await screenshot(page, 'card')
     await bar.getByRole('button', { name: 'Run their code' }).click()

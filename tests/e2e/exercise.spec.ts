@@ -51,7 +51,7 @@ for (const [theme, press] of Object.entries(inputMethods)) {
     })
     await expect(verdict).toContainText(/run \d+: The order service dies .*, seed \d+/)
 
-    await press(button('Show this run where it fails'))
+    await press(button('Show the failure'))
     await panes.finished()
     await expect(panes.checks.locator('li.failed').first()).toContainText(
       'nothing sent stays in the outbox',
@@ -68,7 +68,7 @@ for (const [theme, press] of Object.entries(inputMethods)) {
     await panes.replaceCode(right)
     await expect(verdict).toContainText('Your code has changed since')
     await press(button('Check my solution'))
-    await expect(verdict).toContainText('Solved: all 15 runs went well.', { timeout: 90_000 })
+    await expect(verdict).toContainText('Solved: all 15 runs passed.', { timeout: 90_000 })
     await page.reload()
     await press(exercises)
     await expect(card.getByRole('heading')).toContainText('solved')

@@ -151,7 +151,7 @@ async function measureQueries(panes: Panes): Promise<number[]> {
   const field = page.getByRole('textbox', { name: 'Query' })
   await field.fill('select count(*) from orders')
   await field.press('ControlOrMeta+Enter')
-  await page.getByRole('region', { name: 'Answer' }).locator('tbody td').waitFor()
+  await page.getByRole('region', { name: 'Query result' }).locator('tbody td').waitFor()
   await page.evaluate(() => {
     const stopped = () => Reflect.set(window, 'orreryStopped', performance.now())
     window.addEventListener('pointerup', stopped, { capture: true })
@@ -165,7 +165,7 @@ async function measureQueries(panes: Panes): Promise<number[]> {
         const isThere = document.querySelector('.sql-standing')?.getAttribute('title') === title
         return isThere && performance.now() - (Reflect.get(window, 'orreryStopped') as number)
       },
-      `Of the event ${event.toLocaleString('en')}`,
+      `Result for event ${event.toLocaleString('en')}`,
     )
     times.push((await answered.jsonValue()) as number)
   }

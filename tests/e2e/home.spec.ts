@@ -35,7 +35,7 @@ test('returns to the last paragraph read and lists labs by course', async ({ con
   await expect(labs.locator('a:not(.dimmed)', { hasText: 'MapReduce' })).toBeVisible()
   if (folder) await page.screenshot({ path: `${folder}/home-course.png`, fullPage: true })
 
-  await page.getByRole('link', { name: 'Read on' }).click()
+  await page.getByRole('link', { name: 'Continue reading' }).click()
   const lesson = page.getByRole('article', { name: 'Lesson' })
   await expect(lesson).toBeVisible({ timeout: 60_000 })
   await expect(lesson.locator('.current')).toHaveAttribute('data-moment', '2')
@@ -49,18 +49,16 @@ test('shows chapters on the first start and the last timeline afterward', async 
   orrery.preferTourDone()
   await page.goto(await orrery.start())
   const { labs, bar } = new Panes(page)
-  await expect(
-    page.getByRole('heading', { name: /systems to break, in \d+ chapters/ }),
-  ).toBeVisible()
+  await expect(page.getByRole('heading', { name: /labs in \d+ chapters/ })).toBeVisible()
   await expect(labs.getByRole('link')).toHaveCount(0)
-  const byCourse = page.getByRole('button', { name: 'Follow it, section by section' })
+  const byCourse = page.getByRole('button', { name: 'Browse labs by course section' })
   await byCourse.press('Enter')
   await expect(page.getByRole('group', { name: 'Course' })).toBeVisible()
   await byCourse.press('Enter')
   await labs.getByText('Workflows and transactions').press('Enter')
   await page.keyboard.press('Tab')
   await page.keyboard.press('Enter')
-  await expect(bar.getByRole('button', { name: /^The rest is covered/ })).toBeVisible()
+  await expect(bar.getByRole('button', { name: /^The rest is hidden/ })).toBeVisible()
 
   const readPreferences = () =>
     readFileSync(path.join(orrery.folder, 'data', 'preferences.json'), 'utf8')
@@ -70,5 +68,5 @@ test('shows chapters on the first start and the last timeline afterward', async 
   await page.goto(await orrery.start())
   const sketch = page.getByRole('img', { name: /as you left it: shop, order, broker, shipping/ })
   await expect(sketch.locator('.sketch-down')).toHaveCount(1)
-  await expect(page.getByText(/^Moment 1 of \d+ · 0\.9/)).toBeVisible()
+  await expect(page.getByText(/^Step 1 of \d+ · 9\d\d(\.\d)? ms/)).toBeVisible()
 })

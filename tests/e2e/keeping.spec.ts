@@ -46,7 +46,7 @@ test('restores the state of a lab when the user returns to it', async ({ context
     await expect.poll(() => panes.event()).toEqual(left)
     await page.keyboard.press('k')
     await expect(seed).toHaveValue('7')
-    await bar.getByRole('button', { name: /as in the scenario/ }).click()
+    await bar.getByRole('button', { name: /Reset to the scenario’s seed/ }).click()
     await expect(seed).toHaveValue('1')
   })
 })
@@ -96,7 +96,7 @@ async function chooseImport(page: Page, content: string | Buffer): Promise<Locat
   const file = { name: 'data.json', mimeType: 'application/json', buffer: Buffer.from(content) }
   await openAbout(page)
   await new Panes(page).giveFile(file, () =>
-    page.getByRole('button', { name: 'Bring it back' }).click(),
+    page.getByRole('button', { name: 'Import data' }).click(),
   )
   return page.getByRole('dialog', { name: 'Import data' })
 }
@@ -182,7 +182,7 @@ test('exports and imports large and numerous files, and lists the omitted files'
 
   await openAbout(page)
   const downloading = page.waitForEvent('download')
-  await page.getByRole('button', { name: 'Save all my data as one file' }).click()
+  await page.getByRole('button', { name: 'Export all data' }).click()
   const exported = readFileSync(await (await downloading).path())
   const omitted = page.getByRole('list', { name: 'Not exported' })
   await expect(omitted).toHaveText('notes/photo.png Orrery does not use this path.')

@@ -44,7 +44,7 @@ test('supports the main workflow without a mouse', async ({ context, orrery }) =
   })
 
   await test.step('F6 enters the editor, and Escape followed by Tab leaves it', async () => {
-    await pressUntil(page, 'F6', () => status.getByText('leaves').isVisible())
+    await pressUntil(page, 'F6', () => status.getByText('to exit').isVisible())
     await page.keyboard.press('ControlOrMeta+Home')
     await page.keyboard.type('// by hand')
     await page.keyboard.press('Enter')
@@ -99,11 +99,11 @@ test('keeps the tour clear of what it describes and preserves the focus across t
     }).toPass()
     await page.keyboard.press('Enter')
   }
-  await expect(page.getByRole('button', { name: 'Begin' })).toBeFocused()
+  await expect(page.getByRole('button', { name: 'Get started' })).toBeFocused()
   await page.keyboard.press('Enter')
   await expect(note.getByRole('article')).toBeFocused()
 
-  await expect(bar.getByRole('button', { name: /^The rest is covered/ })).toBeVisible()
+  await expect(bar.getByRole('button', { name: /^The rest is hidden/ })).toBeVisible()
   await page.keyboard.press('u')
   const tab = bar.getByRole('tab', { name: 'Code' })
   await tab.press('b')

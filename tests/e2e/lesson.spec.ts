@@ -14,19 +14,19 @@ test('pauses at a question, answers it with the run, and follows the lesson', as
   const panes = new Panes(page)
   const { note, bar } = panes
   const question = note.getByRole('region', { name: 'What do you expect?' })
-  const follow = note.getByRole('button', { name: 'Follow' })
+  const follow = note.getByRole('button', { name: 'Follow lesson' })
   const moment = (name: string) => note.getByRole('link', { name, exact: true })
 
   await test.step('the first step starts its run and pauses at the question', async () => {
     await expect(moment('the fifth order')).toHaveAttribute('aria-current', 'location', {
       timeout: 90_000,
     })
-    await expect(bar.getByRole('button', { name: /^The rest is covered/ })).toBeVisible()
+    await expect(bar.getByRole('button', { name: /^The rest is hidden/ })).toBeVisible()
     await expect(bar.getByRole('tab', { name: 'Checks' })).toHaveText('Checks')
     await page.keyboard.press('End')
     await expect(moment('it is back')).toHaveAttribute('aria-current', 'location')
     await panes.show('Checks')
-    await expect(bar).toContainText('covered until you have')
+    await expect(bar).toContainText('hidden until you answer the question')
   })
 
   await test.step('the text that reveals the answer is hidden too', () => skipQuestion(panes))
@@ -35,7 +35,7 @@ test('pauses at a question, answers it with the run, and follows the lesson', as
     await panes.show('Checks')
     await question.getByRole('button', { name: 'Shipping, as soon' }).click()
     await expect(question.getByRole('status')).toContainText('o-5 is stored and was never')
-    await expect(question).toContainText('You said')
+    await expect(question).toContainText('Your answer')
     await expect(panes.checks.locator('li.failed')).toHaveCount(2)
     const { at, of } = await panes.event()
     expect(at).toBe(of)
@@ -62,9 +62,9 @@ test('pauses at a question, answers it with the run, and follows the lesson', as
     readByKey(panes))
   await test.step('after a restart, the tab reconnects and remembers the answer', async () => {
     await orrery.stop()
-    await expect(page.getByText('Orrery does not answer').first()).toBeVisible()
+    await expect(page.getByText('Orrery is not responding').first()).toBeVisible()
     await expect(page).toHaveURL(`${await orrery.start()}#transactional-outbox`)
-    await expect(question).toContainText('You said')
+    await expect(question).toContainText('Your answer')
     await expect(moment('in the table')).toBeVisible()
     // The lost connection is expected to log console errors.
     const others = watch.seen.filter((what) => !/ERR_CONNECTION_REFUSED|WebSocket/.test(what))
@@ -92,9 +92,9 @@ async function skipQuestion({ page, note, bar }: Panes): Promise<void> {
   await note.getByRole('heading', { name: 'The idea' }).click()
   await page.keyboard.press('u')
   await expect(answer).toBeVisible()
-  await note.getByRole('button', { name: 'Ask me again' }).click()
+  await note.getByRole('button', { name: 'Reset question' }).click()
   await expect(answer).toBeHidden()
-  await expect(bar.getByRole('button', { name: /^The rest is covered/ })).toBeVisible()
+  await expect(bar.getByRole('button', { name: /^The rest is hidden/ })).toBeVisible()
 }
 
 async function readByKey(panes: Panes): Promise<void> {
@@ -120,9 +120,9 @@ test('navigates to every lesson step except those that would reveal an answer', 
   await page.goto(`${await orrery.start()}#transactional-outbox`)
   const panes = new Panes(page)
   const { note, bar } = panes
-  const rail = note.getByRole('slider', { name: 'Moments of the lesson' })
+  const rail = note.getByRole('slider', { name: 'Lesson steps' })
   const question = note.getByRole('region', { name: 'What do you expect?' })
-  const covered = bar.getByRole('button', { name: /^The rest is covered/ })
+  const covered = bar.getByRole('button', { name: /^The rest is hidden/ })
   await expect(covered).toBeVisible()
   await expect(page).toHaveTitle('Transactional outbox · Orrery')
 
@@ -130,7 +130,7 @@ test('navigates to every lesson step except those that would reveal an answer', 
   await expect(rail).toHaveAttribute('aria-valuenow', '1')
   await expect(covered).toBeVisible()
   await rail.press('ArrowDown')
-  await expect(rail).toHaveAttribute('aria-valuetext', 'Moment 6 of 9: In the code')
+  await expect(rail).toHaveAttribute('aria-valuetext', 'Step 6 of 9: In the code')
   await expect(note.locator('.current')).toBeInViewport()
   await expect(bar.getByRole('button', { name: /^Scenario: .*just after/ })).toBeVisible()
   await rail.press('Home')
@@ -140,7 +140,7 @@ test('navigates to every lesson step except those that would reveal an answer', 
   const measureHeight = async () => (await question.boundingBox())!.height
   const unansweredHeight = await measureHeight()
   await question.getByRole('button', { name: 'Nobody, ever' }).click()
-  await expect(question).toContainText('You said Nobody, ever')
+  await expect(question).toContainText('Your answer Nobody, ever')
   await expect(question).not.toContainText('taken back too')
   expect(await measureHeight()).toBeLessThan(unansweredHeight * 0.7)
   const orders = bar.locator('.map-tray', { hasText: /^orders/ })

@@ -18,7 +18,7 @@ test('drags a fault, moves it by keyboard, undoes the change, and moves its end'
   await panes.wholeTime()
   // The Run button is highlighted if the settings differ from those of the current run.
   const run = panes.bar.getByRole('button', { name: 'Run', exact: true })
-  const scenarioFault = page.getByRole('button', { name: /^Scenario’s fault: worker#2 crashes at/ })
+  const scenarioFault = page.getByRole('button', { name: /^Scenario fault: worker#2 crashes at/ })
   const userFault = page.getByRole('button', { name: /^Your fault: worker#2 crashes at/ })
   await test.step('a drag can be undone', async () => {
     const box = (await scenarioFault.boundingBox())!

@@ -33,7 +33,7 @@ test('tracks best results and stars, copies a lab, and exports and imports all d
   await expect(calls).toContainText('at most 5')
   await expect(calls.getByRole('cell').last()).toHaveText('7')
   await expect(exercise.getByRole('img', { name: /1 of 3 stars/ })).toBeVisible()
-  await exercise.getByRole('button', { name: /Try it on 50 seeds/ }).click()
+  await exercise.getByRole('button', { name: /Test with 50 seeds/ }).click()
   await expect(exercise.getByRole('img', { name: /2 of 3 stars/ })).toBeVisible({ timeout: 90_000 })
   await exercise.scrollIntoViewIfNeeded()
   if (folder) await page.screenshot({ path: `${folder}/targets.png` })
@@ -50,7 +50,7 @@ test('tracks best results and stars, copies a lab, and exports and imports all d
   await page.getByRole('button', { name: 'Appearance and help' }).click()
   await page.getByRole('menuitem', { name: /About/ }).click()
   const saving = page.waitForEvent('download')
-  await page.getByRole('button', { name: 'Save all my data as one file' }).click()
+  await page.getByRole('button', { name: 'Export all data' }).click()
   const file = path.join(orrery.folder, 'all.json')
   await (await saving).saveAs(file)
   const { files } = JSON.parse(readFileSync(file, 'utf8'))
@@ -59,7 +59,7 @@ test('tracks best results and stars, copies a lab, and exports and imports all d
   writeFileSync(path.join(data, 'workspace', 'bounded-contexts', 'shop.ts'), 'of another day')
   const loaded = page.waitForEvent('load')
   await new Panes(page).giveFile(file, () =>
-    page.getByRole('button', { name: 'Bring it back' }).click(),
+    page.getByRole('button', { name: 'Import data' }).click(),
   )
   await page.getByRole('button', { name: /^Import \d+ files?$/ }).click()
   await page.getByRole('button', { name: 'Close and reload' }).click()

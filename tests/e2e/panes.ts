@@ -155,7 +155,7 @@ export class Panes {
 
   /** Opens a lab from the home page or from the lab list. */
   async open(lab: string): Promise<void> {
-    const where = this.page.getByRole('navigation', { name: 'Where you are' })
+    const where = this.page.getByRole('navigation', { name: 'Breadcrumb' })
     // The current page is unknown until the UI has rendered.
     await expect(this.labs.or(this.note).or(this.bar).first()).toBeVisible({ timeout: 60_000 })
     const before = (await where.allTextContents()).join()
@@ -171,7 +171,7 @@ export class Panes {
    * evaluated first.
    */
   async opened(): Promise<void> {
-    const followButton = this.page.getByRole('button', { name: 'Follow', exact: true })
+    const followButton = this.page.getByRole('button', { name: 'Follow lesson', exact: true })
     await expect(followButton.or(this.ended).first()).toBeAttached({ timeout: 90_000 })
     // The lesson might have switched to another tab.
     const code = this.page.getByRole('tab', { name: /^Code\b/, selected: false })
@@ -231,7 +231,7 @@ export class Panes {
   /** Moves the caret to the end of the line that contains the given code. */
   async caretAfter(line: string): Promise<void> {
     await this.choose(line)
-    await expect(this.status).toContainText('leaves')
+    await expect(this.status).toContainText('to exit')
     await this.page.keyboard.press('End')
   }
 }

@@ -40,7 +40,7 @@ async function exportSequence({ page, steps }: Panes): Promise<void> {
     .innerText()
   await page.keyboard.press('s')
   const { name, file } = await captureDownload(page, () =>
-    page.getByRole('menuitem', { name: 'Picture as SVG' }).press('Enter'),
+    page.getByRole('menuitem', { name: 'Image as SVG' }).press('Enter'),
   )
   expect(name).toMatch(/^transactional-outbox-[\w-]+-seed\d+-sequence\.svg$/)
   const svg = file.toString()
@@ -67,7 +67,7 @@ async function exportSequence({ page, steps }: Panes): Promise<void> {
 async function exportChecks(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Save Checks' }).click()
   const { name, file } = await captureDownload(page, () =>
-    page.getByRole('menuitem', { name: 'Picture as PNG' }).click(),
+    page.getByRole('menuitem', { name: 'Image as PNG' }).click(),
   )
   expect(name).toMatch(/-checks\.png$/)
   expect(file.subarray(1, 4).toString()).toBe('PNG')
@@ -127,11 +127,11 @@ async function exportQueryResult(page: Page): Promise<void> {
   await page
     .getByRole('textbox', { name: 'Query' })
     .fill("select 1 as one, null as none, 'a,b' as c")
-  await page.getByRole('button', { name: 'Ask', exact: true }).click()
-  await expect(page.getByRole('region', { name: 'Answer' })).toContainText('a,b')
+  await page.getByRole('button', { name: 'Run query', exact: true }).click()
+  await expect(page.getByRole('region', { name: 'Query result' })).toContainText('a,b')
   await page.getByRole('button', { name: 'Save Tables' }).click()
   const { name, file } = await captureDownload(page, () =>
-    page.getByRole('menuitem', { name: 'The query’s answer as CSV' }).click(),
+    page.getByRole('menuitem', { name: 'Query result as CSV' }).click(),
   )
   expect(name).toMatch(/-answer-event\d+\.csv$/)
   expect(file.toString()).toBe('one,none,c\r\n1,,"a,b"\r\n')

@@ -11,12 +11,12 @@ test('finds a failing crash, minimizes it, and opens its run', async ({ context,
   await panes.choose('show naive')
 
   await page.keyboard.press('x')
-  const dialog = page.getByRole('dialog', { name: 'Search for what breaks' })
+  const dialog = page.getByRole('dialog', { name: 'Search for failures' })
   await dialog.getByLabel('order').check()
-  await dialog.getByLabel('Runs at most').fill('8')
+  await dialog.getByLabel('Maximum runs').fill('8')
   await dialog.getByRole('button', { name: 'Search' }).click()
 
-  const found = dialog.getByRole('region', { name: 'What was found' })
+  const found = dialog.getByRole('region', { name: 'Search results' })
   await expect(found).toContainText('8 runs', { timeout: 90_000 })
   const tried = found.getByRole('region', { name: 'Tried', exact: true })
   await expect(tried.getByRole('rowheader')).toHaveText(['broker', 'database/order', 'order'])
@@ -25,7 +25,7 @@ test('finds a failing crash, minimizes it, and opens its run', async ({ context,
   await expect(notTried).toContainText('skipped because of the run limit')
   const finding = found.getByRole('listitem').filter({ hasText: 'every stored order is announced' })
   await expect(finding.first()).toContainText(/(order|broker) crashes/)
-  await expect(finding.first()).toContainText('nothing smaller found in')
+  await expect(finding.first()).toContainText('no smaller case found in')
 
   await finding.first().getByRole('button', { name: /^Open/ }).click()
   await expect(dialog).toBeHidden()

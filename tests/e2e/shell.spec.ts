@@ -37,7 +37,7 @@ test('runs a lab and restores an edit after a restart', async () => {
   await test.step('the edit is restored', async () => {
     const { started: again, page: nextPage } = await shell.open()
     const next = new Panes(nextPage)
-    await next.page.getByRole('link', { name: 'Read on' }).click()
+    await next.page.getByRole('link', { name: 'Continue reading' }).click()
     // The editor is scrolled to the line of the last selected event.
     await next.caretAfter("from 'orrery'")
     await expect(next.lines).toContainText('// the last word')

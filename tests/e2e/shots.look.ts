@@ -85,7 +85,7 @@ for (const theme of themes) {
 /** Waits for the map of the lesson's first run. */
 async function waitForMap({ note, bar }: Panes): Promise<void> {
   await expect(note.getByRole('heading', { level: 1 })).toBeVisible()
-  const map = bar.getByRole('listbox', { name: 'Map of the system' })
+  const map = bar.getByRole('listbox', { name: 'System map' })
   await expect(map.getByRole('option').first()).toBeVisible()
 }
 
@@ -166,7 +166,7 @@ async function captureStudyScreens(panes: Panes, shoot: Shoot): Promise<void> {
   await panes.finished()
   await page.keyboard.press('m')
   await page.getByRole('button', { name: 'With pattern' }).click()
-  await expect(page.getByRole('region', { name: 'Comparison' })).toContainText('part at event')
+  await expect(page.getByRole('region', { name: 'Comparison' })).toContainText('at event')
   await shoot('5-compare-runs')
   await panes.show('Code')
   await page.getByRole('button', { name: 'Compare the code' }).click()

@@ -17,10 +17,10 @@ test('shows query results for the selected event and updates them with the timel
 
   await page.getByRole('button', { name: 'SQL', exact: true }).click()
   const field = page.getByRole('textbox', { name: 'Query' })
-  const answer = page.getByRole('region', { name: 'Answer' })
+  const answer = page.getByRole('region', { name: 'Query result' })
   const queryStatus = page.locator('.sql-standing')
   await expect(field).toBeFocused()
-  await page.getByRole('combobox', { name: 'Whose tables' }).click()
+  await page.getByRole('combobox', { name: 'Database' }).click()
   await page.getByRole('option', { name: 'order', exact: true }).click()
   await field.fill('select count(*) as stored, null as nothing from orders')
   await field.press('ControlOrMeta+Enter')
@@ -37,7 +37,7 @@ test('shows query results for the selected event and updates them with the timel
   // The result must belong to the event that is selected on the timeline.
   const settled = async () => {
     const { at } = await panes.event()
-    const when = `Of the event ${at.toLocaleString('en')}`
+    const when = `Result for event ${at.toLocaleString('en')}`
     return (
       (await queryStatus.textContent()) === '1 row' &&
       (await queryStatus.getAttribute('title')) === when
@@ -56,9 +56,9 @@ test('shows query results for the selected event and updates them with the timel
   await field.press('ControlOrMeta+Enter')
   await expect(page.locator('.sql-problem')).toContainText('Only reading is possible here')
 
-  await page.getByRole('combobox', { name: 'Whose tables' }).click()
+  await page.getByRole('combobox', { name: 'Database' }).click()
   await page.getByRole('option', { name: 'The whole run' }).click()
-  await page.getByRole('button', { name: 'Ask', exact: true }).click()
+  await page.getByRole('button', { name: 'Run query', exact: true }).click()
   await expect(answer).toContainText('shipping', { timeout: 90_000 })
-  await expect(queryStatus).toHaveAttribute('title', 'Of the whole run')
+  await expect(queryStatus).toHaveAttribute('title', 'Result for the whole run')
 })

@@ -77,7 +77,7 @@ async function stepThroughRun(panes: Panes): Promise<void> {
   await page.keyboard.press('ArrowLeft')
   await expect.poll(() => panes.event()).toEqual({ at, of })
   await expect(selected).toHaveText(before)
-  await bar.getByRole('button', { name: /^One event forwards/ }).click()
+  await bar.getByRole('button', { name: /^Next event/ }).click()
   await expect.poll(() => panes.event()).toEqual({ at: at + 1, of })
 
   // The same handler inserts the order row and the outbox row.
@@ -103,7 +103,7 @@ async function runTheNaive(panes: Panes): Promise<void> {
 async function jumpToTheCrash(panes: Panes): Promise<void> {
   const { checks, code, steps } = panes
   const selected = steps.getByRole('option', { selected: true })
-  await checks.locator('li.failed').first().getByRole('button', { name: 'see it' }).click()
+  await checks.locator('li.failed').first().getByRole('button', { name: 'show event' }).click()
   await expect(selected).toContainText("'o-5'")
   await expect(panes.table('orders').locator('tr.added.fresh')).toContainText('o-5')
   await expect(code.locator('.mark-line').first()).toBeVisible()
@@ -156,7 +156,7 @@ async function runMine(panes: Panes): Promise<void> {
   await expect(code.locator('.line-insert').first()).toBeVisible()
   // Its run is laid beside that of the pattern, which is made for it.
   const runs = panes.bar.locator('.run-head')
-  await expect(runs).toHaveText([/^mine.*every stored order is announced/, /^pattern.*held/], {
+  await expect(runs).toHaveText([/^mine.*every stored order is announced/, /^pattern.*passed/], {
     timeout: 90_000,
   })
   await page.getByRole('button', { name: 'Done' }).click()
@@ -179,7 +179,7 @@ async function resetAndUndo(panes: Panes): Promise<void> {
 async function findTheEdit(panes: Panes): Promise<void> {
   const { page, note, labs } = panes
   await expect(labs.locator('a[href="#transactional-outbox"]')).toContainText('edited')
-  await page.getByRole('link', { name: 'Read on' }).click()
+  await page.getByRole('link', { name: 'Continue reading' }).click()
   await panes.opened()
   await expect(note.getByRole('heading', { level: 1 })).toHaveText('Transactional outbox')
   await expect(panes.lines).toContainText("metric.gauge('last', 5)")

@@ -17,8 +17,8 @@ test('labels a run on real threads as measured and steps through it', async ({
   const host = page.getByRole('button', { name: /^Runs on:/ })
   await expect(host).toHaveAccessibleName('Runs on: Simulation')
   await host.click()
-  await page.getByRole('menuitemradio', { name: /This machine’s cores/ }).click()
-  await expect(host).toHaveAccessibleName('Runs on: This machine’s cores')
+  await page.getByRole('menuitemradio', { name: /Real threads/ }).click()
+  await expect(host).toHaveAccessibleName('Runs on: Real threads')
   // This scenario takes one second of wall-clock time.
   await panes.scenario('Two requests at one instant')
   await page.keyboard.press('ControlOrMeta+Enter')

@@ -46,7 +46,7 @@ function readMessages(file: string): ReadonlyMap<string, string> {
 }
 
 const english = readMessages('renderer/i18n/en.json')
-const translations = filesEnding('.json').filter((file) => /^renderer\/words\/(?!en\.)/.test(file))
+const translations = filesEnding('.json').filter((file) => /^renderer\/i18n\/(?!en\.)/.test(file))
 
 type Piece = ReturnType<IntlMessageFormat['getAst']>[number]
 

@@ -23,11 +23,11 @@ export function ofBroker(trace: TraceReader, row: number): string | undefined {
   const name = trace.name(row)
   switch (trace.kind(row)) {
     case EventKind.route:
-      return name.endsWith(']') ? `has it as record ${value}` : 'gets a copy'
+      return name.endsWith(']') ? `appended at offset ${value}` : 'routed to the queue'
     case EventKind.offset:
-      return name.includes('/') ? `goes on at record ${value}` : `begins at record ${value} now`
+      return name.includes('/') ? `offset advanced to ${value}` : `now starts at offset ${value}`
     case EventKind.assign:
-      return `reads on from record ${value}`
+      return `reads from offset ${value}`
     case EventKind.declare:
       return describeDeclaration((trace.payload(row) ?? {}) as Declared)
     default:
@@ -41,12 +41,12 @@ function describeDeclaration({ exchange, queue, bind, unbind, by, refused }: Dec
       ? `exchange of type ${exchange.type}`
       : queue !== undefined
         ? ['queue', ...Object.keys(queue).map((name) => `${name}: ${queue[name]}`)].join(', ')
-        : `${bind === undefined ? 'no longer gets' : 'gets'} ${wanted(by)} from ${bind ?? unbind}`
-  return refused === undefined ? declaration : `${declaration}: refused, ${refused}`
+        : `${bind === undefined ? 'stops receiving' : 'receives'} ${wanted(by)} from ${bind ?? unbind}`
+  return refused === undefined ? declaration : `${declaration}: rejected, ${refused}`
 }
 
 /** Describes the routing key or headers that a binding matches. */
 export function wanted({ key, headers }: NonNullable<Declared['by']> = {}): string {
   if (key !== undefined) return `'${key}'`
-  return headers === undefined ? 'all' : formatValue(headers)
+  return headers === undefined ? 'all messages' : formatValue(headers)
 }

@@ -62,13 +62,13 @@ function describeCall(trace: TraceReader, row: number, maxLength: number): strin
       return formatPayload(trace, payloadRow(trace, row), maxLength)
     case EventKind.start: {
       const waited = formatElapsed(trace, trace.parent(row), row)
-      return waited === '' ? 'begins' : `begins, waited ${waited}`
+      return waited === '' ? 'started' : `started after waiting ${waited}`
     }
     case EventKind.resume: {
       const result = formatPayload(trace, payloadRow(trace, row), maxLength)
       const took = formatElapsed(trace, findRequestRow(trace, row), row)
-      if (took === '') return result || 'answered'
-      return result === '' ? `answered after ${took}` : `${result} after ${took}`
+      if (took === '') return result || 'completed'
+      return result === '' ? `completed after ${took}` : `${result} after ${took}`
     }
     case EventKind.reject: {
       const error = trace.payload(row) as { code?: string } | null
@@ -100,7 +100,7 @@ function describeMessage(trace: TraceReader, row: number, maxLength: number): st
     case EventKind.accept:
       return describeAccept(trace, row, maxLength)
     case EventKind.confirm:
-      return 'the broker has it'
+      return 'confirmed by the broker'
     case EventKind.deliver: {
       const text = formatPayload(trace, payloadRow(trace, row), maxLength)
       return value > 1 ? `attempt ${value}${text === '' ? '' : `, ${text}`}` : text
@@ -109,12 +109,12 @@ function describeMessage(trace: TraceReader, row: number, maxLength: number): st
       return readReason(trace, row) || 'acknowledged'
     case EventKind.nack: {
       const text = formatError(trace.payload(row), maxLength)
-      return text === '' ? 'refused, comes again' : `${text}, comes again`
+      return text === '' ? 'rejected, will be redelivered' : `${text}, will be redelivered`
     }
     case EventKind.requeue:
-      return `taken back: ${readReason(trace, row) || 'it was not acknowledged'}`
+      return `requeued: ${readReason(trace, row) || 'not acknowledged'}`
     default:
-      return `put aside: ${readReason(trace, row) || 'delivered too often'}`
+      return `dead-lettered: ${readReason(trace, row) || 'delivery limit reached'}`
   }
 }
 
@@ -141,9 +141,11 @@ function readReason(trace: TraceReader, row: number): string {
 }
 
 function describeStatement(trace: TraceReader, row: number, maxLength: number): string {
-  const asked = trace.kind(row) === EventKind.query ? row : statementRow(trace, row)
+  const queryRow = trace.kind(row) === EventKind.query ? row : statementRow(trace, row)
   const sql =
-    asked === 0 ? trace.name(row) : statement(trace.name(asked), trace.payload(asked), maxLength)
+    queryRow === 0
+      ? trace.name(row)
+      : statement(trace.name(queryRow), trace.payload(queryRow), maxLength)
   switch (trace.kind(row)) {
     case EventKind.query:
       return sql
@@ -177,15 +179,16 @@ function describeCodeEvent(trace: TraceReader, row: number, maxLength: number): 
       return `= ${formatValue(trace.payload(row), maxLength)}`
     case EventKind.count: {
       const { atMs } = trace.payload(row) as { atMs: number }
-      return `${value < 0 ? '' : '+'}${value}, happened at ${formatDuration(atMs * 1_000)}`
+      return `${value < 0 ? '' : '+'}${value}, event time ${formatDuration(atMs * 1_000)}`
     }
     case EventKind.rejoin:
-      return `request #${trace.request(row)}, stored ${formatElapsed(trace, value, row) || '0 ms'} before`
+      return `request #${trace.request(row)}, stored ${formatElapsed(trace, value, row) || '0 ms'} earlier`
     default:
       return value > 0 ? formatDuration(value) : ''
   }
 }
 
+/** The OTLP and Chrome exports contain this text, so changing it changes their output. */
 function describeFault(trace: TraceReader, row: number, maxLength: number): string {
   switch (trace.kind(row)) {
     case EventKind.ready:
@@ -203,8 +206,8 @@ function describeFault(trace: TraceReader, row: number, maxLength: number): stri
       return us > 0 ? `has ${formatDuration(us)} to finish` : 'at once'
     }
     case EventKind.obeyed: {
-      const asked = trace.value(row)
-      const isStart = asked > 0 && trace.kind(asked) === EventKind.launch
+      const commandRow = trace.value(row)
+      const isStart = commandRow > 0 && trace.kind(commandRow) === EventKind.launch
       return formatReason(trace, row, isStart ? 'is ready' : 'is gone')
     }
     default: {

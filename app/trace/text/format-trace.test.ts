@@ -2,7 +2,13 @@ import { expect, test } from 'vitest'
 import { drawn } from '../../../tests/fixtures/trace.ts'
 import { sentence } from './describe-event.ts'
 import { rowText, traceText } from './format-trace.ts'
-import { formatDuration, formatTime, formatValue, statement } from './format-value.ts'
+import {
+  formatDuration,
+  formatTime,
+  formatTimestamp,
+  formatValue,
+  statement,
+} from './format-value.ts'
 
 test('formats an order that is committed but never published', () => {
   // The order becomes durable at 10,118 µs, and the process crashes in the same microsecond.
@@ -23,18 +29,18 @@ test('formats an order that is committed but never published', () => {
   `)
   expect(`\n${traceText(trace)}\n`).toMatchInlineSnapshot(`
     "
-       0.008 000 s  shop      send     → order placeOrder { id: 'o-118', item: 'lens' }
-       0.008 400 s  order     receive  ← shop placeOrder { id: 'o-118', item: 'lens' }
-       0.008 400 s  order     query    insert into orders values ('o-118', 'lens')
-       0.008 912 s  order     execute  insert into orders values ('o-118', 'lens')
-       0.009 012 s  order     rows     1 row
-       0.009 112 s  order     query    commit
-       0.010 118 s  order     execute  commit
-       0.010 118 s  order     crash    after commit, before publish #118
-       0.015 000 s  shop      send     → order placeOrder { id: 'o-119' }
-       0.015 000 s  shop      drop     → order placeOrder connection refused
-       0.030 118 s  order     restart  memory empty, database kept
-       0.031 000 s  shop      reject   ← order placeOrder lost: it broke after 23 ms
+          8.000 ms  shop      send     → order placeOrder { id: 'o-118', item: 'lens' }
+          8.400 ms  order     receive  ← shop placeOrder { id: 'o-118', item: 'lens' }
+          8.400 ms  order     query    insert into orders values ('o-118', 'lens')
+          8.912 ms  order     execute  insert into orders values ('o-118', 'lens')
+          9.012 ms  order     rows     1 row
+          9.112 ms  order     query    commit
+         10.118 ms  order     execute  commit
+         10.118 ms  order     crash    after commit, before publish #118
+         15.000 ms  shop      send     → order placeOrder { id: 'o-119' }
+         15.000 ms  shop      drop     → order placeOrder connection refused
+         30.118 ms  order     restart  memory empty, database kept
+         31.000 ms  shop      reject   ← order placeOrder lost: it broke after 23 ms
     "
   `)
 })
@@ -57,18 +63,18 @@ test('formats a message that the broker delivers twice', () => {
   `)
   expect(`\n${traceText(trace)}\n`).toMatchInlineSnapshot(`
     "
-       0.001 000 s  order     publish  → broker order.created { id: 'o-1' }
-       0.001 400 s  broker    accept   ← order order.created [1], key k-1, for 2 queues
-       0.001 800 s  order     confirm  ← broker order.created the broker has it
-       0.001 900 s  stock     deliver  ← broker order.created [1]
-       0.002 000 s  stock     log      out of lenses
-       0.002 000 s  stock     state    free.lens = { left: 0 }
-       0.002 100 s  stock     nack     → broker order.created Error: no lens, comes again
-       0.002 150 s  broker    requeue  · stock order.created taken back: its handler threw
-       0.002 200 s  stock     deliver  ← broker order.created attempt 2, { id: 'o-1' }
-       0.002 300 s  broker    deadLetter · stock order.created put aside: delivered 2 times
-       0.002 400 s  stock     work     3.25 ms
-       0.002 500 s            limit    The run was ended after 20,000,000 events.
+          1.000 ms  order     publish  → broker order.created { id: 'o-1' }
+          1.400 ms  broker    accept   ← order order.created [1], key k-1, for 2 queues
+          1.800 ms  order     confirm  ← broker order.created confirmed by the broker
+          1.900 ms  stock     deliver  ← broker order.created [1]
+          2.000 ms  stock     log      out of lenses
+          2.000 ms  stock     state    free.lens = { left: 0 }
+          2.100 ms  stock     nack     → broker order.created Error: no lens, will be redelivered
+          2.150 ms  broker    requeue  · stock order.created requeued: its handler threw
+          2.200 ms  stock     deliver  ← broker order.created attempt 2, { id: 'o-1' }
+          2.300 ms  broker    deadLetter · stock order.created dead-lettered: delivered 2 times
+          2.400 ms  stock     work     3.25 ms
+          2.500 ms            limit    The run was ended after 20,000,000 events.
     "
   `)
 })
@@ -80,7 +86,7 @@ test('widens the lane column to fit the longest name', () => {
       .split('\n')
       .map((line) => line.indexOf('ready')),
   ).toEqual([37, 37])
-  expect(rowText(trace, 2, 3)).toBe('   0.000 002 s  a    ready    code loaded')
+  expect(rowText(trace, 2, 3)).toBe('      0.002 ms  a    ready    code loaded')
 })
 
 test('formats values as code on one line and truncates them', () => {
@@ -107,9 +113,11 @@ test('substitutes parameters into a SQL statement', () => {
 })
 
 test('formats timestamps and durations in a suitable unit', () => {
-  expect(formatTime(1_210_118)).toBe('1.210 118')
-  expect(formatTime(0)).toBe('0.000 000')
-  expect(formatTime(61_000_007)).toBe('61.000 007')
+  const times = [0, 412, 928_799, 999_970, 1_250_000, 1_210_118, 61_000_007]
+  expect(times.map(formatTime).join(', ')).toBe('0 ms, 412 µs, 928.8 ms, 1 s, 1.25 s, 1.21 s, 61 s')
+  expect(times.map(formatTimestamp).join(', ')).toBe(
+    '0.000 ms, 0.412 ms, 928.799 ms, 999.970 ms, 1250.000 ms, 1210.118 ms, 61000.007 ms',
+  )
   expect([412, 3_200, 14_260, 118_000, 1_500_000].map(formatDuration)).toEqual([
     '412 µs',
     '3.2 ms',

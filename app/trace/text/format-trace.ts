@@ -5,9 +5,9 @@
 
 import type { TraceReader } from '../reader.ts'
 import { describeEventDetail, partnersOf } from './describe-event.ts'
-import { formatTime } from './format-value.ts'
+import { formatTimestamp } from './format-value.ts'
 
-const timeWidth = 12
+const timeWidth = 14
 const kindWidth = 8
 
 /** Returns the width of the longest lane name, but at least `minimum`. */
@@ -24,7 +24,7 @@ export function rowText(
   laneWidth = laneWidthOf(trace),
   maxLength = 160,
 ): string {
-  const time = `${formatTime(trace.time(row)).padStart(timeWidth)} s`
+  const time = formatTimestamp(trace.time(row)).padStart(timeWidth)
   const lane = trace.lane(trace.instance(row)).name.padEnd(laneWidth)
   const kind = trace.kindName(row).padEnd(kindWidth)
   const rest = [partnersOf(trace, row), describeEventDetail(trace, row, maxLength)].filter(

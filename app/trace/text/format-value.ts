@@ -95,12 +95,23 @@ function formatSqlLiteral(value: unknown, maxLength: number): string {
   return typeof value === 'object' ? `'${formatValue(value, maxLength)}'` : String(value)
 }
 
-/** Virtual time in seconds with thin-grouped microseconds: `1.210 118`. */
+/**
+ * Formats a point in time for prose and readouts: `412 µs`, `928.8 ms`, `1.25 s`. The value is
+ * rounded, so use {@link formatTimestamp} in a list of events.
+ */
 export function formatTime(timeUs: number): string {
-  const whole = Math.floor(timeUs)
-  const seconds = Math.floor(whole / 1_000_000)
-  const micros = String(whole - seconds * 1_000_000).padStart(6, '0')
-  return `${seconds}.${micros.slice(0, 3)} ${micros.slice(3)}`
+  const us = Math.floor(timeUs)
+  if (us > 0 && us < 1_000) return `${us} µs`
+  const ms = Math.round(us / 100) / 10
+  return ms < 1_000 ? `${ms} ms` : `${Math.round(us / 1_000) / 1_000} s`
+}
+
+/**
+ * Formats a point in time to the microsecond: `1210.118 ms`. The unit and the number of decimals
+ * are fixed, so a right-aligned column lines up and neighboring events remain distinguishable.
+ */
+export function formatTimestamp(timeUs: number): string {
+  return `${(Math.floor(timeUs) / 1_000).toFixed(3)} ms`
 }
 
 /** Formats a duration with about three significant digits: `412 µs`, `3.2 ms`, `1.5 s`. */

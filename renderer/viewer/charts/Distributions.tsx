@@ -122,7 +122,7 @@ function Percentiles({ distribution: { name, tookMs } }: { distribution: Distrib
         viewBox={`0 0 ${size.width} ${size.height + 18}`}
         role="img"
         aria-label={points
-          .map(({ share, ms }) => `${share * 100} %: ${formatLatency(ms)}`)
+          .map(({ share, ms }) => `${share * 100}%: ${formatLatency(ms)}`)
           .join(', ')}
       >
         <path className="chart-axis" d={`M0 ${size.height}H${size.width}`} />

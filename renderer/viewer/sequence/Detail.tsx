@@ -6,7 +6,11 @@ import {
   partnersOf,
   payloadRow,
 } from '../../../app/trace/text/describe-event.ts'
-import { formatCount, formatDuration, formatTime } from '../../../app/trace/text/format-value.ts'
+import {
+  formatCount,
+  formatDuration,
+  formatTimestamp,
+} from '../../../app/trace/text/format-value.ts'
 import { Button } from '../../controls/Button.tsx'
 import { Empty } from '../../controls/Empty.tsx'
 import { runStore } from '../../current-run/run-store.ts'
@@ -37,7 +41,10 @@ export function Detail() {
       <dl>
         <dt>{t('sequence.at')}</dt>
         <dd className="num">
-          {t('sequence.sEvent', { seconds: formatTime(trace.time(row)), event: formatCount(row) })}
+          {t('sequence.sEvent', {
+            seconds: formatTimestamp(trace.time(row)),
+            event: formatCount(row),
+          })}
         </dd>
         <dt>{t('sequence.on')}</dt>
         <dd>
@@ -128,7 +135,7 @@ function CausalChain({ trace, row }: { trace: TraceReader; row: number }) {
               }}
             >
               <i className="swatch" style={{ background: colours(trace.instance(cause)) }} />
-              <span className="num dim">{formatTime(trace.time(cause))}</span>
+              <span className="num dim">{formatTimestamp(trace.time(cause))}</span>
               <span className="cut">
                 {trace.lane(trace.instance(cause)).name} {trace.kindName(cause)}{' '}
                 {partnersOf(trace, cause) || describeEventDetail(trace, cause, 60)}

@@ -2,7 +2,7 @@ import { memo } from 'react'
 import type { Step } from '../../../app/trace/indexes/sequence-steps.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
 import { describeEventDetail, partnersOf } from '../../../app/trace/text/describe-event.ts'
-import { formatTime } from '../../../app/trace/text/format-value.ts'
+import { formatTimestamp } from '../../../app/trace/text/format-value.ts'
 import { stepPx } from './columns.ts'
 
 /** An idle period longer than this is marked as a gap above the next step. */
@@ -45,7 +45,7 @@ export const StepLine = memo(
           if (event.button === 0 || event.button === 2) props.onSeek(step.row)
         }}
       >
-        <span className="step-time">{formatTime(time)}</span>
+        <span className="step-time">{formatTimestamp(time)}</span>
         <span className="hidden-text">
           {trace.lane(trace.instance(step.row)).name} {trace.kindName(step.row)}{' '}
           {partnersOf(trace, step.row)}

@@ -35,7 +35,7 @@ const marksByKind = new Map<number, Omit<Mark, 'label'> & { word: keyof Words['m
   [EventKind.requeue, { glyph: 'ring', word: 'takenBack', failed: false }],
   [EventKind.deadLetter, { glyph: 'cross', word: 'putAside', failed: true }],
   [EventKind.route, { glyph: 'diamond', word: 'hasACopy', failed: false }],
-  [EventKind.offset, { glyph: 'dash', word: 'goesOn', failed: false }],
+  [EventKind.offset, { glyph: 'dash', word: 'offsetAdvanced', failed: false }],
   [EventKind.assign, { glyph: 'ring', word: 'reads', failed: false }],
   [EventKind.declare, { glyph: 'dash', word: 'declares', failed: false }],
   [EventKind.log, { glyph: 'dash', word: 'log', failed: false }],

@@ -146,7 +146,7 @@ function Readout() {
       {rows > 0 && (
         <>
           <span>
-            <b className="num">{formatTime(nowUs)}</b> s
+            <b className="num">{formatTime(nowUs)}</b>
           </span>
           <span className="num">
             {isCovered

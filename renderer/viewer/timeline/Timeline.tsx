@@ -261,7 +261,7 @@ function Playhead(props: { time: TimeWindow; nowUs: number; widthPx: number; hei
       <path className="playhead" d={`M${x} ${wholePx + 14}V${height}`} />
       <rect className="flag" x={flag} y={wholePx} width={flagPx} height={15} rx={2} />
       <text className="flag-text" x={flag + flagPx / 2} y={wholePx + 11.5}>
-        {formatTime(nowUs)} s
+        {formatTime(nowUs)}
       </text>
     </>
   )
