@@ -75,7 +75,7 @@ test('counts as many retries as the trace shows', async () => {
 test('distinguishes a difference during startup from one in request handling', async () => {
   const { out } = await orrery('compare', 'transactional-outbox', '--variant', 'naive')
   expect(out).toMatch(
-    /^They start differently, from event 1 on\. In the work for requests they part at event \d{2}, /m,
+    /^The runs differ during startup, beginning at event 1\. The first difference within a request is at event \d{2}, /m,
   )
 })
 
@@ -90,12 +90,12 @@ test('shows that the load balancer picks different servers for the same requests
     expect.stringMatching(/^ {2}A {2}pattern +[\d,]+ events +[0-9a-f]{16}$/),
     expect.stringMatching(/^ {2}B {2}pattern, algorithm=round-robin +[\d,]+ events +[0-9a-f]{16}$/),
   ])
-  expect(out).toMatch(/^They part at event \d+, at [\d. ]+ s, in with whom\.$/m)
+  expect(out).toMatch(/^The runs diverge at event \d+, at [\d.]+ m?s \(different peer\)\.$/m)
   // The same request goes to different servers, so one event has a different peer.
   const other = /^ {2}≠ A +(\S+ ms {2}balancer +send +→ server#)(\d)( get .*)$/m.exec(out)!
   const line = lines[lines.indexOf(other[0]) + 1]!
   expect(line).toContain(`${other[1]}`)
-  expect(line).toMatch(/\(another instance\)$/)
+  expect(line).toMatch(/\(different instance\)$/)
   expect(line).not.toContain(`server#${other[2]} get`)
   expect(out).toMatch(/^Costs +A +B +B − A$/m)
   expect(out).toMatch(/^Checks +A +B$/m)

@@ -73,7 +73,7 @@ test('reports the first failing seed of a comparison', async () => {
   expect(visitors!.runs[1]!.value).toBeLessThanOrEqual(20)
   expect(unevaluated).toMatchObject({ judged: false, held: false, failed: 0 })
   expect(unevaluated!.because).toMatch(
-    /^pattern: the check expects at checks\.ts:\d+ what this run/,
+    /^pattern: the check threw an error at checks\.ts:\d+, possibly because this run/,
   )
   expect(alone.byCheck).toEqual({ 'many visitors': visitors!.failed })
   expect(shared.comparisons).toEqual(alone.comparisons)
@@ -94,6 +94,6 @@ test('rejects a comparison that names an unknown scenario', async () => {
   }
   const { error } = await runComparisons({ lab: { ...lab, files } })
   expect(error!.message).toBe(
-    "pages/checks.ts: The comparison 'half as many calls' has a run of 'x', which is no scenario",
+    "pages/checks.ts: The comparison 'half as many calls' uses the unknown scenario 'x'. Declare it in lab.ts, or correct the name.",
   )
 })

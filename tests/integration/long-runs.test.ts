@@ -62,7 +62,7 @@ test('keeps the time and outcome of each request when the trace is truncated', a
   // Payloads and calls between services are unavailable after the truncation.
   for (const check of unknown) {
     expect(check).toMatchObject({ judged: false })
-    expect(check.witness!.because).toMatch(/^the trace was kept until .* of \d/)
+    expect(check.witness!.because).toMatch(/^the trace was truncated at .* of \d/)
   }
 })
 
