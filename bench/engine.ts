@@ -60,9 +60,9 @@ export async function engineFigures(): Promise<Figure[]> {
     return { what, value, baseline, ratio, budget: `≥ ${minRatio}×`, met: ratio >= minRatio }
   }
   return [
-    compare('M/M/1, metrics and fingerprint, against simjs Facility', 'direct', 'facility', 1.3),
-    compare('the same with full trace, lines, context, guards', 'directFull', 'facility', 0.9),
-    compare('request/response, against simjs messages', 'called', 'messages', 0.85),
-    compare('the same with full trace', 'calledFull', 'messages', 0.75),
+    compare('M/M/1 with metrics and fingerprint, vs. simjs Facility', 'direct', 'facility', 1.3),
+    compare('M/M/1 with full trace, lines, context, and guards', 'directFull', 'facility', 0.9),
+    compare('request/response, vs. simjs messages', 'called', 'messages', 0.85),
+    compare('request/response with full trace', 'calledFull', 'messages', 0.75),
   ]
 }

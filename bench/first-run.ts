@@ -42,7 +42,7 @@ function timeFirstRun(isImmediate: boolean): Promise<RunTiming> {
       requestedAt = performance.now()
       child.send({ type: 'run', run: 1, spec })
     }
-    child.onExit(({ said: output }) => reject(new Error(`The lab process ended: ${output}`)))
+    child.onExit(({ said: output }) => reject(new Error(`The lab process exited: ${output}`)))
     child.onReport((report: Report) => {
       if (report.type === 'ready') startMs = performance.now() - forkedAt
       if (report.type === 'ready' && isImmediate) begin()
@@ -73,12 +73,12 @@ export async function firstRunFigures(): Promise<Figure[]> {
     for (let i = 0; i < rounds; i++) samples.push(await timeFirstRun(isImmediate))
     const getMedian = (field: keyof RunTiming) => median(samples.map((sample) => sample[field]))
     const ms = getMedian('waitMs')
-    const start = isImmediate ? ` after a ${getMedian('startMs').toFixed(0)} ms start` : ''
+    const start = isImmediate ? ` after a ${getMedian('startMs').toFixed(0)} ms startup` : ''
     const text = `${ms.toFixed(0)} ms (${getMedian('cpuMs').toFixed(0)} ms CPU)${start}`
     return createCostFigure(what, { amount: ms, text }, await measureReferenceJob('wall'), limit)
   }
   return [
-    await measure('first run of transactional-outbox, a moment after the start', false),
-    await measure('the same, asked the moment its process can hear', true),
+    await measure('first run of transactional-outbox, after warm-up', false),
+    await measure('first run of transactional-outbox, before warm-up', true),
   ]
 }

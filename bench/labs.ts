@@ -18,7 +18,7 @@ const maxTraceRows = 1_000_000
 /** Replaces text in one of a lab's files. Throws if the text is absent. */
 function replaceInLab(lab: LabFiles, file: string, from: string, to: string): LabFiles {
   const text = lab.files[file] ?? ''
-  if (!text.includes(from)) throw new Error(`${lab.id}/${file} has no '${from}' any more`)
+  if (!text.includes(from)) throw new Error(`${lab.id}/${file} no longer contains '${from}'`)
   return { ...lab, files: { ...lab.files, [file]: text.replace(from, to) } }
 }
 
@@ -132,7 +132,7 @@ async function measureSql(host: SimulationRunner): Promise<Figure[]> {
   }
   return [
     {
-      what: 'SQL in simulation, against its messages straight through',
+      what: 'SQL in simulation, vs. direct replay of its messages',
       value: `${perMs('simulated')} statements`,
       baseline: perMs('straight'),
       ratio,
@@ -196,7 +196,7 @@ export async function outboxFigures(): Promise<Figure[]> {
     {
       what: 'sweep with SQL: transactional-outbox, 20 orders',
       value: `${rate.toFixed(0)} schedules/s`,
-      baseline: `${(1_000 / ms.median('straight')).toFixed(0)}/s, its statements alone`,
+      baseline: `${(1_000 / ms.median('straight')).toFixed(0)}/s for its SQL alone`,
       ratio,
       budget: `≥ ${limit}×`,
       met: ratio >= limit,
@@ -238,7 +238,7 @@ async function measureScheduleCosts(host: SimulationRunner): Promise<Figure[]> {
   return [
     createRateFigure('sweep without SQL, per core: events', eventRate(eventUs), simjsRate, 0.85),
     createCostFigure(
-      'the same: a schedule besides its events',
+      'sweep without SQL: fixed cost per schedule',
       { amount: fixedUs, text: `${fixedUs.toFixed(0)} µs` },
       { amount: simjsUs, text: `${simjsUs.toFixed(2)} µs for one simjs event` },
       350,

@@ -60,7 +60,7 @@ function measureLargeRun(): Promise<{ seconds: number; memoryMb: number }> {
     let isDone = false
     let memoryMb = 0
     let initialCpuMs = 0
-    child.onExit(({ said: output }) => reject(new Error(`The lab process ended: ${output}`)))
+    child.onExit(({ said: output }) => reject(new Error(`The lab process exited: ${output}`)))
     child.onReport((report: Report) => {
       if (report.type === 'ready') child.send({ type: 'run', run: 1, spec })
       if (report.type === 'done') {
@@ -89,7 +89,7 @@ export async function largeFigures(): Promise<Figure[]> {
       58,
     ),
     createCostFigure(
-      'the same: the most memory its process held',
+      'peak memory of the large run',
       { amount: memoryMb, text: `${memoryMb.toFixed(0)} MB` },
       measureEmptyProcess(),
       13,

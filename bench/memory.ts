@@ -41,7 +41,7 @@ function measureMemoryMb(databases: number): Promise<number> {
   }
   return new Promise((resolve, reject) => {
     let isDone = false
-    child.onExit(({ said: output }) => reject(new Error(`The lab process ended: ${output}`)))
+    child.onExit(({ said: output }) => reject(new Error(`The lab process exited: ${output}`)))
     child.onReport((report: Report) => {
       if (report.type === 'ready') child.send({ type: 'run', run: 1, spec })
       if (report.type === 'done') {
@@ -70,6 +70,6 @@ export async function memoryFigures(): Promise<Figure[]> {
     createCostFigure(what, { amount: mb, text: `${mb.toFixed(0)} MB` }, empty, limit)
   return [
     figure('a lab process with one database, after a run', singleMb, 9),
-    figure('each further database', additionalMb, 1.5),
+    figure('each additional database', additionalMb, 1.5),
   ]
 }

@@ -15,7 +15,9 @@ const suites = ['engine', 'large', 'labs', 'outbox', 'first', 'memory', 'trace',
 const requested = process.argv.slice(2)
 const unknown = requested.find((name) => !suites.includes(name))
 if (unknown !== undefined) {
-  process.stderr.write(`There is no part '${unknown}' (there are: ${suites.join(', ')})\n`)
+  process.stderr.write(
+    `Unknown benchmark suite '${unknown}'. Available suites: ${suites.join(', ')}.\n`,
+  )
   process.exit(2)
 }
 
@@ -52,7 +54,7 @@ function measure(suite) {
     })
     child.on('error', reject)
     child.on('close', (code) => {
-      if (code !== 0) reject(new Error(`The part '${suite}' ended with ${code}`))
+      if (code !== 0) reject(new Error(`The suite '${suite}' exited with code ${code}`))
       else resolve(JSON.parse(output))
     })
   })

@@ -49,7 +49,8 @@ export function facility({ Sim, Entity, Facility }: Simjs): () => void {
     const sim = new Sim()
     sim.addEntity(Arrivals)
     sim.simulate(1e12)
-    if (served !== customers || !(totalLatencyMs > 0)) throw new Error(`simjs served ${served}`)
+    if (served !== customers || !(totalLatencyMs > 0))
+      throw new Error(`simjs served ${served} of ${customers} customers`)
   }
 }
 
@@ -92,7 +93,7 @@ export function messages({ Sim, Entity, Facility }: Simjs): () => void {
     sim.addEntity(Client)
     sim.simulate(1e12)
     if (responses !== customers || !(totalLatencyMs > 0))
-      throw new Error(`simjs answered ${responses}`)
+      throw new Error(`simjs completed ${responses} of ${customers} requests`)
   }
 }
 
@@ -103,6 +104,6 @@ export function loadSimjs(): Simjs {
   createRequire(import.meta.url)('simjs')
   const { Sim } = page.window
   delete page.window
-  if (Sim === undefined) throw new Error('simjs did not tell its names')
+  if (Sim === undefined) throw new Error('simjs did not define window.Sim')
   return Sim
 }

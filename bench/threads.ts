@@ -78,7 +78,7 @@ async function measureOneWayMessages(): Promise<Figure> {
   return {
     what: 'threads: one-way messages in batches of 100',
     value: `${Math.round(perSecond / 1_000)} k/s`,
-    baseline: 'raw postMessage, processor time',
+    baseline: 'raw postMessage, CPU time',
     ratio,
     budget: '≥ 0.5×',
     met: ratio >= 0.5,
@@ -139,7 +139,7 @@ async function measureJobMs(supervisor: Supervisor, workers: number): Promise<nu
     .done
   if (result.error !== null) throw new Error(result.error.message)
   const job = result.metrics['analyst.run']
-  if (job?.max === undefined || job.count !== 1) throw new Error('the job did not come to its end')
+  if (job?.max === undefined || job.count !== 1) throw new Error('The MapReduce job did not finish')
   return job.max
 }
 

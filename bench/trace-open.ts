@@ -37,20 +37,12 @@ export function traceOpen(rounds = 5): { events: number; figures: TraceFigure[] 
   return {
     events: fixture.rows,
     figures: [
-      figure('open: rows appended and every index built', 2.9, ({ openMs }) => openMs),
-      figure('open: row changes taken in', 2.9, ({ changesMs }) => changesMs),
-      figure(
-        'scrub: a far jump, all panes’ state and 12 steps in words',
-        0.046,
-        ({ jumpMs }) => jumpMs,
-      ),
-      figure('scrub: 99 in 100 such jumps', 0.046, ({ jumpP99Ms }) => jumpP99Ms),
-      figure(
-        'filter: steps of one request found in the whole run',
-        0.29,
-        ({ filterMs }) => filterMs,
-      ),
-      figure('search: every event’s line read for a word', 1.45, ({ searchMs }) => searchMs),
+      figure('open: append rows and build all indexes', 2.9, ({ openMs }) => openMs),
+      figure('open: load row changes', 2.9, ({ changesMs }) => changesMs),
+      figure('scrub: median seek, with all panes and 12 steps', 0.046, ({ jumpMs }) => jumpMs),
+      figure('scrub: P99 seek', 0.046, ({ jumpP99Ms }) => jumpP99Ms),
+      figure('filter: find all steps of one request', 0.29, ({ filterMs }) => filterMs),
+      figure('search: scan the text of every event', 1.45, ({ searchMs }) => searchMs),
     ],
   }
 }

@@ -17,7 +17,7 @@ const report = (payload: Report): void => post({ type: 'report', report: payload
 const { isWarm, ...files } = workerData as ThreadData
 const runner = new SimulationRunner(files)
 
-/** The last run that was asked to stop, which may not have started yet. */
+/** The last run that received a stop command, which may not have started yet. */
 let stoppedRun = 0
 
 async function handleCommand(command: Exclude<Command, { type: 'stop' }>): Promise<void> {

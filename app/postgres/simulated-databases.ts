@@ -223,7 +223,7 @@ export class SimulatedDatabases implements Databases, ActorHost<Statement>, Time
     const { port, state, name: databaseName } = this.#findDatabase(name)!
     const { actor } = this.#databases.get(databaseName)!
     if (!(actor instanceof DatabaseActor) || !port.rewind(this.#sim.now)) {
-      const message = `The disk of ${name} cannot be lost here: its database has grown too large, or runs on a server.`
+      const message = `Cannot simulate the loss of the disk of ${name}, because its database is too large to restore or runs on a PostgreSQL server. Use a smaller embedded database, or a crash that keeps the disk.`
       this.#sim.end({ code: 'database', message })
       return
     }
@@ -270,7 +270,7 @@ export class SimulatedDatabases implements Databases, ActorHost<Statement>, Time
     if (fatal === null) return
     const { session, line, instance } = job
     const file = `${instance.service.name}.ts`
-    const message = `The database of ${session.service} has ended: ${fatal}. It was executing ${file}:${line}.`
+    const message = `The database of ${session.service} terminated while it was executing the statement at ${file}:${line}: ${fatal}.`
     sim.end({ code: 'database', message, file, line, service: instance.service.name })
   }
 

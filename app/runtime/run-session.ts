@@ -111,7 +111,10 @@ export class RunSession {
     return Object.entries(definition.spec.services).map(([name, spec]) => {
       const file = `${definition.id}/services/${name}.ts`
       if (services[name] === undefined) {
-        throw new LabError(file, `Service '${name}' has no file ${name}.ts`)
+        throw new LabError(
+          file,
+          `Service '${name}' has no source file. Create services/${name}.ts.`,
+        )
       }
       const { replicas = 1, restartAfterMs, startMs = 0, places = [] } = spec
       return {

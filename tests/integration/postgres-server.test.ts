@@ -64,7 +64,7 @@ const endings: Readonly<Record<string, readonly string[]>> = {
   'ten buyers, one row': ['in the end [{"buyers":"abchdegijf"}]'],
 }
 
-describeWithServer('sessions: what happens in production happens again', () => {
+describeWithServer('concurrent transactions', () => {
   // Competing CPU load must not affect which backend runs first.
   const busy: ChildProcess[] = []
   beforeAll(() => {
@@ -101,7 +101,7 @@ describeWithServer('sessions: what happens in production happens again', () => {
   })
 })
 
-describeWithServer('sessions: the run’s own time and chance', () => {
+describeWithServer('virtual time and randomness', () => {
   test('uses virtual time for every SQL clock', async () => {
     const { logged } = await runInterleaving({
       setUp: 'create table seen (at timestamptz default current_timestamp);',
@@ -162,7 +162,7 @@ describeWithServer('sessions: the run’s own time and chance', () => {
   })
 })
 
-describeWithServer('sessions: what a run leaves', () => {
+describeWithServer('state after a run', () => {
   test('returns the tables at an event and at the end', async () => {
     const spec = createSpec(labOf(meetings['ten buyers, one row']!), { history: true })
     const { done } = await runAndCollectLogs(spec)
@@ -285,7 +285,7 @@ handle('take', () =>
   },
 }
 
-describeWithServer('sessions: what dies lets go', () => {
+describeWithServer('crashes', () => {
   test('isolates the locks and crashes of per-instance databases', async () => {
     const { done, logged } = await runAndCollectLogs(createSpec(perInstanceLab))
     const expectedLines = [
@@ -353,7 +353,7 @@ test('explains how to fix a missing server installation', async () => {
     expect(result.error).toEqual({
       code: 'database',
       message:
-        'This lab runs on a PostgreSQL server (15 or newer), and there is none in “/nowhere”, which ORRERY_POSTGRES names: correct that, or leave it away.',
+        'This lab requires a PostgreSQL server (version 15 or later), but none was found in “/nowhere”. Set ORRERY_POSTGRES to a PostgreSQL installation, or unset it to search the standard locations.',
     })
   } finally {
     isolatedSupervisor.close()

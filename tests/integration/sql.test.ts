@@ -152,13 +152,13 @@ handle('placeOrder', async (order: { id: string; item: string }) => {
 
 describe('query isolation', () => {
   test.each([
-    ['delete from orders', /^Only reading is possible here/],
-    ['create table mine (a int)', /^Only reading is possible here/],
-    ['with gone as (delete from orders returning 1) select * from gone', /^Only reading is/],
-    ["select nextval('outbox_sequence_seq')", /^Only reading is possible here/],
-    ['select 1; select 2', /^One statement at a time/],
+    ['delete from orders', /^Queries are read-only/],
+    ['create table mine (a int)', /^Queries are read-only/],
+    ['with gone as (delete from orders returning 1) select * from gone', /^Queries are read-only/],
+    ["select nextval('outbox_sequence_seq')", /^Queries are read-only/],
+    ['select 1; select 2', /^Run one statement at a time/],
     ['select nope from orders', /^Postgres: column "nope" does not exist/],
-    ['copy orders from stdin', /^Only reading is possible here/],
+    ['copy orders from stdin', /^Queries are read-only/],
     ["copy orders to '/tmp/x'", /permission denied/],
     ['', /^There is no query to run/],
     ['select pg_terminate_backend(pg_backend_pid())', /permission denied to terminate/],
@@ -166,7 +166,10 @@ describe('query isolation', () => {
       'with recursive t(n) as (select 1 union all select n + 1 from t) select count(*) from t',
       /^The query was stopped/,
     ],
-    ["select repeat('x', 200000000) from generate_series(1, 50)", /^The query (was stopped|ended)/],
+    [
+      "select repeat('x', 200000000) from generate_series(1, 50)",
+      /^The query (was stopped|terminated)/,
+    ],
   ])('rejects the query and preserves the data: %s', async (sql, expectedMessage) => {
     const { ask: runQuery } = await getOutboxRun()
     const result = await runQuery({ service: 'order', sql })
@@ -206,7 +209,7 @@ describe('query isolation', () => {
       rows: 250,
     })
     expect(many.rows).toHaveLength(250)
-    expect(many.notes).toEqual(['Only the first 250 rows are shown: there are more.'])
+    expect(many.notes).toEqual(['The result was truncated to the first 250 rows.'])
     const exact = await runQuery({
       service: 'order',
       sql: 'select generate_series(1, 250)',
@@ -214,7 +217,7 @@ describe('query isolation', () => {
     })
     expect({ notes: exact.notes, tag: exact.tag.slice(0, 6) }).toEqual({ notes: [], tag: 'SELECT' })
     const long = await runQuery({ service: 'order', sql: "select repeat('é', 30000)" })
-    expect(long.notes).toEqual(['Cells longer than 20 kB are shortened.'])
+    expect(long.notes).toEqual(['Cells longer than 20 kB were truncated.'])
     expect(long.rows[0]![0]!.length).toBe(10_001)
   })
 })

@@ -44,7 +44,7 @@ export function definitionOf(realm: Realm, lab: LabFiles): Definition | Problem 
     const text = lab.files[file]
     if (text === undefined) {
       if (file === 'exercises.ts') continue
-      const message = `The lab '${lab.id}' has no ${file}: every lab needs lab.ts and checks.ts.`
+      const message = `The lab '${lab.id}' has no ${file}. Every lab needs lab.ts and checks.ts.`
       return { code: 'lab', message, file: `${lab.id}/${file}` }
     }
     const module = compileCached(file, text, compileLab)

@@ -12,7 +12,7 @@ const tick = (process as unknown as { _tickCallback?: Tick })._tickCallback
 export function withDrain(done: (drain: Tick) => void): void {
   setImmediate(() => {
     if (typeof tick !== 'function' || !verifyDrain(tick)) {
-      throw new Error('This version of Node cannot drain its microtasks synchronously')
+      throw new Error('This version of Node.js cannot drain the microtask queue synchronously')
     }
     done(tick)
   })

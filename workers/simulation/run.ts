@@ -68,7 +68,7 @@ export async function simulate(
   })
   if (runner.stopping) session.sim.end({ code: 'stopped', message: 'The run was stopped.' })
   const checking = (doing: Doing) => tellPhase(post, run, 'checking', { sim: session.sim, doing })
-  checking({ what: 'the reading of its tables' })
+  checking({ what: 'the query that reads the final tables' })
   const databases = stopRecording()
   const { outcome, tables: finalTables } = await runner.finish(
     prepared,

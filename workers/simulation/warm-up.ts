@@ -67,7 +67,7 @@ export class Readiness {
 
   /** A warm-up failure is only logged. The next request creates whatever it needs. */
   #abort(error: unknown): void {
-    process.stderr.write(`Nothing more is got ready: ${error}\n`)
+    process.stderr.write(`Warm-up failed and was canceled: ${error}\n`)
     this.#steps = []
     this.#runner.pool.close()
   }
@@ -99,7 +99,8 @@ async function executeWarmUpRun(runner: SimulationRunner, hasDatabase: boolean):
   await simulate(runner, 0, spec, (message) => {
     if (message.type !== 'report' || message.report.type !== 'done') return
     const { error } = message.report.result
-    if (error !== null && error.code !== 'stopped') throw new Error(`warming: ${error.message}`)
+    if (error !== null && error.code !== 'stopped')
+      throw new Error(`The warm-up run failed: ${error.message}`)
   })
   runner.pool.forget()
 }

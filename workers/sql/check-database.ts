@@ -139,7 +139,11 @@ export class CheckDatabase {
 
   #runQuery(sql: string): Told {
     const { port } = this.#database
-    if (!this.isFit) return nothing({ message: 'A query before it ended its Postgres.' })
+    if (!this.isFit)
+      return nothing({
+        message:
+          'The query could not run, because an earlier query made the check database unusable.',
+      })
     command(port, `begin transaction read only; set local role ${reader}`)
     try {
       return ask(port, sql, maxWitnesses)

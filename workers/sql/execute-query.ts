@@ -37,7 +37,10 @@ export type Told = Pick<SqlAnswer, 'columns' | 'rows' | 'tag' | 'problem'> & {
  */
 export function ask(port: AskedPort, sql: string, rows: number): Told {
   if (sql.trim() === '') return nothing({ message: 'There is no query to run.' })
-  if (sql.includes('\0')) return nothing({ message: 'A query cannot contain a zero character.' })
+  if (sql.includes('\0'))
+    return nothing({
+      message: 'A query cannot contain a NUL character. Remove it and run the query again.',
+    })
   const wire = new Wire(port)
   try {
     const limits = { rows, bytes: maxResultBytes, cellBytes }
@@ -54,7 +57,7 @@ export function ask(port: AskedPort, sql: string, rows: number): Told {
     }
   } catch (error) {
     if (port.ended === null) throw error
-    const message = `The query ended its database connection: ${port.ended}. The run is untouched.`
+    const message = `The query terminated its database connection: ${port.ended}. The run is not affected.`
     return nothing({ message })
   } finally {
     if (port.answer.length > maxRetainedBytes) port.answer = Buffer.allocUnsafe(1 << 20)
@@ -68,9 +71,9 @@ export const nothing = (problem: SqlProblem): Told => {
 
 function describeTruncation({ cut, shortened }: TextAnswer, rows: number): string[] {
   const notes: string[] = []
-  if (cut === 'rows') notes.push(`Only the first ${rows} rows are shown: there are more.`)
-  if (cut === 'bytes') notes.push('Cut after 8 MB: ask for fewer rows or columns.')
-  if (shortened) notes.push(`Cells longer than ${cellBytes / 1000} kB are shortened.`)
+  if (cut === 'rows') notes.push(`The result was truncated to the first ${rows} rows.`)
+  if (cut === 'bytes') notes.push('The result was truncated at 8 MB. Select fewer rows or columns.')
+  if (shortened) notes.push(`Cells longer than ${cellBytes / 1000} kB were truncated.`)
   return notes
 }
 
@@ -98,8 +101,8 @@ const typeNames = new Map<string, string>()
 const getTypeKey = ({ type, modifier }: TextColumn) => `${type >>> 0} ${modifier}`
 
 const explanations: Readonly<Record<string, string>> = {
-  '25006': 'Only reading is possible here: the run itself cannot be changed',
-  '42601 several': 'One statement at a time can be run here',
+  '25006': 'Queries are read-only, because a finished run cannot be changed',
+  '42601 several': 'Run one statement at a time',
 }
 
 /**

@@ -11,7 +11,7 @@ import { namesIn, RunDatabase } from './trace-database.ts'
 /** The maximum number of cached replay databases. Each uses about 60 MB. */
 const maxReplayDatabases = 4
 const openTransactionNote =
-  'A transaction is open at this instant: what it has done is not in the tables yet.'
+  'A transaction is open at this event. Its uncommitted changes are not shown.'
 
 /**
  * Runs queries on archived runs at any event, in the SQL thread. Runs with the same setup share a
@@ -126,7 +126,9 @@ export class Instants {
     } catch (error) {
       const { ended } = replay.database.port
       if (ended === null) throw error
-      return nothing({ message: `The database itself ended in the run before this: ${ended}.` })
+      return nothing({
+        message: `The database terminated before this event: ${ended}. Select an earlier event.`,
+      })
     } finally {
       if (!replay.isFit) this.#drop(replay)
     }
@@ -167,12 +169,12 @@ function explainMissingDatabase(service: string, { databases }: SealedRun): stri
   const instances = databases.flatMap(({ services }) =>
     services.filter((name) => serviceOf(name) === service),
   )
-  if (instances.length === 0) return `${service} keeps no tables in this run.`
-  return `Each instance of ${service} has tables of its own: ask ${instances.join(', ')}.`
+  if (instances.length === 0) return `${service} has no database in this run.`
+  return `Each instance of ${service} has its own database. Query one of these instances: ${instances.join(', ')}.`
 }
 
 const createLogLimitProblem = (cutAt: number) => ({
-  message: `The run's statements are recorded up to event ${cutAt - 1}: ask about one before.`,
+  message: `The statement log is full and ends at event ${cutAt - 1}. Select that event or an earlier one.`,
 })
 
 const getTimeUs = ({ reader }: RunSource, row: number): number => (row === 0 ? 0 : reader.time(row))

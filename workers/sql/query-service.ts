@@ -82,14 +82,16 @@ export class SqlDesk {
     const now = performance.now()
     if (beganMs === null && now - sinceMs > setupTimeoutMs) {
       this.#terminate(
-        `No database was ready for it after ${setupTimeoutMs / 1_000} s: try an earlier event.`,
+        `The database was not ready after ${setupTimeoutMs / 1_000} s. Select an earlier event.`,
       )
     } else if (beganMs !== null && now - beganMs > queryTimeoutMs) {
       this.#terminate(
-        `The query was stopped after ${queryTimeoutMs / 1_000} s: it may never come to an end.`,
+        `The query was stopped after the time limit of ${queryTimeoutMs / 1_000} s. Simplify it, or check it for infinite recursion.`,
       )
     } else if (memoryMb - current.memoryMb > maxQueryMemoryMb) {
-      this.#terminate(`The query was stopped: it took more than ${maxQueryMemoryMb} MB of memory.`)
+      this.#terminate(
+        `The query was stopped because it used more than ${maxQueryMemoryMb} MB of memory. Select less data.`,
+      )
     }
   }
 
@@ -99,7 +101,12 @@ export class SqlDesk {
     if (pending === undefined) return
     const archived = this.#runs.get(pending.of)
     if (archived === undefined) {
-      this.#respond(pending, { ...nothing({ message: 'The run has just been let go.' }), at: 0 })
+      this.#respond(pending, {
+        ...nothing({
+          message: 'The run was evicted from memory before the query started. Run the query again.',
+        }),
+        at: 0,
+      })
       this.#runNext()
       return
     }
@@ -133,7 +140,7 @@ export class SqlDesk {
     })
     worker.on('error', (error) => {
       if (worker === this.#worker)
-        this.#terminate(`The query ended its database: ${error.message}.`)
+        this.#terminate(`The query terminated its database: ${error.message}.`)
     })
     return worker
   }

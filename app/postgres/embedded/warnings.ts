@@ -48,8 +48,8 @@ export class Remarks {
 
   /** Records a warning for a LISTEN statement. */
   listens({ session: { service }, line }: Job): void {
-    const advice = 'use publish and subscribe, or ask for new rows now and then'
-    const message = `No notification is delivered to who listens here: ${advice}.`
+    const advice = 'Use publish and subscribe, or poll for new rows'
+    const message = `Orrery does not deliver notifications to a session that runs LISTEN. ${advice}.`
     this.#listening.set(`${service} ${line}`, { message, file: `${service}.ts`, line, service })
   }
 
@@ -82,7 +82,7 @@ export class Remarks {
 function createWaitWarning({ service, line, count, longestUs }: WaitStats): RunWarning {
   const subject = count === 1 ? 'A transaction' : `${count} transactions`
   const duration = `${count === 1 ? '' : 'up to '}${Math.round(longestUs / 1000)} ms`
-  const message = `${subject} opened here waited for others to end, ${duration}: this database runs one at a time. In a real Postgres they overlap, and may lose each other’s updates.`
+  const message = `${subject} opened here waited ${duration} for other transactions, because the embedded database runs one transaction at a time. On a PostgreSQL server, they would run concurrently, which can cause lost updates.`
   return { message, file: `${service}.ts`, line, service }
 }
 
@@ -95,7 +95,9 @@ export function neverEnded(
   const { service, instance } = session
   const seconds = (openUs / 1e6).toFixed(1)
   const others =
-    waiting === 0 ? '' : ` ${waiting === 1 ? 'Another waits' : `${waiting} others wait`} for it.`
-  const message = `The transaction that ${instance} opened here has not ended: ${seconds} s later, when the run was over, its body still waited for something.${others}`
+    waiting === 0
+      ? ''
+      : ` It was blocking ${waiting} other ${waiting === 1 ? 'transaction' : 'transactions'}.`
+  const message = `The transaction that ${instance} opened here had been open for ${seconds} s when the run ended.${others} Check its callback for an await that never finishes.`
   return { message, file: `${service}.ts`, line, service }
 }

@@ -23,6 +23,6 @@ test('warns that a run with lock waits is not reproducible if backends cannot be
   expect(collectWarnings(true, true)).toEqual([])
   expect(collectWarnings(false, false)).toEqual([])
   expect(collectWarnings(false, true)).toEqual([
-    '7 Statements waited here for one another. On Windows the machine chooses who is next, so this run is not repeatable.',
+    '7 This statement waited for a lock. On Windows, the operating system decides which blocked statement resumes first, so this run may not be reproducible.',
   ])
 })

@@ -52,14 +52,14 @@ export class Remarks<J extends Job> {
     const first = this.#firstWait
     if (!this.#isRepeatable && first !== null) {
       const message =
-        'Statements waited here for one another. On Windows the machine chooses who is next, so this run is not repeatable.'
+        'This statement waited for a lock. On Windows, the operating system decides which blocked statement resumes first, so this run may not be reproducible.'
       warnings.unshift(createWarning(message, first))
     }
     for (const { connection, job, openedUs, waitsSinceUs } of connections) {
       const { transaction } = connection
       if (job !== null && waitsSinceUs !== null && nowUs - waitsSinceUs >= stuckUs) {
         const seconds = ((nowUs - waitsSinceUs) / 1e6).toFixed(1)
-        const message = `This statement still ${describeWait(job)}, after ${seconds} s, when the run was over.`
+        const message = `This statement had been blocked for ${seconds} s when the run ended. It ${describeWait(job)}.`
         warnings.push(createWarning(message, job))
       } else if (transaction !== null && nowUs - openedUs >= stuckUs) {
         warnings.push(neverEnded(transaction, nowUs - openedUs, 0))

@@ -8,7 +8,7 @@ const severalStatements = 'cannot insert multiple commands into a prepared state
 
 /**
  * Adds a hint to a PostgreSQL error, for example when a service accesses another service's table or
- * sends several statements at once. `owners` maps every table in the run to its service.
+ * sends several statements in one call. `owners` maps every table in the run to its service.
  */
 export function explained(
   error: DatabaseErrorFields,

@@ -117,7 +117,8 @@ function createQueries(reader: TraceReader, rest: Rest | null) {
 
 /** Returns a metric. A metric that was never recorded has a count of zero. */
 function getMetric(measures: Measures | null, name: string): MetricView {
-  if (measures === null) throw new Error('metrics are kept for checks that call run.metric(…)')
+  if (measures === null)
+    throw new Error('Metrics are recorded only for checks that call run.metric(…)')
   const points = measures.series.find((series) => series.name === name)?.points ?? []
   return { count: 0, rate: 0, ...measures.totals[name], points }
 }
@@ -174,7 +175,7 @@ export function viewRun(input: RunViewInput): Run {
       throw createMissingError(
         instanceName === undefined
           ? `Service '${service}' has no table '${table}' (it has: ${known})`
-          : `Each instance of '${service}' has tables of its own: run.table('${instanceName}', '${table}')`,
+          : `Each instance of '${service}' has its own tables. Use run.table('${instanceName}', '${table}')`,
       )
     },
     percentile,

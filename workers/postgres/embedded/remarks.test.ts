@@ -42,7 +42,7 @@ test('reports queued transactions by line, with the longest wait', () => {
     ])
   }
   expect(collectWarnings()).toEqual([
-    '7: 2 transactions opened here waited for others to end, up to 50 ms: this database runs one at a time. In a real Postgres they overlap, and may lose each other’s updates.',
+    '7: 2 transactions opened here waited up to 50 ms for other transactions, because the embedded database runs one transaction at a time. On a PostgreSQL server, they would run concurrently, which can cause lost updates.',
   ])
 })
 
@@ -60,6 +60,6 @@ test('reports a transaction that never ends and the transactions that wait for i
   scheduler.transaction(session, 7, [[100, 'begin']])
   scheduler.transaction(session, 9, [[200, 'begin']])
   expect(collectWarnings()).toEqual([
-    '7: The transaction that order opened here has not ended: 4.9 s later, when the run was over, its body still waited for something. Another waits for it.',
+    '7: The transaction that order opened here had been open for 4.9 s when the run ended. It was blocking 1 other transaction. Check its callback for an await that never finishes.',
   ])
 })

@@ -46,12 +46,12 @@ const installCommands: Readonly<Record<string, string>> = {
  * of ORRERY_POSTGRES.
  */
 export const missing = (configuredPath: string): string => {
-  const requirement = `This lab runs on a PostgreSQL server (${minMajorVersion} or newer), and`
+  const requirement = `This lab requires a PostgreSQL server (version ${minMajorVersion} or later), but`
   if (configuredPath !== '') {
-    return `${requirement} there is none in “${configuredPath}”, which ORRERY_POSTGRES names: correct that, or leave it away.`
+    return `${requirement} none was found in “${configuredPath}”. Set ORRERY_POSTGRES to a PostgreSQL installation, or unset it to search the standard locations.`
   }
   const command = installCommands[process.platform] ?? 'conda install -c conda-forge postgresql=18'
-  return `${requirement} this computer has none: install it with “${command}” and run again.`
+  return `${requirement} none was found on this computer. Install it with “${command}”, and then run the lab again.`
 }
 
 /**

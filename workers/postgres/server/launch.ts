@@ -271,7 +271,7 @@ async function waitUntilReady(child: ChildProcess, address: Address): Promise<vo
   // A server that is still starting must not outlive its folder.
   if (isWindows) child.kill()
   else child.stdin!.destroy()
-  throw new Error(`PostgreSQL did not start: ${stderr.trim() || 'it did not say why'}`)
+  throw new Error(`PostgreSQL did not start: ${stderr.trim() || 'it printed no error message'}`)
 }
 
 function findFreePort(): Promise<number> {

@@ -69,7 +69,7 @@ export class ServerPool {
     if (launchOptions === null)
       return { code: 'database', message: missing(this.#servers?.machine.postgres ?? '') }
     this.#evict(inUse)
-    options.doing?.({ what: 'the start of a PostgreSQL server' })
+    options.doing?.({ what: 'the startup of a PostgreSQL server' })
     let database: ServerDatabase
     try {
       database = new ServerDatabase(new URL(this.#servers!.program), launchOptions, {

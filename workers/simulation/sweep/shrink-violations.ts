@@ -46,7 +46,7 @@ export async function reduceAll(
   return { shrunk, problem: null }
 }
 
-const stoppedMessage = 'The search was stopped before its findings were reduced.'
+const stoppedMessage = 'The search was stopped before its failing schedules were minimized.'
 
 async function shrinkViolation(
   runner: SimulationRunner,
