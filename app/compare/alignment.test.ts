@@ -25,22 +25,22 @@ const request: fc.Arbitrary<Request> = fc.record({
   replica: fc.integer({ min: 1, max: 3 }),
   steps: fc.array(step, { maxLength: 6 }),
 })
-// The n-th request of a load is sent before the next.
-const story = fc
+// A load sends its requests in order.
+const workload = fc
   .array(request, { maxLength: 8 })
   .map((requests) => [...requests].sort((a, b) => a.atUs - b.atUs))
 
 const runs = { seed: 20_261_201, numRuns: 150 }
 
-function signs(alignment: Alignment): string {
+function formatMatches(alignment: Alignment): string {
   const shown = { 0: '=', 1: '~', 2: '≠', 3: '-', 4: '+', 5: '<', 6: '>' } as const
   return Array.from({ length: alignment.length }, (_, line) => shown[alignment.match(line)]).join(
     '',
   )
 }
 
-/** Every row of both runs is there once, in the order of its instance and after its cause. */
-function expectWhole(alignment: Alignment): void {
+/** Asserts that every row of both runs appears once, in per-instance order and after its cause. */
+function expectValidAlignment(alignment: Alignment): void {
   for (const [trace, rowOf] of [
     [alignment.a, (line: number) => alignment.rowA(line)],
     [alignment.b, (line: number) => alignment.rowB(line)],
@@ -63,30 +63,30 @@ function expectWhole(alignment: Alignment): void {
   }
 }
 
-/** Rows of one run without a mate, as sentences in order. */
-function alone(trace: TraceReader, mateOf: (row: number) => number): string[] {
+/** Describes the unmatched rows of one run, in order. */
+function describeUnmatched(trace: TraceReader, mateOf: (row: number) => number): string[] {
   const rows: string[] = []
   for (let row = 1; row <= trace.count; row++)
     if (mateOf(row) === 0) rows.push(sentence(trace, row))
   return rows
 }
 
-test('alignment: a run against itself is the same on every line', () => {
+test('aligns a run with itself without differences', () => {
   fc.assert(
-    fc.property(story, (requests) => {
+    fc.property(workload, (requests) => {
       const alignment = aligned(told(requests), told(requests))
-      expectWhole(alignment)
-      expect(signs(alignment)).toMatch(/^=*$/)
+      expectValidAlignment(alignment)
+      expect(formatMatches(alignment)).toMatch(/^=*$/)
     }),
     runs,
   )
 })
 
-test('alignment: whatever two runs have, each row is on one line, in its order', () => {
+test('puts each row of any two runs on exactly one line, in order', () => {
   fc.assert(
-    fc.property(story, story, (one, other) => {
-      const alignment = aligned(told(one), told(other))
-      expectWhole(alignment)
+    fc.property(workload, workload, (first, second) => {
+      const alignment = aligned(told(first), told(second))
+      expectValidAlignment(alignment)
       const { same, moved, changed, onlyA, onlyB, apart } = alignment.counts
       expect(same + moved + changed + onlyA + apart).toBe(alignment.a.count)
       expect(same + moved + changed + onlyB + apart).toBe(alignment.b.count)
@@ -95,71 +95,72 @@ test('alignment: whatever two runs have, each row is on one line, in its order',
   )
 })
 
-test('alignment: which rows are mates does not depend on which run is A', () => {
+test('matches the same rows regardless of which run is A', () => {
   fc.assert(
-    fc.property(story, story, (one, other) => {
-      const there = aligned(told(one), told(other))
-      const back = aligned(told(other), told(one))
-      for (let row = 1; row <= there.a.count; row++) {
-        expect(back.mateOfB(row)).toBe(there.mateOfA(row))
+    fc.property(workload, workload, (first, second) => {
+      const forward = aligned(told(first), told(second))
+      const backward = aligned(told(second), told(first))
+      for (let row = 1; row <= forward.a.count; row++) {
+        expect(backward.mateOfB(row)).toBe(forward.mateOfA(row))
       }
-      for (let row = 1; row <= there.b.count; row++) {
-        expect(back.mateOfA(row)).toBe(there.mateOfB(row))
+      for (let row = 1; row <= forward.b.count; row++) {
+        expect(backward.mateOfA(row)).toBe(forward.mateOfB(row))
       }
     }),
     runs,
   )
 })
 
-test('alignment: other times and another interleaving leave every row its mate', () => {
+test('matches every row when only timing and interleaving differ', () => {
   const shifted = fc.array(fc.tuple(fc.nat(300), fc.integer({ min: 0, max: 90 })), {
     minLength: 8,
     maxLength: 8,
   })
   fc.assert(
-    fc.property(story, shifted, (requests, shifts) => {
+    fc.property(workload, shifted, (requests, shifts) => {
       const later = requests
-        .map((one, i) => ({ ...one, atUs: one.atUs + shifts[i]![0], paceUs: shifts[i]![1] }))
-        // The load keeps its order; what its requests do may overtake.
-        .map((one, i, all) => ({
-          ...one,
-          atUs: Math.max(...all.slice(0, i + 1).map((it) => it.atUs)),
+        .map((first, i) => ({ ...first, atUs: first.atUs + shifts[i]![0], paceUs: shifts[i]![1] }))
+        // The load sends requests in the same order, but their processing can be reordered.
+        .map((first, i, all) => ({
+          ...first,
+          atUs: Math.max(...all.slice(0, i + 1).map((earlier) => earlier.atUs)),
         }))
       const alignment = aligned(told(requests), told(later))
-      expectWhole(alignment)
-      expect(alone(alignment.a, (row) => alignment.mateOfA(row))).toEqual([])
-      expect(alone(alignment.b, (row) => alignment.mateOfB(row))).toEqual([])
+      expectValidAlignment(alignment)
+      expect(describeUnmatched(alignment.a, (row) => alignment.mateOfA(row))).toEqual([])
+      expect(describeUnmatched(alignment.b, (row) => alignment.mateOfB(row))).toEqual([])
     }),
     runs,
   )
 })
 
-test('alignment: a step put in (or left out) is what one run has alone', () => {
+test('reports an inserted or removed step as unmatched rows', () => {
   const place = fc.tuple(fc.nat(), fc.nat())
   fc.assert(
-    fc.property(story, place, (requests, [which, where]) => {
+    fc.property(workload, place, (requests, [which, where]) => {
       fc.pre(requests.length > 0)
       const index = which % requests.length
-      const one = requests[index]!
-      const at = where % (one.steps.length + 1)
+      const first = requests[index]!
+      const at = where % (first.steps.length + 1)
       const fresh: Step = { do: 'query', sql: 'delete from outbox', rows: 2 }
-      const steps = [...one.steps.slice(0, at), fresh, ...one.steps.slice(at)]
-      const edited = requests.with(index, { ...one, steps })
+      const steps = [...first.steps.slice(0, at), fresh, ...first.steps.slice(at)]
+      const edited = requests.with(index, { ...first, steps })
       const added = aligned(told(requests), told(edited))
-      expectWhole(added)
-      expect(alone(added.a, (row) => added.mateOfA(row))).toEqual([])
-      const rows = alone(added.b, (row) => added.mateOfB(row))
+      expectValidAlignment(added)
+      expect(describeUnmatched(added.a, (row) => added.mateOfA(row))).toEqual([])
+      const rows = describeUnmatched(added.b, (row) => added.mateOfB(row))
       expect(rows.map((text) => text.split(' ')[1])).toEqual(['query', 'execute', 'rows'])
       const left = aligned(told(edited), told(requests))
-      expect(alone(left.a, (row) => left.mateOfA(row))).toEqual(rows)
-      expect(alone(left.b, (row) => left.mateOfB(row))).toEqual([])
+      expect(describeUnmatched(left.a, (row) => left.mateOfA(row))).toEqual(rows)
+      expect(describeUnmatched(left.b, (row) => left.mateOfB(row))).toEqual([])
     }),
     runs,
   )
 })
 
-test('alignment: a message that another piece of code sends, and all that follows from it', () => {
-  // Sent by the handler itself in one run, by a timer in the other, with a number of its own.
+test('matches a message that different code publishes, and the events that it causes', () => {
+  // The handler publishes the message in one run. In the other, a timer publishes it with a
+  // sequence number.
   const naive = drawn(`
     load shop · broker broker
     100 shop   send    →order place =1 {"id":"o-1"}
@@ -181,38 +182,38 @@ test('alignment: a message that another piece of code sends, and all that follow
     600 stock  query   "update stock" <7
   `)
   const alignment = aligned(naive, relay)
-  expectWhole(alignment)
-  expect(alone(naive, (row) => alignment.mateOfA(row))).toEqual([])
-  expect(alone(relay, (row) => alignment.mateOfB(row))).toEqual([
+  expectValidAlignment(alignment)
+  expect(describeUnmatched(naive, (row) => alignment.mateOfA(row))).toEqual([])
+  expect(describeUnmatched(relay, (row) => alignment.mateOfB(row))).toEqual([
     'order timer 200 µs',
     'order fire',
   ])
-  expect(signs(alignment)).toBe('+==+≠≠==')
+  expect(formatMatches(alignment)).toBe('+==+≠≠==')
 })
 
-test('alignment: what happened in another order is found, and one of them stands apart', () => {
-  const one = drawn(`
+test('matches reordered events and splits one pair across two lines', () => {
+  const first = drawn(`
     load shop
     100 shop send →order place =1 {"n":1}
     100 shop send →order place =2 {"n":2}
     200 order receive →shop place <1 #1
     300 order receive →shop place <2 #2
   `)
-  const other = drawn(`
+  const second = drawn(`
     load shop
     100 shop send →order place =1 {"n":1}
     100 shop send →order place =2 {"n":2}
     200 order receive →shop place <2 #2
     300 order receive →shop place <1 #1
   `)
-  const alignment = aligned(one, other)
-  expectWhole(alignment)
+  const alignment = aligned(first, second)
+  expectValidAlignment(alignment)
   expect([3, 4].map((row) => alignment.mateOfA(row))).toEqual([4, 3])
   expect(alignment.counts).toMatchObject({ same: 2, moved: 1, onlyA: 0, onlyB: 0, apart: 1 })
 })
 
-test('alignment: the same request at another replica, an edited statement, an answer that fails', () => {
-  const one = drawn(`
+test('reports a different replica, an edited statement, and a failed reply as differences', () => {
+  const first = drawn(`
     load shop
     100 shop send →order#1 place =1
     200 order#1 receive →shop place <1 #1
@@ -220,7 +221,7 @@ test('alignment: the same request at another replica, an edited statement, an an
     400 order#1 execute <3 #1 =3
     500 order#1 reply →shop place <4 #1 =1 {"ok":true}
   `)
-  const other = drawn(`
+  const second = drawn(`
     load shop
     100 shop send →order#2 place =1
     200 order#2 receive →shop place <1 #1
@@ -228,8 +229,8 @@ test('alignment: the same request at another replica, an edited statement, an an
     400 order#2 execute <3 #1 =1
     500 order#2 fail →shop place <4 #1 =1 {"name":"Error","message":"none"}
   `)
-  const alignment = aligned(one, other)
-  expectWhole(alignment)
+  const alignment = aligned(first, second)
+  expectValidAlignment(alignment)
   expect(Array.from({ length: 5 }, (_, line) => alignment.differences(line))).toEqual([
     ['place'],
     ['place'],
@@ -239,13 +240,13 @@ test('alignment: the same request at another replica, an edited statement, an an
   ])
 })
 
-test('alignment: a statement broken into other lines is the same statement', () => {
-  const one = 'load shop\n100 shop arrive →order place =1\n100 order query "select 1" <1 #1'
-  const alignment = aligned(drawn(one), drawn(one.replace('select 1', 'select   1 ')))
-  expect(signs(alignment)).toBe('==')
+test('ignores whitespace when it compares SQL statements', () => {
+  const first = 'load shop\n100 shop arrive →order place =1\n100 order query "select 1" <1 #1'
+  const alignment = aligned(drawn(first), drawn(first.replace('select 1', 'select   1 ')))
+  expect(formatMatches(alignment)).toBe('==')
 })
 
-test('alignment: the places where two runs part, one after the other', () => {
+test('navigates between the lines on which two runs differ', () => {
   const steps: Step[] = [{ do: 'log', text: 'a' }]
   const more: Step[] = [...steps, { do: 'log', text: 'b' }]
   const plain = { atUs: 0, paceUs: 10, replica: 1 }
@@ -259,7 +260,7 @@ test('alignment: the places where two runs part, one after the other', () => {
       { ...plain, atUs: 500, steps },
     ]),
   )
-  expect(signs(alignment)).toBe('===+~===-~')
+  expect(formatMatches(alignment)).toBe('===+~===-~')
   expect(alignment.nextParting(-1)).toBe(3)
   expect(alignment.nextParting(3)).toBe(8)
   expect(alignment.nextParting(8)).toBe(-1)

@@ -1,4 +1,4 @@
-/** Two runs laid beside each other, row by row. */
+/** Aligns the rows of two runs for a side-by-side diff. */
 import type { TraceReader } from '../trace/reader.ts'
 import { countUpTo } from './binary-search.ts'
 import { type Difference, differenceBits, differencesOf, timeAlone } from './differences.ts'
@@ -6,172 +6,174 @@ import { type Mates, matesOf } from './matching.ts'
 import { type Lines, linesOf } from './merge-rows.ts'
 import { finished } from './run-to-completion.ts'
 
-/** What a line of an alignment is. Numbers, for they lie in an array. */
+/** Classifies a line of an alignment. The values are numbers so that they fit in a typed array. */
 export const Match = {
-  /** Both rows, alike in everything. */
+  /** The two rows are identical. */
   same: 0,
-  /** Both rows, alike but for their time. */
+  /** The two rows differ only in time. */
   moved: 1,
-  /** Both rows, with other contents: `differences` says in what. */
+  /** The two rows differ in content. See `differences`. */
   changed: 2,
-  /** A row of A alone. */
+  /** The row exists only in A. */
   onlyA: 3,
-  /** A row of B alone. */
+  /** The row exists only in B. */
   onlyB: 4,
-  /** A row of A whose mate stands on a line of its own: it happened in another order there. */
+  /** A row of A whose match is on a separate line, because the runs order the event differently. */
   apartA: 5,
-  /** The same for a row of B. */
+  /** A row of B whose match is on a separate line. */
   apartB: 6,
 } as const
-/** One of {@link Match}. */
 export type MatchCode = (typeof Match)[keyof typeof Match]
 
-/** Rows of each kind, two on a line as one. */
+/** The number of lines of each kind. */
 export interface MatchCounts {
   readonly same: number
   readonly moved: number
   readonly changed: number
   readonly onlyA: number
   readonly onlyB: number
-  /** Pairs of rows on two lines, for they happened in another order. */
+  /** The number of matched pairs that are split across two lines because they were reordered. */
   readonly apart: number
 }
 
-/** Lines compared between two yields. */
-const slice = 4_096
+/** The number of lines to compare between yields. */
+const linesPerYield = 4_096
 
-/** Aligns two runs; yields now and then, for whoever must not wait. */
+/** Aligns two runs, and yields periodically so that the caller can stay responsive. */
 export function* aligning(a: TraceReader, b: TraceReader): Generator<undefined, Alignment> {
-  const mates = yield* matesOf(a, b)
-  const lines = yield* linesOf(a, b, mates)
+  const rowMatches = yield* matesOf(a, b)
+  const lines = yield* linesOf(a, b, rowMatches)
   const differences = new Uint8Array(lines.count)
   for (let line = 0; line < lines.count; line++) {
     const rowA = lines.a[line]!
     const rowB = lines.b[line]!
     if (rowA !== 0 && rowB !== 0) differences[line] = differenceBits(a, rowA, b, rowB)
-    if (line % slice === 0) yield
+    if (line % linesPerYield === 0) yield
   }
-  return new Alignment(a, b, mates, lines, differences)
+  return new Alignment(a, b, rowMatches, lines, differences)
 }
 
-/** Aligns two runs, however long it takes. */
+/** Aligns two runs synchronously. */
 export function aligned(a: TraceReader, b: TraceReader): Alignment {
   return finished(aligning(a, b))
 }
 
-/** Two runs, aligned. Lines are numbered from 0, rows from 1; 0 stands for no row. */
+/** The alignment of two runs. Lines are numbered from 0 and rows from 1. Row 0 means no row. */
 export class Alignment {
   readonly a: TraceReader
   readonly b: TraceReader
   readonly counts: MatchCounts
   readonly #lines: Lines
-  readonly #mates: Mates
+  readonly #rowMatches: Mates
   readonly #matches: Uint8Array
   readonly #differences: Uint8Array
   readonly #lineOfA: Int32Array
   readonly #lineOfB: Int32Array
-  /** Lines that differ in more than their time and order, ascending. */
-  readonly #partings: Int32Array
+  /** The lines that differ in more than time and order, in ascending order. */
+  readonly #differingLines: Int32Array
 
-  constructor(a: TraceReader, b: TraceReader, mates: Mates, lines: Lines, differences: Uint8Array) {
+  constructor(
+    a: TraceReader,
+    b: TraceReader,
+    rowMatches: Mates,
+    lines: Lines,
+    differences: Uint8Array,
+  ) {
     this.a = a
     this.b = b
     this.#lines = lines
-    this.#mates = mates
+    this.#rowMatches = rowMatches
     this.#differences = differences
     this.#matches = new Uint8Array(lines.count)
     this.#lineOfA = new Int32Array(a.count + 1)
     this.#lineOfB = new Int32Array(b.count + 1)
-    const partings: number[] = []
+    const differingLines: number[] = []
     const counts = new Array<number>(7).fill(0)
     for (let line = 0; line < lines.count; line++) {
       const rowA = lines.a[line]!
       const rowB = lines.b[line]!
-      const match = this.#matchOf(rowA, rowB, differences[line]!)
+      const match = this.#classify(rowA, rowB, differences[line]!)
       this.#matches[line] = match
       counts[match]!++
-      if (match > Match.moved && match < Match.apartA) partings.push(line)
+      if (match > Match.moved && match < Match.apartA) differingLines.push(line)
       if (rowA !== 0) this.#lineOfA[rowA] = line
       if (rowB !== 0) this.#lineOfB[rowB] = line
     }
-    this.#partings = Int32Array.from(partings)
-    const of = (match: MatchCode) => counts[match]!
+    this.#differingLines = Int32Array.from(differingLines)
+    const countOf = (match: MatchCode) => counts[match]!
     this.counts = {
-      same: of(Match.same),
-      moved: of(Match.moved),
-      changed: of(Match.changed),
-      onlyA: of(Match.onlyA),
-      onlyB: of(Match.onlyB),
-      apart: of(Match.apartA),
+      same: countOf(Match.same),
+      moved: countOf(Match.moved),
+      changed: countOf(Match.changed),
+      onlyA: countOf(Match.onlyA),
+      onlyB: countOf(Match.onlyB),
+      apart: countOf(Match.apartA),
     }
   }
 
-  #matchOf(rowA: number, rowB: number, differences: number): MatchCode {
+  #classify(rowA: number, rowB: number, differences: number): MatchCode {
     if (rowB === 0) return this.mateOfA(rowA) === 0 ? Match.onlyA : Match.apartA
     if (rowA === 0) return this.mateOfB(rowB) === 0 ? Match.onlyB : Match.apartB
     if (differences === 0) return Match.same
     return differences === timeAlone ? Match.moved : Match.changed
   }
 
-  /** Lines there are. */
+  /** The number of lines. */
   get length(): number {
     return this.#lines.count
   }
-  /** Row of A on a line, 0 for none. */
+  /** Returns the row of A on a line, or 0 if there is none. */
   rowA(line: number): number {
     return this.#lines.a[line]!
   }
-  /** Row of B on a line, 0 for none. */
+  /** Returns the row of B on a line, or 0 if there is none. */
   rowB(line: number): number {
     return this.#lines.b[line]!
   }
-  /** What a line is. */
   match(line: number): MatchCode {
     return this.#matches[line]! as MatchCode
   }
-  /** In what the rows of a line differ. */
+  /** Returns the fields in which the two rows of a line differ. */
   differences(line: number): readonly Difference[] {
     return differencesOf(this.#differences[line]!)
   }
-  /** Line of a row of A. */
   lineOfA(row: number): number {
     return this.#lineOfA[row]!
   }
-  /** Line of a row of B. */
   lineOfB(row: number): number {
     return this.#lineOfB[row]!
   }
-  /** The row of B that is this row of A, on whichever line; 0 if there is none. */
+  /** Returns the row of B that matches this row of A, on any line, or 0 if there is none. */
   mateOfA(row: number): number {
-    return this.#mates.ofA[row]!
+    return this.#rowMatches.ofA[row]!
   }
-  /** The row of A that is this row of B, on whichever line; 0 if there is none. */
+  /** Returns the row of A that matches this row of B, on any line, or 0 if there is none. */
   mateOfB(row: number): number {
-    return this.#mates.ofB[row]!
+    return this.#rowMatches.ofB[row]!
   }
 
-  /** Where A is at a line: its last row up to there; 0 before its first. */
+  /** Returns the last row of A at or before a line, or 0 if there is none. */
   rowAUpTo(line: number): number {
-    return lastRow(this.#lines.a, line)
+    return findLastRow(this.#lines.a, line)
   }
-  /** Where B is at a line: its last row up to there; 0 before its first. */
+  /** Returns the last row of B at or before a line, or 0 if there is none. */
   rowBUpTo(line: number): number {
-    return lastRow(this.#lines.b, line)
+    return findLastRow(this.#lines.b, line)
   }
 
-  /** The first line after `line` that differs in more than time and order; −1 if there is none. */
+  /** Returns the first line after `line` that differs in more than time and order, or -1. */
   nextParting(line: number): number {
-    const at = countUpTo(this.#partings, line)
-    return this.#partings[at] ?? -1
+    const index = countUpTo(this.#differingLines, line)
+    return this.#differingLines[index] ?? -1
   }
-  /** The last line before `line` that differs in more than time and order; −1 if there is none. */
+  /** Returns the last line before `line` that differs in more than time and order, or -1. */
   partingBefore(line: number): number {
-    const at = countUpTo(this.#partings, line - 1)
-    return at === 0 ? -1 : this.#partings[at - 1]!
+    const index = countUpTo(this.#differingLines, line - 1)
+    return index === 0 ? -1 : this.#differingLines[index - 1]!
   }
 }
 
-function lastRow(rows: Int32Array, line: number): number {
-  for (let at = line; at >= 0; at--) if (rows[at] !== 0) return rows[at]!
+function findLastRow(rows: Int32Array, line: number): number {
+  for (let index = line; index >= 0; index--) if (rows[index] !== 0) return rows[index]!
   return 0
 }

@@ -1,6 +1,7 @@
-/** Looking things up in ascending lists of whole numbers. */
-
-/** How many items are at most `item`. */
+/**
+ * Returns the number of items that are less than or equal to `item`. The array must be sorted in
+ * ascending order.
+ */
 export function countUpTo(items: Int32Array, item: number): number {
   let low = 0
   let high = items.length

@@ -1,23 +1,22 @@
-/** The costs of two runs side by side. */
+/** Builds the table that compares the costs of two runs. */
 import type { MetricTotal } from '../protocol/run.ts'
 import type { Costs, Count } from './costs.ts'
 
-/** One line of the table. */
 export interface CostLine {
   readonly group: CostGroup
   readonly label: string
-  /** '' for how many; else what its numbers are in. */
+  /** The unit of the values, or '' for a count. */
   readonly unit: '' | 'ms' | '1/s'
-  /** The service, link or load it is of; '' for the whole run. */
+  /** The service, link, or load that the line describes, or '' for the whole run. */
   readonly of: string
-  /** Null where a run has no such thing: a load that called nobody has no P50. */
+  /** Null if the run has no such value. For example, a load that made no calls has no P50. */
   readonly a: number | null
   readonly b: number | null
 }
-/** Lines that belong together. */
+/** A section of the table. */
 export type CostGroup = 'Messages' | 'Database' | 'Trouble' | 'Seen by loads' | 'Run'
 
-const counted: readonly (readonly [group: CostGroup, count: Count, label: string])[] = [
+const countRows: readonly (readonly [group: CostGroup, count: Count, label: string])[] = [
   ['Messages', 'requests', 'Requests of loads'],
   ['Messages', 'calls', 'Calls'],
   ['Messages', 'publishes', 'Messages published'],
@@ -36,8 +35,12 @@ const counted: readonly (readonly [group: CostGroup, count: Count, label: string
   ['Trouble', 'crashes', 'Crashes'],
 ]
 
-type Seen = keyof MetricTotal | 'failed'
-const timed: readonly (readonly [label: string, unit: 'ms' | '1/s' | '', of: Seen])[] = [
+type LoadMetric = keyof MetricTotal | 'failed'
+const loadMetricRows: readonly (readonly [
+  label: string,
+  unit: 'ms' | '1/s' | '',
+  of: LoadMetric,
+])[] = [
   ['Ended', '', 'count'],
   ['Failed', '', 'failed'],
   ['Throughput', '1/s', 'rate'],
@@ -47,18 +50,18 @@ const timed: readonly (readonly [label: string, unit: 'ms' | '1/s' | '', of: See
 ]
 
 /**
- * Lines for everything that at least one of the runs had. A total comes first, then its services
- * where there are several.
+ * Returns a line for every cost that occurs in at least one run. Each total is followed by a
+ * breakdown by service if there are several services.
  */
 export function costTable(a: Costs, b: Costs): CostLine[] {
   const lines: CostLine[] = []
-  for (const [group, count, label] of counted) {
-    if (group === 'Database' && count === 'statements') lines.push(...linkLines(a, b))
-    lines.push(...countLines(group, label, a.counts.get(count), b.counts.get(count)))
+  for (const [group, count, label] of countRows) {
+    if (group === 'Database' && count === 'statements') lines.push(...buildLinkLines(a, b))
+    lines.push(...buildCountLines(group, label, a.counts.get(count), b.counts.get(count)))
   }
   const loads = new Set([...a.seen.keys(), ...b.seen.keys()])
   for (const load of loads) {
-    for (const [label, unit, field] of timed) {
+    for (const [label, unit, field] of loadMetricRows) {
       const value = (costs: Costs) => costs.seen.get(load)?.[field] ?? null
       if (field === 'failed' && !value(a) && !value(b)) continue
       lines.push({ group: 'Seen by loads', label, unit, of: load, a: value(a), b: value(b) })
@@ -70,7 +73,7 @@ export function costTable(a: Costs, b: Costs): CostLine[] {
   return lines
 }
 
-function linkLines(a: Costs, b: Costs): CostLine[] {
+function buildLinkLines(a: Costs, b: Costs): CostLine[] {
   const links = new Set([...a.links.keys(), ...b.links.keys()])
   return [...links].map((of) => ({
     group: 'Messages',
@@ -82,7 +85,7 @@ function linkLines(a: Costs, b: Costs): CostLine[] {
   }))
 }
 
-function countLines(
+function buildCountLines(
   group: CostGroup,
   label: string,
   a: ReadonlyMap<string, number> = new Map(),

@@ -19,7 +19,7 @@ const result = (events: number, p50: number) =>
   }) as unknown as RunResult
 
 const lanes = 'load shop · broker broker'
-// Asks once, in vain, and says so.
+// Makes one call, which times out, and reports the failure.
 const once = drawn(`
   ${lanes}
   100 shop  send    →order place #1 =1
@@ -28,7 +28,7 @@ const once = drawn(`
   900 order reject  →pay   charge <3 #1 =3 {"code":"timeout","message":"no answer"}
   900 order fail    →shop  place <4 #1 =1 {"name":"Error","message":"no"}
 `)
-// Asks twice more, writes what came of it in a transaction, and tells everybody.
+// Retries twice, stores the result in a transaction, and publishes an event.
 const thrice = drawn(`
   ${lanes}
   100 shop   send    →order place #1 =1
@@ -51,10 +51,10 @@ const thrice = drawn(`
   991 stock  crash   'at 0.991 ms'
 `)
 
-test('costs: what two runs sent, asked and suffered, side by side', () => {
+test('compares the messages, statements, and failures of two runs', () => {
   const lines = costTable(costsOf(once, result(5, 3)), costsOf(thrice, result(18, 4.5)))
   const rows = lines.map((line) => {
-    const name = [line.label, line.of, line.unit].filter((word) => word !== '').join(' ')
+    const name = [line.label, line.of, line.unit].filter((part) => part !== '').join(' ')
     const cells = [costText(line.a), costText(line.b), differenceText(line), shareText(line)]
     return `${name.padEnd(32)} ${cells.join(' | ')}`.trimEnd()
   })
@@ -92,7 +92,7 @@ test('costs: what two runs sent, asked and suffered, side by side', () => {
   `)
 })
 
-test('costs: a call is made again only after a failure in the course of the same work', () => {
+test('counts a call as a retry only after a failure in the same handler', () => {
   const trace = drawn(`
     load shop
     100 shop  send    →order place #1 =1
@@ -119,7 +119,7 @@ test.each([
   [12.34, 12.31, '=', ''],
   [3.1, 4.2, '+1.1', '+35 %'],
   [null, 4, '', ''],
-])('costs: from %s to %s is %s, %s', (a, b, difference, share) => {
+])('formats the change from %s to %s as %s, %s', (a, b, difference, share) => {
   const line = { group: 'Run', label: '', unit: '', of: '', a, b } as const
   expect([differenceText(line), shareText(line)]).toEqual([difference, share])
 })

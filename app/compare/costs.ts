@@ -1,4 +1,6 @@
-/** What a run cost: counted in its trace, timed by its loads. Nothing here is an estimate. */
+/**
+ * Computes the costs of a run from its trace and the metrics of its loads. All values are exact.
+ */
 import type { MetricTotal, RunResult } from '../protocol/run.ts'
 import { EventKind } from '../trace/format.ts'
 import { Handlers } from '../trace/indexes/handlers.ts'
@@ -6,7 +8,7 @@ import { endsOf, findRequestRow, rejectCode } from '../trace/message-endpoints.t
 import type { TraceReader } from '../trace/reader.ts'
 import { finished } from './run-to-completion.ts'
 
-/** What is counted in a trace; each belongs to the service that did it or had it done to it. */
+/** A counter derived from the trace. Each event counts toward the service on which it occurred. */
 export type Count =
   | 'requests'
   | 'calls'
@@ -25,48 +27,50 @@ export type Count =
   | 'lost'
   | 'crashes'
 
-/** What a run cost. */
 export interface Costs {
-  /** Count → service, or load → how often. */
+  /** Maps each counter to its value per service or load. */
   readonly counts: ReadonlyMap<Count, ReadonlyMap<string, number>>
-  /** `order → broker` → messages sent there: calls, publishes, deliveries. */
+  /** Maps a link, such as `order → broker`, to its number of calls, publishes, and deliveries. */
   readonly links: ReadonlyMap<string, number>
-  /** `clients.placeOrder` → what that load saw; its times are also those of what failed. */
+  /**
+   * Maps a load metric, such as `clients.placeOrder`, to its totals. Latencies include failed
+   * requests.
+   */
   readonly seen: ReadonlyMap<string, MetricTotal & { readonly failed: number }>
   readonly events: number
-  /** Length of the run, virtual ms. */
+  /** The duration of the run in virtual milliseconds. */
   readonly virtualMs: number
-  /** The trace holds fewer events than the run had: counts are of what it holds. */
+  /** True if the trace is truncated, in which case the counts cover only the recorded events. */
   readonly cut: boolean
 }
 
-/** Rows counted between two yields. */
-const slice = 4_096
+/** The number of rows to count between yields. */
+const rowsPerYield = 4_096
 
-/** Counts what a run cost; yields now and then, for whoever must not wait. */
+/** Computes the costs of a run, and yields periodically so that the caller can stay responsive. */
 export function* counting(trace: TraceReader, result: RunResult): Generator<undefined, Costs> {
   const tally = new CostTally(trace)
   for (let row = 1; row <= trace.count; row++) {
     tally.add(row)
-    if (row % slice === 0) yield
+    if (row % rowsPerYield === 0) yield
   }
   const loads = new Set(trace.lanes.filter(({ kind }) => kind === 'load').map(({ name }) => name))
   const { metrics } = result
-  const seen = Object.entries(metrics).flatMap(([name, total]) => {
+  const loadMetrics = Object.entries(metrics).flatMap(([name, total]) => {
     if (total.p50 === undefined || !loads.has(name.slice(0, name.lastIndexOf('.')))) return []
     return [[name, { ...total, failed: metrics[`${name}.failed`]?.count ?? 0 }] as const]
   })
   return {
     counts: tally.counts,
     links: tally.links,
-    seen: new Map(seen),
+    seen: new Map(loadMetrics),
     events: result.events,
     virtualMs: result.virtualMs,
     cut: result.truncated,
   }
 }
 
-/** Counts what a run cost, however long it takes. */
+/** Computes the costs of a run synchronously. */
 export function costsOf(trace: TraceReader, result: RunResult): Costs {
   return finished(counting(trace, result))
 }
@@ -76,7 +80,7 @@ class CostTally {
   readonly links = new Map<string, number>()
   readonly #trace: TraceReader
   readonly #handlers: Handlers
-  /** Handler, service and method of calls that failed: the same once more is a retry. */
+  /** The keys of failed calls. A later call with the same key is a retry. */
   readonly #failed = new Set<string>()
 
   constructor(trace: TraceReader) {
@@ -88,20 +92,20 @@ class CostTally {
     this.#handlers.extend(row)
     const trace = this.#trace
     const kind = trace.kind(row)
-    if (kind < EventKind.publish) this.#call(row, kind)
-    else if (kind < EventKind.query) this.#message(row, kind)
-    else if (kind < EventKind.sleep) this.#statement(row, kind)
+    if (kind < EventKind.publish) this.#countCall(row, kind)
+    else if (kind < EventKind.query) this.#countMessage(row, kind)
+    else if (kind < EventKind.sleep) this.#countStatement(row, kind)
     else if (kind === EventKind.crash) this.#count('crashes', row)
     else if (kind === EventKind.drop) this.#count('lost', row)
     else if (kind === EventKind.uncaught) this.#count('thrown', row)
   }
 
-  #call(row: number, kind: number): void {
+  #countCall(row: number, kind: number): void {
     const trace = this.#trace
     switch (kind) {
       case EventKind.send:
       case EventKind.arrive:
-        this.#link(row)
+        this.#countLink(row)
         if (trace.lane(trace.instance(row)).kind === 'load') this.#count('requests', row)
         else {
           this.#count('calls', row)
@@ -118,22 +122,22 @@ class CostTally {
     }
   }
 
-  /** Who asks what of which service, in the course of which work. */
+  /** Identifies a call by its handler, calling instance, target service, and method. */
   #callKey(call: number): string {
     const trace = this.#trace
     const { service } = trace.lane(trace.peer(call))
     return `${this.#handlers.of(call)} ${trace.instance(call)} ${service} ${trace.name(call)}`
   }
 
-  #message(row: number, kind: number): void {
+  #countMessage(row: number, kind: number): void {
     switch (kind) {
       case EventKind.publish:
-        this.#link(row)
+        this.#countLink(row)
         this.#count('publishes', row)
         if (this.#failed.has(this.#callKey(row))) this.#count('retries', row)
         break
       case EventKind.deliver:
-        this.#link(row)
+        this.#countLink(row)
         this.#count('deliveries', row)
         if (this.#trace.value(row) > 1) this.#count('redeliveries', row)
         break
@@ -146,7 +150,7 @@ class CostTally {
     }
   }
 
-  #statement(row: number, kind: number): void {
+  #countStatement(row: number, kind: number): void {
     const trace = this.#trace
     if (kind === EventKind.query) {
       const name = trace.name(row)
@@ -156,21 +160,21 @@ class CostTally {
     else if (kind === EventKind.refuse) this.#count('refused', row)
   }
 
-  #link(row: number): void {
+  #countLink(row: number): void {
     const trace = this.#trace
     const { from, to } = endsOf(trace, row)
     const name = `${trace.lane(from).service} → ${trace.lane(to).service}`
     this.links.set(name, (this.links.get(name) ?? 0) + 1)
   }
 
-  #count(what: Count, row: number, by = 1): void {
-    if (by === 0) return
-    let services = this.counts.get(what)
+  #count(counter: Count, row: number, amount = 1): void {
+    if (amount === 0) return
+    let services = this.counts.get(counter)
     if (services === undefined) {
       services = new Map()
-      this.counts.set(what, services)
+      this.counts.set(counter, services)
     }
     const { service } = this.#trace.lane(this.#trace.instance(row))
-    services.set(service, (services.get(service) ?? 0) + by)
+    services.set(service, (services.get(service) ?? 0) + amount)
   }
 }

@@ -1,19 +1,19 @@
-/** In what two rows differ that are the same event of two runs. */
+/** Finds the fields in which two matched rows differ. */
 import { EventKind } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { nameOf } from './event-identity.ts'
 import { samePayload } from './payloads.ts'
 
-/** In what they may differ; a bit each. */
+/** One bit for each field that can differ. */
 const bits = { time: 1, kind: 2, place: 4, name: 8, value: 16, payload: 32 } as const
-/** `place`: another instance of the service; `name`: an edited statement. */
+/** `place` means a different instance of the service, and `name` means an edited SQL statement. */
 export type Difference = keyof typeof bits
 
-/** The differences of rows that are alike but for their time. */
+/** The difference bits of two rows that differ only in time. */
 export const timeAlone: number = bits.time
 
-/** Kinds whose value is a measure, not a row. */
-const measured = new Set<number>([
+/** Event kinds whose value is a quantity rather than a row number. */
+const quantityKinds = new Set<number>([
   EventKind.accept,
   EventKind.deliver,
   EventKind.requeue,
@@ -28,23 +28,23 @@ const measured = new Set<number>([
   EventKind.slow,
 ])
 
-/** In what two rows differ, as bits. Lines of source and numbers of rows do not count. */
+/** Returns the differences as a bit set. Source lines and row numbers are ignored. */
 export function differenceBits(a: TraceReader, rowA: number, b: TraceReader, rowB: number): number {
   const kind = a.kind(rowA)
-  let found = 0
-  if (a.time(rowA) !== b.time(rowB)) found |= bits.time
-  if (kind !== b.kind(rowB)) found |= bits.kind
-  if (a.lane(a.instance(rowA)).name !== b.lane(b.instance(rowB)).name) found |= bits.place
-  if (a.lane(a.peer(rowA)).name !== b.lane(b.peer(rowB)).name) found |= bits.place
-  // What becomes of a statement bears its text too: that is edited once, where it is sent.
-  if (kind === EventKind.query && nameOf(a, rowA) !== nameOf(b, rowB)) found |= bits.name
-  if (measured.has(kind) && a.value(rowA) !== b.value(rowB)) found |= bits.value
-  if (!samePayload(a, rowA, b, rowB)) found |= bits.payload
-  return found
+  let mask = 0
+  if (a.time(rowA) !== b.time(rowB)) mask |= bits.time
+  if (kind !== b.kind(rowB)) mask |= bits.kind
+  if (a.lane(a.instance(rowA)).name !== b.lane(b.instance(rowB)).name) mask |= bits.place
+  if (a.lane(a.peer(rowA)).name !== b.lane(b.peer(rowB)).name) mask |= bits.place
+  // The result events of a statement repeat its text, so an edit is reported only on the query
+  // event.
+  if (kind === EventKind.query && nameOf(a, rowA) !== nameOf(b, rowB)) mask |= bits.name
+  if (quantityKinds.has(kind) && a.value(rowA) !== b.value(rowB)) mask |= bits.value
+  if (!samePayload(a, rowA, b, rowB)) mask |= bits.payload
+  return mask
 }
 
-/** The differences that bits stand for. */
-export function differencesOf(found: number): readonly Difference[] {
+export function differencesOf(mask: number): readonly Difference[] {
   const names = Object.keys(bits) as Difference[]
-  return names.filter((name) => (found & bits[name]) !== 0)
+  return names.filter((name) => (mask & bits[name]) !== 0)
 }

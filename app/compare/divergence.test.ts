@@ -8,16 +8,16 @@ const first = `
   200 order receive →shop  place <1 #1
   300 order query   "insert into orders" <2 #1 :8 ["o-1"]`
 
-test('divergence: runs that differ in their lines of source do not part', () => {
+test('ignores differences in source lines', () => {
   expect(firstDivergence(drawn(first), drawn(first.replace(':8', ':12')))).toBeNull()
   expect(firstDivergence(drawn(''), drawn(''))).toBeNull()
 })
 
-test('divergence: names count, not the numbers they were given', () => {
-  // The second run has heard of `stock` and of `pay` before, and says no more of them.
-  const one = drawn(`load shop · service order · service stock\n${first}`)
-  const other = drawn(`service stock · load shop · service order\n${first}`)
-  expect(firstDivergence(one, other)).toBeNull()
+test('compares names rather than their indexes', () => {
+  // The two runs declare their lanes in a different order, so the lane indexes differ.
+  const traceA = drawn(`load shop · service order · service stock\n${first}`)
+  const traceB = drawn(`service stock · load shop · service order\n${first}`)
+  expect(firstDivergence(traceA, traceB)).toBeNull()
 })
 
 test.each([
@@ -30,13 +30,13 @@ test.each([
   ['["o-1"]', '["o-2"]', ['payload']],
   ['["o-1"]', '', ['payload']],
   ['["o-1"]', '["o-1",null]', ['payload']],
-])('divergence: %s becomes %s', (was, is, fields) => {
+])('detects the divergence when %s becomes %s', (before, after, fields) => {
   const lines = first.split('\n')
-  const edited = [...lines.slice(0, -1), lines.at(-1)!.replace(was, is)].join('\n')
+  const edited = [...lines.slice(0, -1), lines.at(-1)!.replace(before, after)].join('\n')
   expect(firstDivergence(drawn(first), drawn(edited))).toEqual({ row: 3, fields, ended: null })
 })
 
-test('divergence: a run that ends where the other goes on', () => {
+test('reports which run ended first', () => {
   const longer = drawn(`${first}\n  400 order crash 'at 0.4 ms'`)
   expect(firstDivergence(drawn(first), longer)).toEqual({ row: 4, fields: [], ended: 'a' })
   expect(firstDivergence(longer, drawn(first))).toEqual({ row: 4, fields: [], ended: 'b' })

@@ -1,12 +1,11 @@
 /**
- * The first event in which two runs differ. Until there their rows have the same numbers, so that
- * one straight look at both suffices; equal is what the fingerprint holds for equal: names, not
- * their indexes, and no lines of source.
+ * Finds the first event in which two runs differ. Row numbers are equal up to that event, so one
+ * linear scan is enough. Like the fingerprint, the comparison uses names rather than their indexes
+ * and ignores source lines.
  */
 import type { TraceReader } from '../trace/reader.ts'
 import { samePayload } from './payloads.ts'
 
-/** A part of a row that may differ. */
 export type RowField =
   | 'kind'
   | 'time'
@@ -18,20 +17,20 @@ export type RowField =
   | 'request'
   | 'payload'
 
-/** Where two runs part. */
+/** The point at which two runs diverge. */
 export interface Divergence {
-  /** The first row that differs; it has this number in both. */
+  /** The first row that differs. It has the same number in both runs. */
   readonly row: number
-  /** In what; empty where one of the runs has ended before. */
+  /** The fields that differ. Empty if one run has already ended. */
   readonly fields: readonly RowField[]
-  /** The run that had ended, null if both go on. */
+  /** The run that ended first, or null if both continue. */
   readonly ended: 'a' | 'b' | null
 }
 
-/** The first row in which two traces differ; null if there is none. */
+/** Returns the first row in which two traces differ, or null if they are equal. */
 export function firstDivergence(a: TraceReader, b: TraceReader): Divergence | null {
-  const names = translation(a.names, b.names)
-  const lanes = translation(
+  const names = mapIndexes(a.names, b.names)
+  const lanes = mapIndexes(
     a.lanes.map(({ name }) => name),
     b.lanes.map(({ name }) => name),
   )
@@ -47,31 +46,31 @@ export function firstDivergence(a: TraceReader, b: TraceReader): Divergence | nu
       a.parent(row) === b.parent(row) &&
       a.request(row) === b.request(row) &&
       samePayload(a, row, b, row)
-    if (!same) return { row, fields: fieldsOf(a, b, row), ended: null }
+    if (!same) return { row, fields: findDifferingFields(a, b, row), ended: null }
   }
   if (a.count === b.count) return null
   return { row: common + 1, fields: [], ended: a.count < b.count ? 'a' : 'b' }
 }
 
-/** Index in `to` of each text in `from`; −1 for what is not there. */
-function translation(from: readonly string[], to: readonly string[]): number[] {
-  const places = new Map(to.map((text, index) => [text, index]))
-  return from.map((text, index) => (to[index] === text ? index : (places.get(text) ?? -1)))
+/** Returns the index in `to` of each string in `from`, or -1 for a missing string. */
+function mapIndexes(from: readonly string[], to: readonly string[]): number[] {
+  const indexes = new Map(to.map((text, index) => [text, index]))
+  return from.map((text, index) => (to[index] === text ? index : (indexes.get(text) ?? -1)))
 }
 
-function fieldsOf(a: TraceReader, b: TraceReader, row: number): RowField[] {
+function findDifferingFields(a: TraceReader, b: TraceReader, row: number): RowField[] {
   const fields: RowField[] = []
-  const note = (field: RowField, same: boolean) => {
+  const compare = (field: RowField, same: boolean) => {
     if (!same) fields.push(field)
   }
-  note('kind', a.kind(row) === b.kind(row))
-  note('time', a.time(row) === b.time(row))
-  note('instance', a.lane(a.instance(row)).name === b.lane(b.instance(row)).name)
-  note('peer', a.lane(a.peer(row)).name === b.lane(b.peer(row)).name)
-  note('name', a.name(row) === b.name(row))
-  note('value', Object.is(a.value(row), b.value(row)))
-  note('parent', a.parent(row) === b.parent(row))
-  note('request', a.request(row) === b.request(row))
-  note('payload', samePayload(a, row, b, row))
+  compare('kind', a.kind(row) === b.kind(row))
+  compare('time', a.time(row) === b.time(row))
+  compare('instance', a.lane(a.instance(row)).name === b.lane(b.instance(row)).name)
+  compare('peer', a.lane(a.peer(row)).name === b.lane(b.peer(row)).name)
+  compare('name', a.name(row) === b.name(row))
+  compare('value', Object.is(a.value(row), b.value(row)))
+  compare('parent', a.parent(row) === b.parent(row))
+  compare('request', a.request(row) === b.request(row))
+  compare('payload', samePayload(a, row, b, row))
   return fields
 }

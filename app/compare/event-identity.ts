@@ -1,15 +1,16 @@
 /**
- * What a row is in the story of its run, said without row numbers, so that it can be found again in
- * another run: in the course of what it happened (its scope), and what it is there (its label). The
- * n-th row of a label in a scope is the same event in every run.
+ * Identifies an event without using its row number, so that it can be found in another run. An
+ * identity consists of a scope (the work that the event belongs to) and a label (its role in that
+ * work). The n-th row with a given label in a scope is the same event in every run.
  *
  *   1 shop   send    placeOrder        scope: the run            label: call placeOrder of order
  *   2 order  receive                   scope: 1                  label: receive
  *   3 order  query   insert …          scope: 1, its handler     label: query insert …
  *   4 order  execute                   scope: 3                  label: execute
  *
- * What a handler does has the call it answers for its scope, not the row before: a statement more
- * leaves all that follows where it was. Stored work is taken up in the course of its request.
+ * The scope of a handler's events is the call that it serves, not the previous row, so an added
+ * statement does not change the identity of later events. Stored work resumes in the scope of its
+ * request.
  */
 
 import { EventKind } from '../trace/format.ts'
@@ -18,8 +19,11 @@ import { findRequestRow } from '../trace/message-endpoints.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { statementRow } from '../trace/text/describe-event.ts'
 
-/** Kinds that answer one question share a label: reply or fail, rows or refuse. */
-const together = new Map<number, number>([
+/**
+ * Alternative outcomes of one operation share a label, such as `reply` and `fail`, or `rows` and
+ * `refuse`.
+ */
+const canonicalKinds = new Map<number, number>([
   [EventKind.arrive, EventKind.send],
   [EventKind.fail, EventKind.reply],
   [EventKind.reject, EventKind.resume],
@@ -27,8 +31,8 @@ const together = new Map<number, number>([
   [EventKind.nack, EventKind.ack],
   [EventKind.refuse, EventKind.rows],
 ])
-/** Follow from the row that caused them, whatever code runs. */
-const echoes = new Set<number>([
+/** Event kinds whose scope is their parent row, regardless of which code is running. */
+const consequenceKinds = new Set<number>([
   EventKind.receive,
   EventKind.accept,
   EventKind.deliver,
@@ -44,8 +48,8 @@ const echoes = new Set<number>([
   EventKind.delay,
   EventKind.start,
 ])
-/** Happen to an instance, not in the course of any work. */
-const fates = new Set<number>([
+/** Event kinds that affect a whole instance and belong to no handler. */
+const lifecycleKinds = new Set<number>([
   EventKind.ready,
   EventKind.crash,
   EventKind.restart,
@@ -58,10 +62,14 @@ const fates = new Set<number>([
   EventKind.assign,
   EventKind.stop,
 ])
-/** May come to several instances of a service at once: each finds its own first. */
-const spread = new Set<number>([EventKind.deliver, EventKind.requeue, EventKind.deadLetter])
-/** Told apart by what they are called; what follows from a row is called as that. */
-const named = new Set<number>([
+/**
+ * Event kinds that can reach several instances of a service. They are matched by instance first.
+ */
+const fanOutKinds = new Set<number>([EventKind.deliver, EventKind.requeue, EventKind.deadLetter])
+/**
+ * Event kinds whose label includes their name. The events that they cause only repeat that name.
+ */
+const namedKinds = new Set<number>([
   EventKind.send,
   EventKind.arrive,
   EventKind.publish,
@@ -71,7 +79,7 @@ const named = new Set<number>([
   EventKind.deliver,
 ])
 
-/** Words of two runs as numbers they share. */
+/** Interns the strings of two runs as shared numbers. */
 export class SharedWords {
   readonly #numbers = new Map<string, number>()
 
@@ -84,108 +92,120 @@ export class SharedWords {
   }
 }
 
-/** Scope and labels of a trace's rows, by row. */
+/** The scope and labels of each row of a trace, indexed by row. */
 export interface Identities {
-  /** The row it happened in the course of; below 0 the life of an instance, 0 the run itself. */
+  /**
+   * The enclosing row. A negative value is an incarnation of an instance, and 0 is the run itself.
+   */
   readonly scopes: Int32Array
-  /** As near as can be: instances by name where a message goes to several. */
+  /** The most specific label. It names the instance if a message can go to several. */
   readonly exact: Int32Array
-  /** Services in place of instances, statements by verb and table. */
+  /**
+   * The fallback label. It names services rather than instances, and statements by verb and table.
+   */
   readonly wide: Int32Array
 }
 
-/** Rows looked at between two yields. */
-const slice = 4_096
+/** The number of rows to process between yields. */
+const rowsPerYield = 4_096
 
-/** Finds scope and labels of all rows; yields now and then, for whoever must not wait. */
+/**
+ * Computes the scope and labels of every row, and yields periodically so that the caller can stay
+ * responsive.
+ */
 export function* identitiesOf(
   trace: TraceReader,
-  words: SharedWords,
+  interner: SharedWords,
 ): Generator<undefined, Identities> {
   const { count } = trace
   const handlers = new Handlers(trace)
-  const labels = new Labels(trace, words)
-  const lives = new Lives(trace, words)
+  const labels = new Labels(trace, interner)
+  const incarnations = new Incarnations(trace, interner)
   const scopes = new Int32Array(count + 1)
   const exact = new Int32Array(count + 1)
   const wide = new Int32Array(count + 1)
   for (let row = 1; row <= count; row++) {
     handlers.extend(row)
-    scopes[row] = scopeOf(trace, row, handlers, lives)
+    scopes[row] = findScope(trace, row, handlers, incarnations)
     labels.find(row)
     exact[row] = labels.exact
     wide[row] = labels.wide
-    if (row % slice === 0) yield
+    if (row % rowsPerYield === 0) yield
   }
   return { scopes, exact, wide }
 }
 
-function scopeOf(trace: TraceReader, row: number, handlers: Handlers, lives: Lives): number {
+function findScope(
+  trace: TraceReader,
+  row: number,
+  handlers: Handlers,
+  incarnations: Incarnations,
+): number {
   const kind = trace.kind(row)
   const instance = trace.instance(row)
-  if (fates.has(kind)) return lives.at(instance, kind === EventKind.restart)
+  if (lifecycleKinds.has(kind)) return incarnations.at(instance, kind === EventKind.restart)
   const call = kind === EventKind.start ? 0 : findRequestRow(trace, row)
   if (call !== 0) return call
   if (kind === EventKind.execute || kind === EventKind.rows || kind === EventKind.refuse)
     return statementRow(trace, row)
-  if (echoes.has(kind)) return trace.parent(row)
+  if (consequenceKinds.has(kind)) return trace.parent(row)
   if (kind === EventKind.rejoin) return trace.request(row)
   if (kind === EventKind.partition || kind === EventKind.heal || kind === EventKind.limit) return 0
   if (trace.lane(instance).kind === 'load') return 0
   const handler = handlers.of(row)
-  if (handler === 0) return lives.at(instance, false)
-  // A call at the door has no receive: the scope of its handler is the call in both cases.
+  if (handler === 0) return incarnations.at(instance, false)
+  // An `arrive` call has no `receive` row. In both cases, the scope of the handler is the call.
   return trace.kind(handler) === EventKind.receive ? trace.parent(handler) || handler : handler
 }
 
-/** Which life of an instance is going on. */
-class Lives {
+/** Tracks the current incarnation of each instance. */
+class Incarnations {
   readonly #trace: TraceReader
-  readonly #words: SharedWords
+  readonly #interner: SharedWords
   readonly #counts = new Map<number, number>()
   readonly #scopes = new Map<number, number>()
 
-  constructor(trace: TraceReader, words: SharedWords) {
+  constructor(trace: TraceReader, interner: SharedWords) {
     this.#trace = trace
-    this.#words = words
+    this.#interner = interner
   }
 
-  at(lane: number, begins: boolean): number {
-    if (begins) {
+  at(lane: number, isRestart: boolean): number {
+    if (isRestart) {
       this.#counts.set(lane, (this.#counts.get(lane) ?? 0) + 1)
       this.#scopes.delete(lane)
     }
     let scope = this.#scopes.get(lane)
     if (scope === undefined) {
       const { name } = this.#trace.lane(lane)
-      scope = -this.#words.of(`life ${this.#counts.get(lane) ?? 0} of ${name}`)
+      scope = -this.#interner.of(`life ${this.#counts.get(lane) ?? 0} of ${name}`)
       this.#scopes.set(lane, scope)
     }
     return scope
   }
 }
 
-/** Labels of rows; each different one is put into words once. */
+/** Computes row labels, and builds each distinct label only once. */
 class Labels {
   exact = 0
   wide = 0
   readonly #trace: TraceReader
-  readonly #words: SharedWords
-  /** Instance and peer → their place among the pairs seen. */
+  readonly #interner: SharedWords
+  /** Maps an instance and peer to a dense pair index. */
   readonly #pairs = new Map<number, number>()
-  /** Kind, name and pair → both labels. */
-  readonly #known = new Map<number, readonly [exact: number, wide: number]>()
+  /** Caches both labels by kind, name, and pair. */
+  readonly #cache = new Map<number, readonly [exact: number, wide: number]>()
 
-  constructor(trace: TraceReader, words: SharedWords) {
+  constructor(trace: TraceReader, interner: SharedWords) {
     this.#trace = trace
-    this.#words = words
+    this.#interner = interner
   }
 
   /** Sets {@link exact} and {@link wide} for a row. */
   find(row: number): void {
     const trace = this.#trace
     const kind = trace.kind(row)
-    const name = named.has(kind) ? trace.nameIndex(row) : 0
+    const name = namedKinds.has(kind) ? trace.nameIndex(row) : 0
     const lanes = trace.instance(row) * 65_536 + trace.peer(row)
     let pair = this.#pairs.get(lanes)
     if (pair === undefined) {
@@ -193,39 +213,42 @@ class Labels {
       this.#pairs.set(lanes, pair)
     }
     const key = (pair * 65_536 + name) * 64 + kind
-    let found = this.#known.get(key)
+    let found = this.#cache.get(key)
     if (found === undefined) {
-      found = this.#worded(row, kind, name === 0 ? '' : nameOf(trace, row))
-      this.#known.set(key, found)
+      found = this.#buildLabels(row, kind, name === 0 ? '' : nameOf(trace, row))
+      this.#cache.set(key, found)
     }
     this.exact = found[0]
     this.wide = found[1]
   }
 
-  #worded(row: number, kind: number, name: string): readonly [number, number] {
+  #buildLabels(row: number, kind: number, name: string): readonly [number, number] {
     const trace = this.#trace
-    const what = together.get(kind) ?? kind
-    const one = trace.lane(trace.instance(row))
-    const other = trace.lane(trace.peer(row))
-    const exact = spread.has(kind) || fates.has(kind)
-    const head = kind === EventKind.query ? statementHead(name) : name
+    const canonicalKind = canonicalKinds.get(kind) ?? kind
+    const instance = trace.lane(trace.instance(row))
+    const peer = trace.lane(trace.peer(row))
+    const exact = fanOutKinds.has(kind) || lifecycleKinds.has(kind)
+    const head = kind === EventKind.query ? summarizeStatement(name) : name
     const label = (text: string, lanes: readonly string[]) =>
-      this.#words.of(`${what} ${text} ${lanes.join(' ')}`)
+      this.#interner.of(`${canonicalKind} ${text} ${lanes.join(' ')}`)
     return [
-      label(name, exact ? [one.name, other.name] : [one.service, other.service]),
-      label(head, [one.service, other.service]),
+      label(name, exact ? [instance.name, peer.name] : [instance.service, peer.service]),
+      label(head, [instance.service, peer.service]),
     ]
   }
 }
 
-/** What a row is called; a statement as it reads, however it is broken into lines. */
+/** Returns the name of a row, with the whitespace of SQL statements normalized. */
 export function nameOf(trace: TraceReader, row: number): string {
   const name = trace.name(row)
   return trace.kind(row) === EventKind.query ? name.replace(/\s+/g, ' ').trim() : name
 }
 
-/** `insert into orders`, `select from stock`: what stays when the rest of a statement is edited. */
-function statementHead(sql: string): string {
+/**
+ * Returns the verb and table of a statement, such as `insert orders`, which usually survive an
+ * edit.
+ */
+function summarizeStatement(sql: string): string {
   const verb = /^\s*(\w+)/.exec(sql)?.[1]?.toLowerCase() ?? ''
   const table = /\b(?:into|from|update|table)\s+"?([\w.]+)/i.exec(sql)?.[1]?.toLowerCase() ?? ''
   return `${verb} ${table}`

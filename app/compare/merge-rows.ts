@@ -1,59 +1,59 @@
 /**
- * The rows of two runs as one list of lines: two matched rows on one line, the others each on its
- * own. What happened in each run keeps its order there on every instance, and comes after what
- * caused it.
+ * Merges the rows of two runs into one list of lines. Matched rows share a line, and every other
+ * row has its own. The merge preserves each run's per-instance order and puts every row after its
+ * cause.
  *
- * Lines are taken when all that comes before them, in both runs, has been taken; of those that
- * may be, the earliest. Where two pairs cross (first x then y in one run, first y then x in the
- * other) no line may be taken: of the pairs that hold each other up, the one whose times are
- * furthest from each other is taken apart, and its rows become two lines.
+ * This is a topological sort: a line is ready when all its predecessors in both runs have been
+ * emitted, and the earliest ready line is emitted next. If two pairs cross (x before y in one run,
+ * y before x in the other), they form a cycle. The pair in the cycle with the largest time
+ * difference is then split into two lines.
  *
- * Each row is looked at a fixed number of times, and no search for a cause of a hold-up goes
- * further than `reach` rows.
+ * Each row is visited a constant number of times, and a cycle search visits at most `maxSearchRows`
+ * rows.
  */
 import type { TraceReader } from '../trace/reader.ts'
 import type { Mates } from './matching.ts'
 
-/** Lines from the first; row of each run, 0 where a line has none. */
+/** The row of each run on each line, or 0 if the line has none. */
 export interface Lines {
   readonly count: number
   readonly a: Int32Array
   readonly b: Int32Array
 }
 
-/** Lines taken between two yields. */
-const slice = 2_048
-/** How far the pairs that hold each other up are searched. */
-const reach = 256
+/** The number of lines to emit between yields. */
+const linesPerYield = 2_048
+/** The maximum number of rows that a cycle search visits. */
+const maxSearchRows = 256
 
-/** Lines up the rows of two runs; yields now and then, for whoever must not wait. */
+/** Merges the rows of two runs, and yields periodically so that the caller can stay responsive. */
 export function* linesOf(
   a: TraceReader,
   b: TraceReader,
   mates: Mates,
 ): Generator<undefined, Lines> {
-  const order = new Order(new Side(a, mates.ofA), new Side(b, mates.ofB))
-  while (order.takeOne()) if (order.count % slice === 0) yield
-  return order.lines()
+  const merger = new RowMerger(new RunGraph(a, mates.ofA), new RunGraph(b, mates.ofB))
+  while (merger.takeOne()) if (merger.count % linesPerYield === 0) yield
+  return merger.lines()
 }
 
-/** One run: what comes before each of its rows, and what waits for it. */
-class Side {
+/** The dependency graph of one run's rows. */
+class RunGraph {
   readonly trace: TraceReader
-  /** Mates as far as they share a line. */
+  /** The matching row in the other run. Reset to 0 when a pair is split. */
   readonly mates: Int32Array
   readonly count: number
-  /** Rows to be taken before this one. */
+  /** The number of predecessors of each row that have not been emitted. */
   readonly pending: Uint8Array
   readonly taken: Uint8Array
-  /** Time on a scale both runs share, µs, of rows that are taken. */
+  /** The time of each emitted row on the axis that both runs share, in µs. */
   readonly aligned: Float64Array
-  /** The row before on the same instance. */
+  /** The previous row on the same instance. */
   readonly before: Int32Array
   readonly #after: Int32Array
   readonly #firstChild: Int32Array
   readonly #nextChild: Int32Array
-  /** The earliest row that is not taken. */
+  /** The earliest row that has not been emitted. */
   earliest = 1
 
   constructor(trace: TraceReader, mates: Int32Array) {
@@ -84,14 +84,14 @@ class Side {
     }
   }
 
-  /** The row that led to this one; 0 for none. */
+  /** Returns the row that caused this one, or 0 if there is none. */
   cause(row: number): number {
     const parent = this.trace.parent(row)
-    // A parent is always an earlier row; a damaged trace must not hang the window.
+    // A parent is always an earlier row. This check keeps a corrupt trace from hanging the UI.
     return parent >= row ? 0 : parent
   }
 
-  /** A row that must be taken before this one and is not; 0 if there is none. */
+  /** Returns a predecessor that has not been emitted, or 0 if there is none. */
   blocker(row: number): number {
     const before = this.before[row]!
     if (before !== 0 && this.taken[before] === 0) return before
@@ -99,7 +99,7 @@ class Side {
     return cause !== 0 && this.taken[cause] === 0 ? cause : 0
   }
 
-  /** Takes a row and calls for each that now waits for nothing more in this run. */
+  /** Marks a row as emitted, and calls `ready` for each row that this unblocks in the same run. */
   take(row: number, ready: (row: number) => void): void {
     this.taken[row] = 1
     while (this.earliest <= this.count && this.taken[this.earliest] === 1) this.earliest++
@@ -112,45 +112,47 @@ class Side {
       release(child)
   }
 
-  /** The time of a row that has no mate, as far after what led to it as in its run. */
+  /** Returns the time of an unmatched row, preserving its offset from its latest predecessor. */
   lonelyTime(row: number): number {
     const before = this.before[row]!
     const cause = this.cause(row)
-    const near = Math.max(before, cause)
+    const predecessor = Math.max(before, cause)
     const time = this.trace.time(row)
-    return near === 0 ? time : this.aligned[near]! + time - this.trace.time(near)
+    return predecessor === 0
+      ? time
+      : this.aligned[predecessor]! + time - this.trace.time(predecessor)
   }
 }
 
-/** A line that may be taken. */
+/** A line that is ready to be emitted. */
 interface Line {
   readonly a: number
   readonly b: number
-  /** On the scale both runs share, µs. */
+  /** The time on the axis that both runs share, in µs. */
   readonly time: number
   readonly row: number
 }
 
-function isBefore(one: Line, other: Line): boolean {
-  return one.time < other.time || (one.time === other.time && one.row < other.row)
+function isBefore(line: Line, other: Line): boolean {
+  return line.time < other.time || (line.time === other.time && line.row < other.row)
 }
 
-class Order {
+class RowMerger {
   count = 0
-  readonly #a: Side
-  readonly #b: Side
+  readonly #a: RunGraph
+  readonly #b: RunGraph
   readonly #lineA: Int32Array
   readonly #lineB: Int32Array
-  /** Lines that may be taken, the next one last; no more than there are instances. */
+  /** The ready lines, with the next one last. There is at most one per instance. */
   readonly #ready: Line[] = []
 
-  constructor(a: Side, b: Side) {
+  constructor(a: RunGraph, b: RunGraph) {
     this.#a = a
     this.#b = b
     this.#lineA = new Int32Array(a.count + b.count)
     this.#lineB = new Int32Array(a.count + b.count)
     for (let row = 1; row <= a.count; row++) if (a.pending[row] === 0) this.#offerA(row)
-    // A pair has been offered with its row of A, if both rows are free.
+    // A pair whose rows are both ready was already queued through its row of A.
     for (let row = 1; row <= b.count; row++) {
       if (b.pending[row] === 0 && b.mates[row] === 0) this.#offerB(row)
     }
@@ -161,10 +163,10 @@ class Order {
     return { count, a: this.#lineA.slice(0, count), b: this.#lineB.slice(0, count) }
   }
 
-  /** Takes the next line; false when there is none left. */
+  /** Emits the next line. Returns false if no lines remain. */
   takeOne(): boolean {
     if (this.#a.earliest > this.#a.count && this.#b.earliest > this.#b.count) return false
-    while (this.#ready.length === 0) this.#takeApart()
+    while (this.#ready.length === 0) this.#breakCycle()
     const { a, b, time } = this.#ready.pop()!
     this.#lineA[this.count] = a
     this.#lineB[this.count] = b
@@ -176,17 +178,17 @@ class Order {
     return true
   }
 
-  /** A row of A waits for nothing more in its run. */
+  /** Called when a row of A has no pending predecessors in its own run. */
   #offerA(row: number): void {
-    const mate = this.#a.mates[row]!
-    if (mate === 0) this.#offer({ a: row, b: 0, time: this.#a.lonelyTime(row), row })
-    else if (this.#b.pending[mate] === 0) this.#offerPair(row, mate)
+    const match = this.#a.mates[row]!
+    if (match === 0) this.#offer({ a: row, b: 0, time: this.#a.lonelyTime(row), row })
+    else if (this.#b.pending[match] === 0) this.#offerPair(row, match)
   }
 
   #offerB(row: number): void {
-    const mate = this.#b.mates[row]!
-    if (mate === 0) this.#offer({ a: 0, b: row, time: this.#b.lonelyTime(row), row })
-    else if (this.#a.pending[mate] === 0) this.#offerPair(mate, row)
+    const match = this.#b.mates[row]!
+    if (match === 0) this.#offer({ a: 0, b: row, time: this.#b.lonelyTime(row), row })
+    else if (this.#a.pending[match] === 0) this.#offerPair(match, row)
   }
 
   #offerPair(a: number, b: number): void {
@@ -201,55 +203,59 @@ class Order {
     ready.splice(at, 0, line)
   }
 
-  /** Takes apart, of the pairs that hold each other up, the one that has moved furthest. */
-  #takeApart(): void {
+  /** Breaks a cycle by splitting the pair with the largest time difference. */
+  #breakCycle(): void {
     let furthest = 0
-    let most = -1
-    for (const row of this.#holdUp()) {
+    let maxShift = -1
+    for (const row of this.#findCycle()) {
       const moved = Math.abs(this.#a.trace.time(row) - this.#b.trace.time(this.#a.mates[row]!))
-      if (moved <= most) continue
-      most = moved
+      if (moved <= maxShift) continue
+      maxShift = moved
       furthest = row
     }
-    const mate = this.#a.mates[furthest]!
+    const match = this.#a.mates[furthest]!
     this.#a.mates[furthest] = 0
-    this.#b.mates[mate] = 0
+    this.#b.mates[match] = 0
     if (this.#a.pending[furthest] === 0) this.#offerA(furthest)
-    if (this.#b.pending[mate] === 0) this.#offerB(mate)
+    if (this.#b.pending[match] === 0) this.#offerB(match)
   }
 
   /**
-   * Pairs (by their rows of A) that hold each other up: followed from what waits to what it waits
-   * for, until one comes again.
+   * Returns the pairs that form a cycle, identified by their rows of A. It follows dependencies
+   * until a pair repeats.
    */
-  #holdUp(): number[] {
+  #findCycle(): number[] {
     const path: number[] = []
-    const places = new Map<number, number>()
+    const pathIndexes = new Map<number, number>()
     this.#steps = 0
-    // The earliest row waits for nothing in its own run: it has a mate, or it would be taken.
-    for (let row = this.#a.earliest; row !== 0; row = this.#waitsFor(row)) {
-      const known = places.get(row)
+    // The earliest row has no pending predecessors in its own run, so it must be matched.
+    // Otherwise, it would have been emitted.
+    for (let row = this.#a.earliest; row !== 0; row = this.#findDependency(row)) {
+      const known = pathIndexes.get(row)
       if (known !== undefined) return path.slice(known)
-      places.set(row, path.length)
+      pathIndexes.set(row, path.length)
       path.push(row)
     }
     return path
   }
   #steps = 0
 
-  /** The pair that this pair waits for, past rows that have no mate; 0 out of reach. */
-  #waitsFor(row: number): number {
-    const mate = this.#a.mates[row]!
+  /**
+   * Returns the pair that blocks this pair, skipping unmatched rows, or 0 if the search limit is
+   * reached.
+   */
+  #findDependency(row: number): number {
+    const match = this.#a.mates[row]!
     if (this.#a.pending[row] !== 0) return this.#blockingPair(this.#a, row)
-    return this.#b.mates[this.#blockingPair(this.#b, mate)]!
+    return this.#b.mates[this.#blockingPair(this.#b, match)]!
   }
 
-  #blockingPair(side: Side, row: number): number {
+  #blockingPair(side: RunGraph, row: number): number {
     let at = side.blocker(row)
-    while (side.mates[at] === 0 && at !== 0 && this.#steps < reach) {
+    while (side.mates[at] === 0 && at !== 0 && this.#steps < maxSearchRows) {
       at = side.blocker(at)
       this.#steps++
     }
-    return ++this.#steps > reach || side.mates[at] === 0 ? 0 : at
+    return ++this.#steps > maxSearchRows || side.mates[at] === 0 ? 0 : at
   }
 }

@@ -1,4 +1,4 @@
-/** Payloads of two traces compared as the bytes they were recorded in, which are canonical. */
+/** Compares payloads by their recorded bytes, which is valid because the encoding is canonical. */
 
 import { payloadChunkBytes } from '../trace/format.ts'
 import { payloadEnd } from '../trace/payload.ts'
@@ -6,24 +6,24 @@ import type { TraceReader } from '../trace/reader.ts'
 import { contextEnd } from '../trace/traceparent.ts'
 
 /**
- * Whether two rows carry the same payload, or none both. A trace context in it is made of numbers
- * of rows, which are others after every edit: it does not count.
+ * Returns whether two rows have equal payloads, or both have none. Trace contexts are ignored,
+ * because they consist of row numbers, which change after every edit.
  */
 export function samePayload(a: TraceReader, rowA: number, b: TraceReader, rowB: number): boolean {
-  const placeA = a.payloadPlace(rowA)
-  const placeB = b.payloadPlace(rowB)
-  if (placeA === 0 || placeB === 0) return placeA === placeB
-  const bytesA = a.arena[Math.floor((placeA - 1) / payloadChunkBytes)]!
-  const bytesB = b.arena[Math.floor((placeB - 1) / payloadChunkBytes)]!
-  const from = (placeA - 1) % payloadChunkBytes
-  const shift = ((placeB - 1) % payloadChunkBytes) - from
+  const offsetA = a.payloadPlace(rowA)
+  const offsetB = b.payloadPlace(rowB)
+  if (offsetA === 0 || offsetB === 0) return offsetA === offsetB
+  const bytesA = a.arena[Math.floor((offsetA - 1) / payloadChunkBytes)]!
+  const bytesB = b.arena[Math.floor((offsetB - 1) / payloadChunkBytes)]!
+  const from = (offsetA - 1) % payloadChunkBytes
+  const shift = ((offsetB - 1) % payloadChunkBytes) - from
   const end = payloadEnd(bytesA, from)
-  // An encoding never begins another: where all of one is there, the other ends too.
-  for (let at = from; at < end; at++) {
-    if (bytesA[at] === bytesB[at + shift]) continue
-    const past = contextEnd(bytesA, at)
-    if (past === 0 || contextEnd(bytesB, at + shift) !== past + shift) return false
-    at = past - 1
+  // The encoding is prefix-free, so if all bytes of A match, the payload of B also ends here.
+  for (let index = from; index < end; index++) {
+    if (bytesA[index] === bytesB[index + shift]) continue
+    const contextEndA = contextEnd(bytesA, index)
+    if (contextEndA === 0 || contextEnd(bytesB, index + shift) !== contextEndA + shift) return false
+    index = contextEndA - 1
   }
   return true
 }

@@ -1,6 +1,4 @@
-/** Work that is done a piece at a time, so that whoever draws a window can do something between. */
-
-/** Does all pieces at once. */
+/** Runs an incremental computation to its end without pausing, and returns its result. */
 export function finished<Result>(work: Generator<undefined, Result>): Result {
   for (;;) {
     const step = work.next()

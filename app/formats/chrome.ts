@@ -1,7 +1,7 @@
 /**
- * The Trace Event Format of chrome://tracing and Perfetto. A process for each service, a thread for
- * each instance (and more where an instance does several things at once), a complete slice for each
- * span, an arrow for each message, counters for what waits. Times are µs, as they are.
+ * Exports the Trace Event Format of chrome://tracing and Perfetto. Each service is a process, and
+ * each instance is a thread, with extra threads for concurrent work. Spans become complete events,
+ * messages become flow events, and queue depths become counters. Times are in µs.
  */
 
 import { EventKind, type Lane } from '../trace/format.ts'
@@ -13,43 +13,43 @@ import { listed, type RunHead } from './otlp.ts'
 import { type Spans, spansOf } from './spans.ts'
 import { type Tracks, tracksOf } from './tracks.ts'
 
-/** An event as the format has it; which fields it has is the phase's (`ph`) matter. */
+/** A trace event. Its phase (`ph`) determines its other fields. */
 type TraceEvent = Readonly<Record<string, unknown>>
 
-interface Subject {
+interface ExportContext {
   readonly trace: TraceReader
   readonly spans: Spans
   readonly tracks: Tracks
-  /** Lane → number of its service's process. */
+  /** Maps each lane to the process ID of its service. */
   readonly processes: ReadonlyMap<number, number>
 }
 
-/** `{ displayTimeUnit, otherData, traceEvents: [ … ] }`, in pieces. */
+/** Yields `{ displayTimeUnit, otherData, traceEvents: [ … ] }` in chunks. */
 export function* chromePieces(trace: TraceReader, run: RunHead): Generator<string> {
   const spans = spansOf(trace)
-  const subject = {
+  const context = {
     trace,
     spans,
     tracks: tracksOf(spans.all),
-    processes: processesOf(trace.lanes),
+    processes: assignProcessIds(trace.lanes),
   }
   const { lab, variant, scenario, seed, host, fingerprint } = run
-  const other = { lab, variant, scenario, seed: String(seed), host, fingerprint }
-  yield `{"displayTimeUnit":"ms","otherData":${toJson(other)},"traceEvents":[`
-  yield* listed(eventsOf(subject), toJson)
+  const otherData = { lab, variant, scenario, seed: String(seed), host, fingerprint }
+  yield `{"displayTimeUnit":"ms","otherData":${toJson(otherData)},"traceEvents":[`
+  yield* listed(generateEvents(context), toJson)
   yield '\n]}\n'
 }
 
-function* eventsOf(subject: Subject): Generator<TraceEvent> {
-  yield* names(subject)
-  yield* slices(subject)
-  yield* arrows(subject)
-  yield* marks(subject)
-  yield* counters(subject)
+function* generateEvents(context: ExportContext): Generator<TraceEvent> {
+  yield* generateMetadata(context)
+  yield* generateSlices(context)
+  yield* generateFlows(context)
+  yield* generateInstants(context)
+  yield* generateCounters(context)
 }
 
-/** A load and a service of one name are two; lane 0 is nobody: what befalls the network. */
-function processesOf(lanes: readonly Lane[]): Map<number, number> {
+/** A load and a service with the same name get separate processes. Lane 0 holds network events. */
+function assignProcessIds(lanes: readonly Lane[]): Map<number, number> {
   const numbers = new Map<string, number>()
   const processes = new Map<number, number>()
   for (const [lane, { kind, service }] of lanes.entries()) {
@@ -60,48 +60,55 @@ function processesOf(lanes: readonly Lane[]): Map<number, number> {
   return processes
 }
 
-/** Threads are numbered over the whole file: first one for each lane, then the further tracks. */
-function threadOf({ trace, tracks }: Subject, track: number): number {
+/**
+ * Thread IDs are unique in the file. Each lane gets one first, followed by the additional tracks.
+ */
+function getThreadId({ trace, tracks }: ExportContext, track: number): number {
   const { lane, place } = tracks.all[track]!
   return place === 0 ? lane + 1 : trace.lanes.length + 1 + track
 }
 
-function placeOf(subject: Subject, row: number): { pid: number; tid: number } {
-  const span = subject.spans.byRow.get(row)!
-  const tid = threadOf(subject, subject.tracks.bySpan.get(row)!)
-  return { pid: subject.processes.get(span.lane)!, tid }
+function getSpanThread(context: ExportContext, row: number): { pid: number; tid: number } {
+  const span = context.spans.byRow.get(row)!
+  const tid = getThreadId(context, context.tracks.bySpan.get(row)!)
+  return { pid: context.processes.get(span.lane)!, tid }
 }
 
-function* names(subject: Subject): Generator<TraceEvent> {
-  const { trace, tracks, processes } = subject
-  const told = new Set<number>()
+function* generateMetadata(context: ExportContext): Generator<TraceEvent> {
+  const { trace, tracks, processes } = context
+  const namedProcesses = new Set<number>()
   for (const [lane, { name, service }] of trace.lanes.entries()) {
     const pid = processes.get(lane)!
-    if (!told.has(pid)) {
-      told.add(pid)
-      yield named('process_name', pid, 0, service || 'network')
+    if (!namedProcesses.has(pid)) {
+      namedProcesses.add(pid)
+      yield createMetadataEvent('process_name', pid, 0, service || 'network')
     }
-    yield named('thread_name', pid, lane + 1, name || 'network')
+    yield createMetadataEvent('thread_name', pid, lane + 1, name || 'network')
   }
   for (const [track, { lane, place }] of tracks.all.entries()) {
     if (place === 0) continue
     const name = `${trace.lane(lane).name} · ${place + 1}`
-    yield named('thread_name', processes.get(lane)!, threadOf(subject, track), name)
+    yield createMetadataEvent(
+      'thread_name',
+      processes.get(lane)!,
+      getThreadId(context, track),
+      name,
+    )
   }
 }
 
-function named(what: string, pid: number, tid: number, name: string): TraceEvent {
+function createMetadataEvent(what: string, pid: number, tid: number, name: string): TraceEvent {
   return { ph: 'M', name: what, pid, tid, ts: 0, args: { name } }
 }
 
-function* slices(subject: Subject): Generator<TraceEvent> {
-  const { trace, spans } = subject
+function* generateSlices(context: ExportContext): Generator<TraceEvent> {
+  const { trace, spans } = context
   for (const { row, name, role, startUs, endUs, request, failure } of spans.all) {
     yield {
       ph: 'X',
       cat: role,
       name,
-      ...placeOf(subject, row),
+      ...getSpanThread(context, row),
       ts: startUs,
       dur: endUs - startUs,
       args: { row, request, line: trace.line(row), ...(failure === '' ? {} : { failure }) },
@@ -109,36 +116,40 @@ function* slices(subject: Subject): Generator<TraceEvent> {
   }
 }
 
-/** An arrow for each arrival, from where its message left. Its id is the arrival's row. */
-function* arrows(subject: Subject): Generator<TraceEvent> {
-  const { trace, spans } = subject
+/** Yields a flow arrow from the sender to each arrival. The flow ID is the row of the arrival. */
+function* generateFlows(context: ExportContext): Generator<TraceEvent> {
+  const { trace, spans } = context
   for (const { row, parent, role, startUs } of spans.all) {
     const from = spans.byRow.get(parent)
     if (from === undefined || (role !== 'server' && role !== 'consumer')) continue
-    const one = { cat: 'message', name: trace.name(row) || 'message', id: String(row) }
-    yield { ph: 's', ...one, ...placeOf(subject, parent), ts: from.startUs }
-    yield { ph: 'f', bp: 'e', ...one, ...placeOf(subject, row), ts: startUs }
+    const flow = { cat: 'message', name: trace.name(row) || 'message', id: String(row) }
+    yield { ph: 's', ...flow, ...getSpanThread(context, parent), ts: from.startUs }
+    yield { ph: 'f', bp: 'e', ...flow, ...getSpanThread(context, row), ts: startUs }
   }
 }
 
-/** Rows that are an instant, not a span, and worth a mark. */
-function* marks(subject: Subject): Generator<TraceEvent> {
-  const { trace, spans, processes } = subject
+/** Yields instant events for logs, state changes, and faults. */
+function* generateInstants(context: ExportContext): Generator<TraceEvent> {
+  const { trace, spans, processes } = context
   for (let row = 1; row <= trace.count; row++) {
     const kind = trace.kind(row)
     if (kind !== EventKind.log && kind !== EventKind.state && kind < EventKind.crash) continue
     const lane = trace.instance(row)
     const handler = spans.byRow.get(spans.handlers.of(row))
-    const own = handler?.lane === lane && handler.endUs >= trace.time(row)
-    const place = own ? placeOf(subject, handler.row) : { pid: processes.get(lane)!, tid: lane + 1 }
+    const inHandler = handler?.lane === lane && handler.endUs >= trace.time(row)
+    const place = inHandler
+      ? getSpanThread(context, handler.row)
+      : { pid: processes.get(lane)!, tid: lane + 1 }
     const args = { row, what: describeEventDetail(trace, row) }
     const name = trace.kindName(row)
     yield { ph: 'i', s: 't', cat: 'mark', name, ...place, ts: trace.time(row), args }
   }
 }
 
-/** What waits and is in work at each instance, and at the broker, whenever that changes. */
-function* counters({ trace, spans, processes }: Subject): Generator<TraceEvent> {
+/**
+ * Yields a counter event whenever the queued or active work of an instance or the broker changes.
+ */
+function* generateCounters({ trace, spans, processes }: ExportContext): Generator<TraceEvent> {
   const queues = new Queues(trace, spans.handlers)
   queues.extend(trace.count)
   const last = new Map<string, string>()
@@ -148,16 +159,16 @@ function* counters({ trace, spans, processes }: Subject): Generator<TraceEvent> 
       if (trace.lane(lane).kind !== 'service' || lane === 0) continue
       const { waiting, working } = queues.loadAt(lane, row)
       const name = `${trace.lane(lane).name} requests`
-      if (!changed(last, name, `${waiting} ${working}`)) continue
+      if (!updateIfChanged(last, name, `${waiting} ${working}`)) continue
       const place = { pid: processes.get(lane)!, tid: 0 }
       yield { ph: 'C', name, ...place, ts: trace.time(row), args: { waiting, working } }
     }
-    if (broker < 0 || !movesBacklog.has(trace.kind(row))) continue
+    if (broker < 0 || !backlogKinds.has(trace.kind(row))) continue
     const now = new Map(queues.backlogsAt(row).map(({ name, count }) => [name, count]))
     for (const queue of new Set([...now.keys(), ...last.keys()])) {
       if (queue.endsWith(' requests')) continue
       const waiting = now.get(queue) ?? 0
-      if (!changed(last, queue, `${waiting} 0`)) continue
+      if (!updateIfChanged(last, queue, `${waiting} 0`)) continue
       const place = { pid: processes.get(broker)!, tid: 0 }
       yield {
         ph: 'C',
@@ -170,18 +181,18 @@ function* counters({ trace, spans, processes }: Subject): Generator<TraceEvent> 
   }
 }
 
-/** Where a counter begins: what is not there yet needs no word. */
-const nothing = '0 0'
+/** The initial value of a counter, for which no event is written. */
+const initialCounter = '0 0'
 
-const movesBacklog = new Set<number>([
+const backlogKinds = new Set<number>([
   EventKind.accept,
   EventKind.deliver,
   EventKind.requeue,
   EventKind.deadLetter,
 ])
 
-function changed(last: Map<string, string>, key: string, value: string): boolean {
-  if ((last.get(key) ?? nothing) === value) return false
+function updateIfChanged(last: Map<string, string>, key: string, value: string): boolean {
+  if ((last.get(key) ?? initialCounter) === value) return false
   last.set(key, value)
   return true
 }

@@ -1,27 +1,27 @@
 /**
- * CSV as RFC 4180 has it, in UTF-8 without a byte order mark: a header row, CRLF after every
- * record, quotes where a cell needs them. Two things the RFC leaves open are decided as follows.
+ * Writes CSV according to RFC 4180, in UTF-8 without a byte order mark: a header row, CRLF after
+ * every record, and quotes where needed. The RFC leaves two cases open.
  *
- * Null is an empty cell, empty text is `""`: as Postgres' own COPY writes them.
+ * Null is an empty cell and an empty string is `""`, as in the output of PostgreSQL's COPY.
  *
- * A text that a spreadsheet would take for a formula (it begins with `=`, `+`, `-`, `@`, a tab or a
- * carriage return, and is no number) gets an apostrophe in front, as OWASP advises; so does one
- * that begins with such an apostrophe, so that who reads it takes off exactly one.
+ * Text that a spreadsheet would evaluate as a formula (it starts with `=`, `+`, `-`, `@`, a tab, or
+ * a carriage return, and is not a number) is prefixed with an apostrophe, as OWASP recommends. Text
+ * that already has such a prefix gets another, so that a parser can always remove exactly one.
  */
 
-/** What a cell may hold. Values of other types are written as JSON. */
+/** The value of a cell. Callers serialize other types as JSON. */
 export type Cell = string | number | boolean | bigint | null | undefined
 
 const formula = /^'*[=+\-@\t\r]/
 const numeral = /^[+-]?(\d+\.?\d*|\.\d+)([eE][+-]?\d+)?$/
 const needsQuotes = /[",\r\n]/
 
-/** One record with its line end. A record of one null is an empty line. */
+/** Formats one record, including its line ending. A record with a single null is an empty line. */
 export function csvRecord(cells: readonly Cell[]): string {
-  return `${cells.map(csvCell).join(',')}\r\n`
+  return `${cells.map(formatCell).join(',')}\r\n`
 }
 
-function csvCell(cell: Cell): string {
+function formatCell(cell: Cell): string {
   if (cell === null || cell === undefined) return ''
   if (typeof cell !== 'string') return String(cell)
   if (cell === '') return '""'
@@ -29,7 +29,7 @@ function csvCell(cell: Cell): string {
   return needsQuotes.test(text) ? `"${text.replaceAll('"', '""')}"` : text
 }
 
-/** A whole file in pieces: header, then records. */
+/** Yields the header and then each record. */
 export function* csvPieces(
   header: readonly string[],
   records: Iterable<readonly Cell[]>,

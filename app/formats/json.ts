@@ -1,8 +1,11 @@
-/** JSON for scripts and from Postgres: no number loses digits, and no value fails. */
+/**
+ * Serializes and parses JSON for scripts and PostgreSQL without losing the digits of large
+ * integers.
+ */
 
 /**
- * As JSON.stringify, without failure over a value it does not know: what a JSON number cannot say
- * is text, as Postgres' own `to_json` has it.
+ * Works like JSON.stringify, but accepts bigints. Unsafe integers and non-finite numbers become
+ * strings, as non-finite numbers do in PostgreSQL's `to_json`.
  */
 export function toJson(value: unknown, indent?: number): string {
   return JSON.stringify(
@@ -17,20 +20,23 @@ export function toJson(value: unknown, indent?: number): string {
   )
 }
 
-/** Fewer digits in a row are a number that a double holds; most texts have no more. */
+/** An integer with fewer than 16 digits is always safe, so most input takes the fast path. */
 const manyDigits = /\d{16}/
 const stringOrNumber = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?/g
-const whole = /^-?\d+$/
-/** Marks a text that stands for a whole number: no text of `jsonb` holds a zero character. */
-const marked = /^\0-?\d+$/
+const integer = /^-?\d+$/
+/**
+ * Matches a string that encodes an integer. This is unambiguous because `jsonb` strings cannot
+ * contain NUL.
+ */
+const encodedInteger = /^\0-?\d+$/
 
-/** As JSON.parse, but a whole number that a double does not hold is a bigint. */
+/** Works like JSON.parse, but returns unsafe integers as bigints. */
 export function fromJson(text: string): unknown {
   if (!manyDigits.test(text)) return JSON.parse(text)
-  const safe = text.replace(stringOrNumber, (found) =>
-    whole.test(found) && !Number.isSafeInteger(Number(found)) ? `"\\u0000${found}"` : found,
+  const safe = text.replace(stringOrNumber, (token) =>
+    integer.test(token) && !Number.isSafeInteger(Number(token)) ? `"\\u0000${token}"` : token,
   )
   return JSON.parse(safe, (_key, value: unknown) =>
-    typeof value === 'string' && marked.test(value) ? BigInt(value.slice(1)) : value,
+    typeof value === 'string' && encodedInteger.test(value) ? BigInt(value.slice(1)) : value,
   )
 }

@@ -3,13 +3,13 @@ import { expect, test } from 'vitest'
 import { textOfFile } from './decode-text.ts'
 import { readLooseJson } from './lenient-json.ts'
 
-const whole = { theme: 'dark', layout: { folded: ['Traffic', 'Data'], sizes: { a: -1.5e3 } } }
+const settings = { theme: 'dark', layout: { folded: ['Traffic', 'Data'], sizes: { a: -1.5e3 } } }
 
 test.each([
   ['a comma too many', '{"a": [1, 2,], "b": {"c": true,},}', { a: [1, 2], b: { c: true } }],
   ['a comma too few', '{"a": 1\n "b": "x // y"}', { a: 1, b: 'x // y' }],
   ['comments', '// mine\n{"a": 1, /* not 2 */ "b": null} // end', { a: 1, b: null }],
-])('loose JSON: %s costs nothing', (_what, text, value) => {
+])('parses JSON with %s without losing data', (_what, text, value) => {
   expect(readLooseJson(text)).toEqual({ value, lost: [], isStrict: false })
 })
 
@@ -23,13 +23,13 @@ test.each([
   ['a page of the web', '<!doctype html>', undefined, 1],
   ['comments without end', `{"a": 1, ${'/* '.repeat(200_000)}`, { a: 1 }, 1],
   ['brackets without end', '['.repeat(100_000), expect.any(Array), expect.any(Number)],
-])('loose JSON: %s costs what is damaged', (_what, text, value, lost) => {
+])('skips only the damaged part of %s', (_what, text, value, lost) => {
   const read = readLooseJson(text)
   expect(read.value).toEqual(value)
   expect(read.lost.length).toEqual(lost)
 })
 
-test('loose JSON: what is whole is read as JSON is, and whatever its end, its beginning is', () => {
+test('parses valid JSON exactly and recovers the entries before a truncation', () => {
   fc.assert(
     fc.property(fc.dictionary(fc.string(), fc.jsonValue(), { minKeys: 1 }), (value) => {
       const text = JSON.stringify(value)
@@ -45,8 +45,8 @@ test('loose JSON: what is whole is read as JSON is, and whatever its end, its be
   )
 })
 
-test('file text: UTF-8 and UTF-16, with and without a mark; nothing is guessed of others', () => {
-  const text = `${JSON.stringify(whole)}\r\n“ü” 🚀`
+test('decodes UTF-8 and UTF-16 with or without a byte order mark and rejects other encodings', () => {
+  const text = `${JSON.stringify(settings)}\r\n“ü” 🚀`
   const utf8 = Buffer.from(text)
   const little = Buffer.from(text, 'utf16le')
   const big = Buffer.from(little).swap16()

@@ -1,33 +1,33 @@
-/** JSON as people leave it: what can be read of it is read, entry by entry. */
+/** Parses hand-edited JSON and recovers as many entries as possible. */
 
-/** What was read, and the beginnings of the pieces that could not be. */
+/** The parsed value, and excerpts of the parts that were skipped. */
 export interface LooseJson {
-  /** Undefined where not even a beginning could be read. */
+  /** Undefined if nothing could be parsed. */
   readonly value: unknown
   readonly lost: readonly string[]
-  /** It is JSON as the standard has it: what is written again says all that was there. */
+  /** True if the input is standard JSON, so that serializing the value loses nothing. */
   readonly isStrict: boolean
 }
 
 /**
- * Space and comments, a string, a mark, a word, or a string that its line does not end. Whatever
- * has no end takes all there is, so that no text takes long to read.
+ * Matches whitespace, a comment, a string, punctuation, a bare word, or an unterminated string. An
+ * unterminated token consumes all that it can, which keeps tokenizing fast for any input.
  */
 const tokens = /\s+|\/\/.*|\/\*[\s\S]*?(?:\*\/|$)|"(?:[^"\\\n]|\\.)*"|[{}[\],:]|[^\s{}[\],:"]+|".*/g
 const isBlank = (token: string) => /^(\s|\/[/*])/.test(token)
 const isOpenString = (token: string) => /^"/.test(token) && !/^"(?:[^"\\]|\\.)*"$/.test(token)
-/** Nobody nests deeper by hand, and reading is a function that calls itself. */
-const deepest = 200
+/** Limits recursion. Hand-written JSON is never nested this deeply. */
+const maxDepth = 200
 
-/** Reads JSON that may have comments, commas too many or too few, and damaged or missing parts. */
+/** Parses JSON that can contain comments, extra or missing commas, and damaged or missing parts. */
 export function readLooseJson(text: string): LooseJson {
   try {
     return { value: JSON.parse(text), lost: [], isStrict: true }
   } catch {
-    const reader = new Reader((text.match(tokens) ?? []).filter((token) => !isBlank(token)))
-    const value = reader.value(0)
-    reader.end()
-    return { value, lost: reader.lost, isStrict: false }
+    const parser = new LenientParser((text.match(tokens) ?? []).filter((token) => !isBlank(token)))
+    const value = parser.value(0)
+    parser.end()
+    return { value, lost: parser.lost, isStrict: false }
   }
 }
 
@@ -39,47 +39,47 @@ function isValidString(token: string): boolean {
   }
 }
 
-class Reader {
+class LenientParser {
   readonly lost: string[] = []
   readonly #tokens: readonly string[]
-  #at = 0
+  #position = 0
 
   constructor(tokens: readonly string[]) {
     this.#tokens = tokens
   }
 
   get #next(): string | undefined {
-    return this.#tokens[this.#at]
+    return this.#tokens[this.#position]
   }
 
-  /** Undefined for what is no value; whoever asked says that it is lost. */
+  /** Returns undefined if the next token does not start a value. The caller records the loss. */
   value(depth: number): unknown {
     const token = this.#next
-    if (token === undefined || /^[}\],:]/.test(token) || depth > deepest) return undefined
+    if (token === undefined || /^[}\],:]/.test(token) || depth > maxDepth) return undefined
     if (token === '{' || token === '[') {
-      this.#at++
-      return token === '{' ? this.#entries(depth) : this.#items(depth)
+      this.#position++
+      return token === '{' ? this.#parseObject(depth) : this.#parseArray(depth)
     }
     try {
       const value: unknown = JSON.parse(token)
-      this.#at++
+      this.#position++
       return value
     } catch {
       return undefined
     }
   }
 
-  /** What comes after the value. */
+  /** Records any trailing input as lost. */
   end(): void {
-    if (this.#next !== undefined) this.#lose(this.#at, this.#tokens.length)
+    if (this.#next !== undefined) this.#recordLoss(this.#position, this.#tokens.length)
   }
 
-  #entries(depth: number): Record<string, unknown> {
+  #parseObject(depth: number): Record<string, unknown> {
     const entries: [string, unknown][] = []
-    this.#each('}', () => {
-      const [name = '', colon] = this.#tokens.slice(this.#at, this.#at + 2)
+    this.#forEachElement('}', () => {
+      const [name = '', colon] = this.#tokens.slice(this.#position, this.#position + 2)
       if (!isValidString(name) || colon !== ':') return false
-      this.#at += 2
+      this.#position += 2
       const value = this.value(depth + 1)
       if (value !== undefined) entries.push([JSON.parse(name), value])
       return value !== undefined
@@ -87,9 +87,9 @@ class Reader {
     return Object.fromEntries(entries)
   }
 
-  #items(depth: number): unknown[] {
+  #parseArray(depth: number): unknown[] {
     const items: unknown[] = []
-    this.#each(']', () => {
+    this.#forEachElement(']', () => {
       const value = this.value(depth + 1)
       if (value !== undefined) items.push(value)
       return value !== undefined
@@ -97,35 +97,38 @@ class Reader {
     return items
   }
 
-  /** Calls `read` at each beginning until the end; where it fails, all up to the next is lost. */
-  #each(end: string, read: () => boolean): void {
+  /**
+   * Calls `read` for each element up to the closing token. If `read` fails, skips to the next
+   * element.
+   */
+  #forEachElement(end: string, read: () => boolean): void {
     while (this.#next !== end) {
       if (this.#next === undefined) {
         this.lost.push('its end')
         return
       }
-      const start = this.#at
-      if (this.#next === ',') this.#at++
+      const start = this.#position
+      if (this.#next === ',') this.#position++
       else if (!read()) this.#skip(start, end)
     }
-    this.#at++
+    this.#position++
   }
 
   #skip(start: number, end: string): void {
-    for (let open = 0; this.#next !== undefined; this.#at++) {
+    for (let open = 0; this.#next !== undefined; this.#position++) {
       if (open === 0 && (this.#next === ',' || this.#next === end)) break
       if (/^[{[]$/.test(this.#next)) open++
       else if (/^[}\]]$/.test(this.#next)) open--
       else if (isOpenString(this.#next)) {
-        // Its line has swallowed the comma.
-        this.#at++
+        // The unterminated string has consumed the comma at the end of its line.
+        this.#position++
         break
       }
     }
-    this.#lose(start, this.#at)
+    this.#recordLoss(start, this.#position)
   }
 
-  #lose(from: number, to: number): void {
+  #recordLoss(from: number, to: number): void {
     this.lost.push(`“${this.#tokens.slice(from, to).join(' ').slice(0, 60)}”`)
   }
 }

@@ -1,6 +1,6 @@
 /**
- * What services logged, and what befell them, as OTLP/JSON: an ExportLogsServiceRequest. A record
- * carries the ids of the span it was written in, as the trace's own file has them.
+ * Exports service logs and fault events as an OTLP/JSON ExportLogsServiceRequest. Each record has
+ * the IDs that the trace export assigns to its enclosing span.
  */
 
 import { EventKind } from '../trace/format.ts'
@@ -22,31 +22,31 @@ import {
 } from './otlp.ts'
 import { type Spans, spansOf } from './spans.ts'
 
-/** `{ resourceLogs: [ a lane: [ its records ] ] }`, in pieces. */
+/** Yields `{ resourceLogs: [ … ] }` in chunks, with one resource per lane. */
 export function* otlpLogsPieces(trace: TraceReader, head: RunHead): Generator<string> {
   const run = marked(head, trace)
   const spans = spansOf(trace)
   yield '{"resourceLogs":['
-  let between = ''
-  for (const [lane, rows] of byLane(told(trace), (row) => trace.instance(row))) {
-    yield `${between}\n{"resource":${toJson(resourceOf(trace.lane(lane), run))},`
+  let separator = ''
+  for (const [lane, rows] of byLane(findLogRows(trace), (row) => trace.instance(row))) {
+    yield `${separator}\n{"resource":${toJson(resourceOf(trace.lane(lane), run))},`
     yield `"scopeLogs":[{"scope":${toJson(scope)},"logRecords":[`
-    yield* listed(rows, (row) => toJson(recordOf(trace, run, spans, row)))
+    yield* listed(rows, (row) => toJson(buildLogRecord(trace, run, spans, row)))
     yield ']}]}'
-    between = ','
+    separator = ','
   }
   yield '\n]}\n'
 }
 
-function* told(trace: TraceReader): Generator<number> {
+function* findLogRows(trace: TraceReader): Generator<number> {
   for (let row = 1; row <= trace.count; row++) {
     const kind = trace.kind(row)
     if (kind === EventKind.log || kind >= EventKind.crash) yield row
   }
 }
 
-/** What is no error: a lab's own lines, and what mends. */
-const quiet = new Set<number>([
+/** Event kinds with INFO severity: service logs, recoveries, and planned lifecycle events. */
+const infoKinds = new Set<number>([
   EventKind.log,
   EventKind.restart,
   EventKind.heal,
@@ -58,14 +58,14 @@ const quiet = new Set<number>([
   EventKind.stop,
   EventKind.obeyed,
 ])
-const errors = new Set<number>([EventKind.crash, EventKind.uncaught, EventKind.limit])
+const errorKinds = new Set<number>([EventKind.crash, EventKind.uncaught, EventKind.limit])
 
-function recordOf(trace: TraceReader, run: MarkedRun, spans: Spans, row: number) {
+function buildLogRecord(trace: TraceReader, run: MarkedRun, spans: Spans, row: number) {
   const kind = trace.kind(row)
   const span = spans.byRow.get(spans.handlers.of(row))
-  const [severityNumber, severityText] = errors.has(kind)
+  const [severityNumber, severityText] = errorKinds.has(kind)
     ? [17, 'ERROR']
-    : quiet.has(kind)
+    : infoKinds.has(kind)
       ? [9, 'INFO']
       : [13, 'WARN']
   return {

@@ -1,4 +1,7 @@
-/** A trace as OTLP/JSON: an ExportTraceServiceRequest, as collectors and Jaeger import it. */
+/**
+ * Exports a trace as an OTLP/JSON ExportTraceServiceRequest, which collectors and Jaeger can
+ * import.
+ */
 
 import { EventKind } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
@@ -19,12 +22,11 @@ import {
 } from './otlp.ts'
 import { type Span, type Spans, spansOf } from './spans.ts'
 
-/** A trace and the run it is of. */
-interface Subject {
+interface ExportContext {
   readonly trace: TraceReader
   readonly run: MarkedRun
   readonly spans: Spans
-  /** Rows that are events of a span, by the span's row. */
+  /** Maps the row of each span to the rows of its span events. */
   readonly events: ReadonlyMap<number, readonly number[]>
 }
 
@@ -36,26 +38,26 @@ const kindCodes: Record<Span['role'], number> = {
   consumer: 5,
 }
 
-/** `{ resourceSpans: [ a lane: [ its spans ] ] }`, in pieces. */
+/** Yields `{ resourceSpans: [ … ] }` in chunks, with one resource per lane. */
 export function* otlpTracePieces(trace: TraceReader, run: RunHead): Generator<string> {
   const spans = spansOf(trace)
-  const subject = { trace, run: marked(run, trace), spans, events: eventRows(trace, spans) }
+  const context = { trace, run: marked(run, trace), spans, events: groupEventRows(trace, spans) }
   yield '{"resourceSpans":['
-  let between = ''
-  for (const [lane, own] of byLane(spans.all, (span) => span.lane)) {
-    yield `${between}\n{"resource":${toJson(resourceOf(trace.lane(lane), run))},`
+  let separator = ''
+  for (const [lane, laneSpans] of byLane(spans.all, (span) => span.lane)) {
+    yield `${separator}\n{"resource":${toJson(resourceOf(trace.lane(lane), run))},`
     yield `"scopeSpans":[{"scope":${toJson(scope)},"spans":[`
-    yield* listed(own, (span) => toJson(spanOf(subject, span)))
+    yield* listed(laneSpans, (span) => toJson(buildSpan(context, span)))
     yield ']}]}'
-    between = ','
+    separator = ','
   }
   yield '\n]}\n'
 }
 
-function spanOf(subject: Subject, span: Span) {
-  const { trace, run } = subject
-  const events = (subject.events.get(span.row) ?? []).map((row) => eventOf(trace, row))
-  const links = linksOf(subject, span)
+function buildSpan(context: ExportContext, span: Span) {
+  const { trace, run } = context
+  const events = (context.events.get(span.row) ?? []).map((row) => buildSpanEvent(trace, row))
+  const links = buildLinks(context, span)
   return {
     traceId: traceId(span, run),
     spanId: spanId(span.row),
@@ -69,7 +71,7 @@ function spanOf(subject: Subject, span: Span) {
       'orrery.kind': trace.kindName(span.row),
       'orrery.request': span.request,
       'code.line.number': trace.line(span.row) || undefined,
-      ...conventionsOf(trace, span),
+      ...buildSemanticAttributes(trace, span),
     }),
     ...(events.length > 0 ? { events } : {}),
     ...(links.length > 0 ? { links } : {}),
@@ -77,31 +79,31 @@ function spanOf(subject: Subject, span: Span) {
   }
 }
 
-/** What OpenTelemetry calls such things everywhere. */
-function conventionsOf(trace: TraceReader, { row, endRow, lane }: Span): Attributes {
+/** Returns the attributes that the OpenTelemetry semantic conventions define for a span. */
+function buildSemanticAttributes(trace: TraceReader, { row, endRow, lane }: Span): Attributes {
   const name = trace.name(row)
   switch (trace.kind(row)) {
     case EventKind.send:
-      return rpc(trace.lane(trace.peer(row)).service, name)
+      return buildRpcAttributes(trace.lane(trace.peer(row)).service, name)
     case EventKind.arrive:
     case EventKind.receive:
-      return rpc(trace.lane(lane).service, name)
+      return buildRpcAttributes(trace.lane(lane).service, name)
     case EventKind.publish:
-      return messaging(name, 'send')
+      return buildMessagingAttributes(name, 'send')
     case EventKind.deliver: {
       const { id } = (trace.payload(row) ?? {}) as { id?: unknown }
       return {
-        ...messaging(name, 'process'),
+        ...buildMessagingAttributes(name, 'process'),
         'messaging.message.id': id === undefined ? undefined : String(id),
         'orrery.attempt': trace.value(row),
       }
     }
     case EventKind.query: {
-      const answered = endRow !== 0 && trace.kind(endRow) === EventKind.rows
+      const hasRows = endRow !== 0 && trace.kind(endRow) === EventKind.rows
       return {
         'db.system.name': 'postgresql',
         'db.query.text': name,
-        'db.response.returned_rows': answered ? trace.value(endRow) : undefined,
+        'db.response.returned_rows': hasRows ? trace.value(endRow) : undefined,
       }
     }
     default:
@@ -109,11 +111,11 @@ function conventionsOf(trace: TraceReader, { row, endRow, lane }: Span): Attribu
   }
 }
 
-function rpc(service: string, method: string): Attributes {
+function buildRpcAttributes(service: string, method: string): Attributes {
   return { 'rpc.system': 'orrery', 'rpc.service': service, 'rpc.method': method }
 }
 
-function messaging(destination: string, operation: string): Attributes {
+function buildMessagingAttributes(destination: string, operation: string): Attributes {
   return {
     'messaging.system': 'orrery',
     'messaging.destination.name': destination,
@@ -121,8 +123,8 @@ function messaging(destination: string, operation: string): Attributes {
   }
 }
 
-/** A consumer is tied to its producer; work done in passing to the request it is for. */
-function linksOf({ run, spans }: Subject, { role, parent, link }: Span) {
+/** Links a consumer to its producer, and background work to the request that it serves. */
+function buildLinks({ run, spans }: ExportContext, { role, parent, link }: Span) {
   const rows = [role === 'consumer' ? parent : 0, link]
   return rows.flatMap((row) => {
     const other = spans.byRow.get(row)
@@ -130,21 +132,24 @@ function linksOf({ run, spans }: Subject, { role, parent, link }: Span) {
   })
 }
 
-const ofCode = new Set<number>([
+const handlerEventKinds = new Set<number>([
   EventKind.log,
   EventKind.state,
   EventKind.start,
   EventKind.uncaught,
 ])
-const ofMessages = new Set<number>([EventKind.drop, EventKind.duplicate, EventKind.delay])
-const failures = new Set<number>([
+const networkEventKinds = new Set<number>([EventKind.drop, EventKind.duplicate, EventKind.delay])
+const failureKinds = new Set<number>([
   EventKind.fail,
   EventKind.nack,
   EventKind.reject,
   EventKind.refuse,
 ])
 
-function eventRows(trace: TraceReader, { all, byRow, handlers }: Spans): Map<number, number[]> {
+function groupEventRows(
+  trace: TraceReader,
+  { all, byRow, handlers }: Spans,
+): Map<number, number[]> {
   const events = new Map<number, number[]>()
   const add = (owner: number, row: number) => {
     if (!byRow.has(owner)) return
@@ -154,33 +159,35 @@ function eventRows(trace: TraceReader, { all, byRow, handlers }: Spans): Map<num
   }
   for (let row = 1; row <= trace.count; row++) {
     const kind = trace.kind(row)
-    if (ofCode.has(kind)) add(handlers.of(row), row)
-    else if (ofMessages.has(kind)) {
+    if (handlerEventKinds.has(kind)) add(handlers.of(row), row)
+    else if (networkEventKinds.has(kind)) {
       const parent = trace.parent(row)
       add(byRow.has(parent) ? parent : handlers.of(parent), row)
     }
   }
   for (const { row, endRow } of all) {
-    if (endRow !== 0 && failures.has(trace.kind(endRow))) add(row, endRow)
+    if (endRow !== 0 && failureKinds.has(trace.kind(endRow))) add(row, endRow)
   }
   return events
 }
 
-function eventOf(trace: TraceReader, row: number) {
+function buildSpanEvent(trace: TraceReader, row: number) {
   const kind = trace.kind(row)
-  const isFailure = failures.has(kind) || kind === EventKind.uncaught
+  const isFailure = failureKinds.has(kind) || kind === EventKind.uncaught
   return {
     timeUnixNano: nanoseconds(trace.time(row)),
-    // OpenTelemetry's word, which viewers look for.
+    // Trace viewers look for this standard OpenTelemetry event name.
     name: isFailure ? 'exception' : trace.kindName(row),
     attributes: keyValues({
       'orrery.row': row,
-      ...(isFailure ? exception(trace, row) : { 'orrery.text': textOf(trace, row) }),
+      ...(isFailure
+        ? buildExceptionAttributes(trace, row)
+        : { 'orrery.text': formatEventText(trace, row) }),
     }),
   }
 }
 
-function exception(trace: TraceReader, row: number): Attributes {
+function buildExceptionAttributes(trace: TraceReader, row: number): Attributes {
   const { name, code, message } = (trace.payload(row) ?? {}) as Record<string, unknown>
   return {
     'exception.type': String(name ?? code ?? 'Error'),
@@ -188,9 +195,9 @@ function exception(trace: TraceReader, row: number): Attributes {
   }
 }
 
-function textOf(trace: TraceReader, row: number): string | undefined {
+function formatEventText(trace: TraceReader, row: number): string | undefined {
   const payload = trace.payload(row)
   const text = typeof payload === 'string' ? payload : payload === undefined ? '' : toJson(payload)
-  const told = trace.kind(row) === EventKind.state ? `${trace.name(row)} = ${text}` : text
-  return told === '' ? undefined : told
+  const description = trace.kind(row) === EventKind.state ? `${trace.name(row)} = ${text}` : text
+  return description === '' ? undefined : description
 }

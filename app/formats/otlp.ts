@@ -1,7 +1,7 @@
 /**
- * What the three forms of OTLP/JSON have in common. It is proto3's JSON with two differences: ids
- * are lower-case hexadecimal instead of base64, and enumerations are numbers. 64-bit integers are
- * decimal text, field names lowerCamelCase.
+ * Shared code for the three OTLP/JSON exports. OTLP/JSON is the proto3 JSON mapping with two
+ * differences: IDs are lowercase hexadecimal rather than base64, and enums are numbers. 64-bit
+ * integers are decimal strings, and field names are lowerCamelCase.
  */
 
 import type { RunResult } from '../protocol/run.ts'
@@ -11,61 +11,63 @@ import type { TraceReader } from '../trace/reader.ts'
 import { spanId } from '../trace/traceparent.ts'
 import type { Span } from './spans.ts'
 
-/** What a file tells of the run it is from. */
+/** The fields that identify a run in an exported file. */
 export type RunHead = Pick<
   RunResult,
   'lab' | 'variant' | 'scenario' | 'seed' | 'host' | 'knobs' | 'fingerprint'
 >
 
-/** An attribute's value: text, a truth, a whole number or another. */
 export type Value = string | number | boolean
 
-/** Attributes by name; what is undefined is left out. */
+/** Attributes by name. Undefined values are omitted. */
 export type Attributes = Readonly<Record<string, Value | undefined>>
 
-/** Attributes as the protocol lists them. */
+/** Converts attributes to an OTLP `KeyValue` list. */
 export function keyValues(attributes: Attributes) {
   return Object.entries(attributes).flatMap(([key, value]) =>
     value === undefined ? [] : [{ key, value: anyValue(value) }],
   )
 }
 
-/** A value with its type, as the protocol wants it. */
+/** Converts a value to an OTLP `AnyValue`. */
 export function anyValue(value: Value) {
   if (typeof value === 'string') return { stringValue: value }
   if (typeof value === 'boolean') return { boolValue: value }
   return Number.isSafeInteger(value) ? { intValue: String(value) } : { doubleValue: value }
 }
 
-/** Unix time in ns, as text: it is beyond what a number holds. */
+/** Returns Unix time in nanoseconds as a string, because it exceeds the safe integer range. */
 export function nanoseconds(timeUs: number): string {
   return String((BigInt(runEpochMs) * 1_000n + BigInt(Math.round(timeUs))) * 1_000n)
 }
 
-/** A run with what its ids begin with. */
+/** A run with the prefix (`mark`) of its trace IDs. */
 export interface MarkedRun extends RunHead {
   readonly mark: string
 }
 
-/** A measured run has no fingerprint, but instants that no other run has. */
+/**
+ * Derives the trace ID prefix from the fingerprint. A run on real threads has no fingerprint, so
+ * its timestamps are hashed instead.
+ */
 export function marked(run: RunHead, trace: TraceReader): MarkedRun {
-  const asText = (text: string) => text.slice(0, 16).padStart(16, '0')
-  if (run.fingerprint !== '') return { ...run, mark: asText(run.fingerprint) }
+  const toPrefix = (text: string) => text.slice(0, 16).padStart(16, '0')
+  if (run.fingerprint !== '') return { ...run, mark: toPrefix(run.fingerprint) }
   let mark = 0xcbf29ce484222325n
-  for (let row = 1; row <= Math.min(trace.count, rowsMarked); row++) {
+  for (let row = 1; row <= Math.min(trace.count, maxHashedRows); row++) {
     mark = BigInt.asUintN(64, (mark ^ BigInt(Math.round(trace.time(row)))) * 0x100000001b3n)
   }
-  return { ...run, mark: asText(mark.toString(16)) }
+  return { ...run, mark: toPrefix(mark.toString(16)) }
 }
-/** A thousand instants in microseconds are never the same twice. */
-const rowsMarked = 1_000
+/** In practice, two runs never share 1,000 microsecond timestamps. */
+const maxHashedRows = 1_000
 
-/** The id of the tree a span is of; half of it is the run's. */
+/** Returns the trace ID of a span: the run's prefix followed by the ID of the root span. */
 export function traceId({ root }: Pick<Span, 'root'>, { mark }: MarkedRun): string {
   return `${mark}${spanId(root)}`
 }
 
-/** Who did it: an instance, a load or the broker, and of which run. */
+/** Returns the OTLP resource for an instance, a load, or the broker in a run. */
 export function resourceOf({ service, name, kind }: Lane, run: RunHead) {
   const knobs = Object.entries(run.knobs).map(([id, value]) => [`orrery.knob.${id}`, value])
   return {
@@ -84,10 +86,10 @@ export function resourceOf({ service, name, kind }: Lane, run: RunHead) {
   }
 }
 
-/** Who measured: the same in all forms. */
+/** The instrumentation scope of all three exports. */
 export const scope = { name: 'orrery' } as const
 
-/** Things by lane, lanes as they are first met. */
+/** Groups items by lane, in order of first appearance. */
 export function byLane<Item>(
   items: Iterable<Item>,
   laneOf: (item: Item) => number,
@@ -102,14 +104,14 @@ export function byLane<Item>(
   return lanes
 }
 
-/** Items of a JSON array, a line each, the comma before all but the first. */
+/** Yields the items of a JSON array, one per line, separated by commas. */
 export function* listed<Item>(
   items: Iterable<Item>,
   write: (item: Item) => string,
 ): Generator<string> {
-  let between = ''
+  let separator = ''
   for (const item of items) {
-    yield `${between}\n${write(item)}`
-    between = ','
+    yield `${separator}\n${write(item)}`
+    separator = ','
   }
 }

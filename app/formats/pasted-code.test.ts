@@ -6,10 +6,10 @@ test.each([
   ['\n~~~\r\nlog(1)\r\n~~~\r\n', 'log(1)'],
   ['\u200Blog(1)\u2060', 'log(1)'],
   ["db.query('select\u00A01')", "db.query('select 1')"],
-  // As it is: a fence without its partner, what joins letters, and ordinary code.
+  // An unmatched fence, a zero-width joiner, and ordinary code are left unchanged.
   ['```\nlog(1)', '```\nlog(1)'],
   ["log('👩\u200D🚀 für “Köln”')\n", "log('👩\u200D🚀 für “Köln”')\n"],
   ['  a\n\n', '  a\n\n'],
-])('pasted code: %j', (copied, meant) => {
-  expect(meantCode(copied)).toBe(meant)
+])('cleans up the pasted code %j', (copied, expected) => {
+  expect(meantCode(copied)).toBe(expected)
 })

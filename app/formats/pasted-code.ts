@@ -1,26 +1,35 @@
-/** Code copied from a page, a chat or a word processor, and what comes with it unseen. */
+/**
+ * Removes the fences and invisible characters from code copied from a web page, chat, or word
+ * processor.
+ */
 
-/** A line of Markdown that begins or ends a block of code. */
+/** Matches a Markdown line that opens or closes a code block. */
 export const fenceLine = /^[ \t]*(?:`{3,}|~{3,})[ \t]*[\w+-]*[ \t]*\r?$/
 
-/** Characters without a width that no text needs; not those that join letters or emoji. */
-const unseen = /[\u00AD\u200B\u200E\u200F\u202A-\u202E\u2060\uFEFF]/g
-/** Spaces at which no line breaks: code takes them for spaces, SQL does not. */
-const unbroken = /[\u00A0\u202F]/g
+/**
+ * Zero-width characters that are safe to remove. Joiners are excluded, because scripts and emoji
+ * need them.
+ */
+const zeroWidth = /[\u00AD\u200B\u200E\u200F\u202A-\u202E\u2060\uFEFF]/g
+/** No-break spaces. JavaScript treats them as whitespace, but SQL does not. */
+const noBreakSpace = /[\u00A0\u202F]/g
 
-/** A character by its number: `U+200B`. */
+/** Formats a character as its code point, such as `U+200B`. */
 export const numberOf = (character: string): string =>
   `U+${character.codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0')}`
 
-/** The number of the first character that nobody sees, or takes for a space; null for none. */
+/**
+ * Returns the code point of the first zero-width character or no-break space, or null if there is
+ * none.
+ */
 export function unseenIn(text: string): string | null {
-  const at = text.search(new RegExp(`${unseen.source}|${unbroken.source}`))
-  return at < 0 ? null : numberOf(text.charAt(at))
+  const index = text.search(new RegExp(`${zeroWidth.source}|${noBreakSpace.source}`))
+  return index < 0 ? null : numberOf(text.charAt(index))
 }
 
-/** The code that was meant: without a fence around it, and with nothing invisible in it. */
+/** Removes a surrounding Markdown fence and invisible characters. */
 export function meantCode(copied: string): string {
-  const text = copied.replace(unseen, '').replace(unbroken, ' ')
+  const text = copied.replace(zeroWidth, '').replace(noBreakSpace, ' ')
   const lines = text.trim().split(/\r?\n/)
   const isFenced = lines.length > 2 && fenceLine.test(lines[0]!) && fenceLine.test(lines.at(-1)!)
   return isFenced ? lines.slice(1, -1).join('\n') : text

@@ -1,4 +1,4 @@
-/** What a run has to tell as CSV: its trace, its metrics by step and in total, its tables. */
+/** Exports a run's trace, metric series, metric totals, and tables as CSV. */
 import type { MetricTotal } from '../protocol/run.ts'
 import type { MetricSeries } from '../trace/format.ts'
 import type { TableAt } from '../trace/indexes/table-history.ts'
@@ -6,13 +6,12 @@ import type { TraceReader } from '../trace/reader.ts'
 import { type Cell, csvPieces } from './csv.ts'
 import { toJson } from './json.ts'
 
-/** A file of a run. */
 export interface CsvFile {
   readonly name: string
   readonly pieces: Iterable<string>
 }
 
-/** Every row of the trace; payloads as JSON. */
+/** Writes every row of the trace, with payloads as JSON. */
 export function traceCsv(trace: TraceReader): Iterable<string> {
   const header = ['row', 'at_ms', 'kind', 'instance', 'peer', 'name', 'parent', 'request', 'line']
   return csvPieces([...header, 'value', 'payload'], traceRecords(trace))
@@ -38,8 +37,8 @@ function* traceRecords(trace: TraceReader): Generator<Cell[]> {
 }
 
 /**
- * Metrics by step of virtual time, a record for each point. `value` is what {@link MetricSeries}
- * says of its kind; percentiles are in ms where the kind is `latency`.
+ * Writes one record per metric and time step. {@link MetricSeries} defines `value` for each kind.
+ * Percentiles of `latency` metrics are in milliseconds.
  */
 export function seriesCsv(series: readonly MetricSeries[]): Iterable<string> {
   const header = ['metric', 'kind', 'from_ms', 'until_ms', 'value', 'p50', 'p95', 'p99', 'max']
@@ -54,7 +53,7 @@ function* seriesRecords(series: readonly MetricSeries[]): Generator<Cell[]> {
   }
 }
 
-/** Metrics over the whole run, a record each. */
+/** Writes one record per metric, with its totals for the whole run. */
 export function totalsCsv(metrics: Readonly<Record<string, MetricTotal>>): Iterable<string> {
   const header = ['metric', 'count', 'per_second', 'mean', 'p50', 'p95', 'p99', 'p999', 'max']
   const records = Object.entries(metrics).map(([name, total]): Cell[] => {
@@ -64,7 +63,7 @@ export function totalsCsv(metrics: Readonly<Record<string, MetricTotal>>): Itera
   return csvPieces([...header, 'last'], records)
 }
 
-/** A table as it is at an instant; cells as Postgres prints them. */
+/** Writes a snapshot of a table, with cells in PostgreSQL's text format. */
 export function tableCsv(table: Pick<TableAt, 'columns' | 'slots'>): Iterable<string> {
   return csvPieces(
     table.columns,
@@ -72,7 +71,7 @@ export function tableCsv(table: Pick<TableAt, 'columns' | 'slots'>): Iterable<st
   )
 }
 
-/** A CSV for each table, named by its service and its own name. */
+/** Returns one CSV file per table, named after the service and the table. */
 export function tableFiles(tables: readonly TableAt[]): CsvFile[] {
   return tables.map((table) => ({
     name: `${table.service}.${table.table}.csv`,

@@ -3,20 +3,20 @@ import { drawn } from '../../tests/fixtures/trace.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { spansOf } from './spans.ts'
 
-/** One line a span, indented below the span it happened within. */
-function told(trace: TraceReader): string {
+/** Formats one line per span, indented below its parent. */
+function formatSpans(trace: TraceReader): string {
   const depth = new Map<number, number>([[0, -1]])
   const lines = spansOf(trace).all.map((span) => {
     depth.set(span.row, depth.get(span.parent)! + 1)
     const { role, name, startUs, endUs, failure } = span
     const lane = trace.lane(span.lane).name
-    const place = `${'  '.repeat(depth.get(span.row)!)}${role} ${lane} ${name}`
-    return `${place} ${startUs}–${endUs}${failure === '' ? '' : ` ✗ ${failure}`}`
+    const label = `${'  '.repeat(depth.get(span.row)!)}${role} ${lane} ${name}`
+    return `${label} ${startUs}–${endUs}${failure === '' ? '' : ` ✗ ${failure}`}`
   })
   return `\n${lines.join('\n')}\n`
 }
 
-test('spans: a call that queries, publishes and is answered', () => {
+test('builds the spans of a call that queries, publishes, and replies', () => {
   const trace = drawn(`
     load shop · broker broker
     1000  shop   send     →order placeOrder #1
@@ -34,7 +34,7 @@ test('spans: a call that queries, publishes and is answered', () => {
     2800  stock  ack      →broker created <12 #1 =12
     3000  shop   resume   →order placeOrder <11 #1 =1
   `)
-  expect(told(trace)).toMatchInlineSnapshot(`
+  expect(formatSpans(trace)).toMatchInlineSnapshot(`
     "
     client shop placeOrder 1000–3000
       server order placeOrder 1400–2600
@@ -46,7 +46,7 @@ test('spans: a call that queries, publishes and is answered', () => {
   `)
 })
 
-test('spans: failures say why, a crash ends what was open, the rest ends with the trace', () => {
+test('records failure messages and ends open spans at a crash or at the end of the trace', () => {
   const trace = drawn(`
     load shop
     1000  shop   send     →order a #1
@@ -62,7 +62,7 @@ test('spans: failures say why, a crash ends what was open, the rest ends with th
     2900  order  receive  →shop a <10 #10
     3000  order  log      'still here' <11 #10
   `)
-  expect(told(trace)).toMatchInlineSnapshot(`
+  expect(formatSpans(trace)).toMatchInlineSnapshot(`
     "
     client shop a 1000–2000 ✗ the connection broke
       server order a 1400–1800 ✗ the instance crashed
@@ -75,7 +75,7 @@ test('spans: failures say why, a crash ends what was open, the rest ends with th
   `)
 })
 
-test('spans: a timer is a span of its own, and what it does for a request is tied to that', () => {
+test('gives a timer its own span and links its work to the request', () => {
   const trace = drawn(`
     load shop · broker broker
     1000  shop   arrive   →order place #1
@@ -89,7 +89,7 @@ test('spans: a timer is a span of its own, and what it does for a request is tie
     2600  broker accept   →order created <8 #1
     2700  order  confirm  →broker created <9 #1 =8
   `)
-  expect(told(trace)).toMatchInlineSnapshot(`
+  expect(formatSpans(trace)).toMatchInlineSnapshot(`
     "
     server order place 1000–1100
     internal order timer 2000–2700

@@ -1,6 +1,5 @@
 /**
- * Spans: what has a beginning and an end, nested as one caused the other. For tools that know
- * traces only in this form.
+ * Converts trace rows to spans, nested by causality, for tools that only understand spans.
  *
  *   client ├─ send ──────────────────────────── resume ┤
  *   server      ├─ receive ───────────── reply ┤
@@ -12,42 +11,40 @@ import { Handlers } from '../trace/indexes/handlers.ts'
 import { findRequestRow } from '../trace/message-endpoints.ts'
 import type { TraceReader } from '../trace/reader.ts'
 
-/** One span. Rows are trace rows, times virtual µs. */
+/** A span. Times are in virtual microseconds. */
 export interface Span {
-  /** Row that begins it; its identity. */
+  /** The row that starts the span, which also identifies it. */
   readonly row: number
-  /** Row that ended it; 0 if nothing did. */
+  /** The row that ends the span, or 0 if there is none. */
   endRow: number
-  /** Row of the span it happened within; 0 for none. */
+  /** The row of the parent span, or 0 if there is none. */
   readonly parent: number
-  /** Row that its whole tree is known by: the same for all of one tree. */
+  /** The row that identifies the span's tree. */
   readonly root: number
-  /** Row of the span of the request it is work for, where that is another tree's; else 0. */
+  /** The span of the originating request if it is in another tree. Otherwise, 0. */
   readonly link: number
-  /** Row of the request it is work for; 0 for none. */
+  /** The row of the originating request, or the span's own row if there is none. */
   readonly request: number
-  /** Number of the lane it happened on. */
   readonly lane: number
   readonly role: 'server' | 'client' | 'producer' | 'consumer' | 'internal'
-  /** Method, topic, queue or statement. */
+  /** The method, topic, queue, or SQL statement. */
   readonly name: string
   readonly startUs: number
   endUs: number
-  /** Why it failed; empty if it did not. */
+  /** The failure message, or '' if the span did not fail. */
   failure: string
 }
 
-/** The spans of a trace. */
 export interface Spans {
-  /** In the order they begin. */
+  /** The spans in start order. */
   readonly all: readonly Span[]
-  /** By the row that begins each. */
+  /** The spans by start row. */
   readonly byRow: ReadonlyMap<number, Span>
-  /** Has seen all rows of the trace. */
+  /** A handler index that covers the whole trace. */
   readonly handlers: Handlers
 }
 
-const endings = new Set<number>([
+const endKinds = new Set<number>([
   EventKind.reply,
   EventKind.fail,
   EventKind.ack,
@@ -60,7 +57,7 @@ const endings = new Set<number>([
   EventKind.worked,
   EventKind.wake,
 ])
-const failures = new Set<number>([
+const failureKinds = new Set<number>([
   EventKind.fail,
   EventKind.nack,
   EventKind.reject,
@@ -80,9 +77,9 @@ const roles: Partial<Record<number, Span['role']>> = {
 }
 
 /**
- * All spans of a trace. One that nothing ended lasts until its instance crashed, else until the end
- * of the trace; a timer's or of work taken up again, which no row ends, until the last row of its
- * code.
+ * Builds all spans of a trace. An unfinished span lasts until its instance crashes or the trace
+ * ends. The span of a timer or of resumed stored work has no end event, so it lasts until the last
+ * row that its code produces.
  */
 export function spansOf(trace: TraceReader): Spans {
   const handlers = new Handlers(trace)
@@ -92,24 +89,24 @@ export function spansOf(trace: TraceReader): Spans {
   const open = new Map<number, Span>()
   for (let row = 1; row <= trace.count; row++) {
     const kind = trace.kind(row)
-    if (endings.has(kind)) end(trace, open, beginningOf(trace, handlers, row), row)
-    else if (endsLife(kind)) crash(trace, open, row)
-    lengthen(trace, handlers, byRow, row)
-    const span = begin(trace, handlers, byRow, row)
+    if (endKinds.has(kind)) endSpan(trace, open, findStartRow(trace, handlers, row), row)
+    else if (endsLife(kind)) endCrashedSpans(trace, open, row)
+    extendSpan(trace, handlers, byRow, row)
+    const span = startSpan(trace, handlers, byRow, row)
     if (span === null) continue
     all.push(span)
     byRow.set(row, span)
-    if (!isEndless(kind)) open.set(row, span)
+    if (!hasNoEndEvent(kind)) open.set(row, span)
   }
   const lastUs = trace.count === 0 ? 0 : trace.time(trace.count)
   for (const span of open.values()) span.endUs = lastUs
   return { all, byRow, handlers }
 }
 
-/** No row ends the code of a timer, or of stored work that is taken up again. */
-const isEndless = (kind: number) => kind === EventKind.fire || kind === EventKind.rejoin
+/** Timer callbacks and resumed stored work have no end event. */
+const hasNoEndEvent = (kind: number) => kind === EventKind.fire || kind === EventKind.rejoin
 
-function begin(
+function startSpan(
   trace: TraceReader,
   handlers: Handlers,
   byRow: ReadonlyMap<number, Span>,
@@ -119,46 +116,49 @@ function begin(
   const role = roles[kind]
   if (role === undefined) return null
   const isArrival = handlers.of(row) === row
-  const above = byRow.get(isArrival ? causeOf(trace, handlers, row) : handlers.of(row))
+  const parentSpan = byRow.get(isArrival ? findCausingSpan(trace, handlers, row) : handlers.of(row))
   const request = trace.request(row)
-  const root = above?.root ?? (request || row)
+  const root = parentSpan?.root ?? (request || row)
   return {
     row,
     endRow: 0,
-    parent: above?.row ?? 0,
+    parent: parentSpan?.row ?? 0,
     root,
-    link: request !== root && request !== above?.row && byRow.has(request) ? request : 0,
+    link: request !== root && request !== parentSpan?.row && byRow.has(request) ? request : 0,
     request: request || row,
     lane: isArrival ? handlers.laneOf(row) : trace.instance(row),
     role,
-    name: nameOf(trace, row),
+    name: getSpanName(trace, row),
     startUs: trace.time(row),
     endUs: trace.time(row),
     failure: '',
   }
 }
 
-function nameOf(trace: TraceReader, row: number): string {
+function getSpanName(trace: TraceReader, row: number): string {
   if (trace.kind(row) === EventKind.fire) return 'timer'
   if (trace.kind(row) === EventKind.rejoin) return 'stored work'
   return trace.name(row) || trace.kindName(row)
 }
 
-/** The span behind an arrival: a send or publish, who set a request's timer, or who stored it. */
-function causeOf(trace: TraceReader, handlers: Handlers, row: number): number {
-  let at = trace.parent(row)
-  if (trace.kind(row) === EventKind.fire) return trace.request(row) === 0 ? 0 : handlers.of(at)
+/**
+ * Returns the parent span of an arrival: the send or publish, or the handler that set the timer or
+ * stored the work.
+ */
+function findCausingSpan(trace: TraceReader, handlers: Handlers, row: number): number {
+  let current = trace.parent(row)
+  if (trace.kind(row) === EventKind.fire) return trace.request(row) === 0 ? 0 : handlers.of(current)
   if (trace.kind(row) === EventKind.rejoin) return handlers.of(trace.value(row))
-  for (let hops = 0; at !== 0 && hops < 4; at = trace.parent(at), hops++) {
-    const kind = trace.kind(at)
-    if (kind === EventKind.send || kind === EventKind.publish) return at
+  for (let hops = 0; current !== 0 && hops < 4; current = trace.parent(current), hops++) {
+    const kind = trace.kind(current)
+    if (kind === EventKind.send || kind === EventKind.publish) return current
   }
-  // A load that calls at the door leaves from nowhere.
+  // An `arrive` call from a load has no sending span.
   return 0
 }
 
-/** The row that began what `row` ends; 0 if it cannot be told. */
-function beginningOf(trace: TraceReader, handlers: Handlers, row: number): number {
+/** Returns the start row of the span that `row` ends, or 0 if it is unknown. */
+function findStartRow(trace: TraceReader, handlers: Handlers, row: number): number {
   const parent = trace.parent(row)
   switch (trace.kind(row)) {
     case EventKind.reply:
@@ -170,66 +170,66 @@ function beginningOf(trace: TraceReader, handlers: Handlers, row: number): numbe
     case EventKind.reject: {
       if (parent === 0) return findRequestRow(trace, row)
       const callee = handlers.of(parent)
-      const answered =
+      const hasResponse =
         trace.kind(parent) === EventKind.reply || trace.kind(parent) === EventKind.fail
-      return answered && callee !== 0 ? trace.parent(callee) : findRequestRow(trace, row)
+      return hasResponse && callee !== 0 ? trace.parent(callee) : findRequestRow(trace, row)
     }
     default:
-      return ancestor(trace, row)
+      return findStartAncestor(trace, row)
   }
 }
 
-/** The nearest row above that begins a statement, a publication, work or sleep. */
-function ancestor(trace: TraceReader, row: number): number {
-  let at = trace.parent(row)
-  for (let hops = 0; at !== 0 && hops < 4; at = trace.parent(at), hops++) {
-    const kind = trace.kind(at)
-    const begins = [
+/** Returns the nearest ancestor row that starts a query, publish, work, or sleep. */
+function findStartAncestor(trace: TraceReader, row: number): number {
+  let current = trace.parent(row)
+  for (let hops = 0; current !== 0 && hops < 4; current = trace.parent(current), hops++) {
+    const kind = trace.kind(current)
+    const startKinds = [
       EventKind.query,
       EventKind.publish,
       EventKind.work,
       EventKind.sleep,
     ] as readonly number[]
-    if (begins.includes(kind)) return at
+    if (startKinds.includes(kind)) return current
   }
   return 0
 }
 
-function end(trace: TraceReader, open: Map<number, Span>, begun: number, row: number): void {
-  const span = open.get(begun)
+function endSpan(trace: TraceReader, open: Map<number, Span>, startRow: number, row: number): void {
+  const span = open.get(startRow)
   if (span === undefined) return
-  open.delete(begun)
+  open.delete(startRow)
   span.endRow = row
   span.endUs = trace.time(row)
-  if (failures.has(trace.kind(row))) span.failure = messageOf(trace.payload(row))
+  if (failureKinds.has(trace.kind(row))) span.failure = getFailureMessage(trace.payload(row))
 }
 
-/** Such code goes on as long as rows come of it. */
-function lengthen(
+/** Extends a span that has no end event to include this row. */
+function extendSpan(
   trace: TraceReader,
   handlers: Handlers,
   byRow: ReadonlyMap<number, Span>,
   row: number,
 ): void {
   const handler = handlers.of(row)
-  if (handler === 0 || handler === row || !isEndless(trace.kind(handler))) return
+  if (handler === 0 || handler === row || !hasNoEndEvent(trace.kind(handler))) return
   const span = byRow.get(handler)!
   if (span.lane !== trace.instance(row)) return
   span.endRow = row
   span.endUs = trace.time(row)
 }
 
-function crash(trace: TraceReader, open: Map<number, Span>, row: number): void {
-  for (const [begun, span] of open) {
+function endCrashedSpans(trace: TraceReader, open: Map<number, Span>, row: number): void {
+  for (const [startRow, span] of open) {
     if (span.lane !== trace.instance(row)) continue
-    open.delete(begun)
+    open.delete(startRow)
     span.endRow = row
     span.endUs = trace.time(row)
     span.failure = 'the instance crashed'
   }
 }
 
-function messageOf(payload: unknown): string {
+function getFailureMessage(payload: unknown): string {
   const { message } = (payload ?? {}) as { message?: unknown }
   return typeof message === 'string' && message !== '' ? message : 'failed'
 }

@@ -32,11 +32,11 @@ const result: RunResult = {
   idleFaults: [],
   remarks: [],
 }
-const parsed = (format: TraceFormat) =>
+const exportAndParse = (format: TraceFormat) =>
   JSON.parse([...tracePieces(format, { trace, result, series: [] })].join(''))
 
-test('json: the run, and every row as an object', () => {
-  const { rows, ...head } = parsed('json')
+test('exports the run and every row as JSON objects', () => {
+  const { rows, ...head } = exportAndParse('json')
   expect(head).toMatchObject({ lab: 'outbox', seed: 7, fingerprint: result.fingerprint })
   expect(rows).toHaveLength(6)
   expect(rows[0]).toEqual({
@@ -54,12 +54,12 @@ test('json: the run, and every row as an object', () => {
   })
 })
 
-test('chrome: a thread for each lane, slices, an arrow for the message, marks, counters', () => {
-  const { traceEvents, otherData } = parsed('chrome')
+test('exports Chrome threads, slices, flow arrows, instant events, and counters', () => {
+  const { traceEvents, otherData } = exportAndParse('chrome')
   expect(otherData).toMatchObject({ seed: '7', fingerprint: result.fingerprint })
-  const named = traceEvents.filter(({ ph }: { ph: string }) => ph === 'M')
+  const metadata = traceEvents.filter(({ ph }: { ph: string }) => ph === 'M')
   expect(
-    named.map(({ name, pid, tid, args }: Record<string, unknown>) => {
+    metadata.map(({ name, pid, tid, args }: Record<string, unknown>) => {
       return `${name} ${pid}/${tid} ${(args as { name: string }).name}`
     }),
   ).toEqual([
@@ -70,13 +70,13 @@ test('chrome: a thread for each lane, slices, an arrow for the message, marks, c
     'process_name 3/0 order',
     'thread_name 3/3 order#2',
   ])
-  const told = traceEvents
-    .filter((it: { ph: string }) => it.ph !== 'M')
+  const summaries = traceEvents
+    .filter((event: { ph: string }) => event.ph !== 'M')
     .map(({ ph, name, ts, dur, pid, tid, args }: Record<string, unknown>) => {
-      const more = ph === 'C' ? JSON.stringify(args) : (dur ?? '')
-      return `${ph} ${name} ${ts} on ${pid}/${tid} ${more}`.trim()
+      const detail = ph === 'C' ? JSON.stringify(args) : (dur ?? '')
+      return `${ph} ${name} ${ts} on ${pid}/${tid} ${detail}`.trim()
     })
-  expect(told).toEqual([
+  expect(summaries).toEqual([
     'X a 1000 on 2/2 800',
     'X a 1400 on 3/3 400',
     'X select 1 1500 on 3/3 200',
@@ -89,8 +89,8 @@ test('chrome: a thread for each lane, slices, an arrow for the message, marks, c
   ])
 })
 
-test('otlp: resources, ids, parents, times and failures as the protocol wants them', () => {
-  const { resourceSpans } = parsed('otlp')
+test('exports OTLP resources, IDs, parents, times, and failures', () => {
+  const { resourceSpans } = exportAndParse('otlp')
   expect(resourceSpans).toHaveLength(2)
   const [, order] = resourceSpans
   expect(order.resource.attributes.slice(0, 2)).toEqual([
@@ -113,20 +113,20 @@ test('otlp: resources, ids, parents, times and failures as the protocol wants th
     parentSpanId: '0000000000000002',
     name: 'select 1',
     kind: 3,
-    // 2026-01-01 00:00:00 UTC and 1.5 ms, 1.7 ms.
+    // These are 1.5 ms and 1.7 ms after 2026-01-01 00:00:00 UTC.
     startTimeUnixNano: '1767225600001500000',
     endTimeUnixNano: '1767225600001700000',
     status: { code: 2, message: 'no such table' },
   })
 })
 
-test('otlp: two measured runs, which have no fingerprint, share no ids', () => {
-  const idsOf = (start: number) => {
+test('gives different OTLP IDs to two runs that have no fingerprint', () => {
+  const getTraceId = (start: number) => {
     const measured = drawn(`\n  load shop\n  ${start}  shop send →order#1 a #1 {"id":3}\n`)
     const run = { trace: measured, result: { ...result, fingerprint: '' }, series: [] }
     const [id] = /"traceId":"[0-9a-f]{32}"/.exec([...tracePieces('otlp', run)].join(''))!
     return id
   }
-  expect(idsOf(1_000)).toBe(idsOf(1_000))
-  expect(idsOf(1_000)).not.toBe(idsOf(1_001))
+  expect(getTraceId(1_000)).toBe(getTraceId(1_000))
+  expect(getTraceId(1_000)).not.toBe(getTraceId(1_001))
 })

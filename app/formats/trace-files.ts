@@ -1,4 +1,4 @@
-/** The forms a run's trace is written in, for the command line and the window. */
+/** The trace export formats that the CLI and the app offer. */
 import type { RunResult } from '../protocol/run.ts'
 import type { MetricSeries } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
@@ -9,12 +9,11 @@ import { otlpTracePieces } from './otlp-trace.ts'
 import { traceCsv } from './run-csv.ts'
 import { jsonPieces } from './trace-json.ts'
 
-/** Formats of a trace. `otlp` is its spans; metrics and logs are requests of their own there. */
+/** `otlp` contains only spans, because OTLP uses separate requests for metrics and logs. */
 export const traceFormats = ['otlp', 'otlp-metrics', 'otlp-logs', 'chrome', 'json', 'csv'] as const
-/** One of {@link traceFormats}. */
 export type TraceFormat = (typeof traceFormats)[number]
 
-/** A run that has ended, as far as a file tells of it. */
+/** The data of a finished run that can be exported. */
 export interface Recorded {
   readonly trace: TraceReader
   readonly result: RunResult
@@ -30,7 +29,7 @@ const writers: Readonly<Record<TraceFormat, (run: Recorded) => Iterable<string>>
   csv: ({ trace }) => traceCsv(trace),
 }
 
-/** Pieces of the text of a whole file: a long trace is never one string. */
+/** Returns the file contents in chunks, so that a long trace is never held in one string. */
 export function tracePieces(format: TraceFormat, run: Recorded): Iterable<string> {
   return writers[format](run)
 }

@@ -1,14 +1,14 @@
-/** A trace as JSON of our own: `{ …the run…, rows: [ … ] }`, every row as an object. */
+/** Exports a trace in Orrery's own JSON format: the run's fields and a `rows` array of objects. */
 import type { RunResult } from '../protocol/run.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { toJson } from './json.ts'
 import { listed } from './otlp.ts'
 
-/** The whole file in pieces: a long trace is never one string. */
+/** Yields the file in chunks, so that a long trace is never held in one string. */
 export function* jsonPieces(trace: TraceReader, result: RunResult): Generator<string> {
   const { tables: _tables, metrics: _metrics, ...head } = result
   yield `${toJson(head).slice(0, -1)},"rows":[`
-  yield* listed(rowNumbers(trace), (row) => toJson(rowOf(trace, row)))
+  yield* listed(rowNumbers(trace), (row) => toJson(buildRowObject(trace, row)))
   yield '\n]}\n'
 }
 
@@ -16,7 +16,7 @@ function* rowNumbers(trace: TraceReader): Generator<number> {
   for (let row = 1; row <= trace.count; row++) yield row
 }
 
-function rowOf(trace: TraceReader, row: number) {
+function buildRowObject(trace: TraceReader, row: number) {
   return {
     row,
     atMs: trace.time(row) / 1_000,

@@ -1,51 +1,53 @@
 /**
- * Spans on tracks, for viewers that draw one stack of slices a track. What an instance does at the
- * same time overlaps, and slices of one track must lie inside each other or apart:
+ * Assigns spans to tracks for viewers that draw one stack of slices per track. Slices on a track
+ * must be nested or disjoint, so concurrent work on an instance needs several tracks:
  *
  *   order      placeOrder ├──────── insert ├──┤ ──────┤
  *   order · 2      placeOrder ├───────────────┤
  */
 import type { Span } from './spans.ts'
 
-/** One track of a lane. */
 export interface Track {
   readonly lane: number
-  /** Place among the lane's tracks, from 0. */
+  /** The zero-based index among the lane's tracks. */
   readonly place: number
 }
 
-/** The tracks a trace needs, and which each span lies on. */
+/** The tracks of a trace and the assignment of spans to them. */
 export interface Tracks {
   readonly all: readonly Track[]
-  /** Row of a span → place in {@link all}. */
+  /** Maps the row of a span to an index in {@link all}. */
   readonly bySpan: ReadonlyMap<number, number>
 }
 
-/** Spans that are open on one track, the outermost first. */
+/** The open spans on one track, outermost first. */
 interface Stack {
   readonly index: number
   readonly place: number
   readonly open: Span[]
 }
 
-/** A lane's stacks: those with something on them by when that ends, the empty ones by place. */
+/** The stacks of a lane. Busy stacks are ordered by end time, and free stacks by index. */
 interface LaneStacks {
   count: number
   readonly busy: Heap<Stack>
   readonly free: Heap<Stack>
 }
 
-/** Spreads spans, given in the order they begin. A span lies within its parent where it can. */
+/**
+ * Assigns spans, which must be in start order, to tracks. A span shares its parent's track if it
+ * fits.
+ */
 export function tracksOf(spans: readonly Span[]): Tracks {
   const all: Track[] = []
   const bySpan = new Map<number, number>()
   const lanes = new Map<number, LaneStacks>()
   const stacks: Stack[] = []
   for (const span of spans) {
-    const lane = lanes.get(span.lane) ?? newLane(lanes, span.lane)
+    const lane = lanes.get(span.lane) ?? addLane(lanes, span.lane)
     const parent = stacks[bySpan.get(span.parent) ?? -1]
     const within = parent !== undefined && fitsWithin(parent, span)
-    const stack = within ? parent : freeStack(lane, span.startUs, all, stacks, span.lane)
+    const stack = within ? parent : acquireStack(lane, span.startUs, all, stacks, span.lane)
     stack.open.push(span)
     bySpan.set(span.row, stack.index)
     if (!within) lane.busy.push(stack)
@@ -53,26 +55,26 @@ export function tracksOf(spans: readonly Span[]): Tracks {
   return { all, bySpan }
 }
 
-function newLane(lanes: Map<number, LaneStacks>, lane: number): LaneStacks {
-  const made = {
+function addLane(lanes: Map<number, LaneStacks>, lane: number): LaneStacks {
+  const stacks = {
     count: 0,
     busy: new Heap<Stack>(({ open }) => open[0]!.endUs),
     free: new Heap<Stack>(({ place }) => place),
   }
-  lanes.set(lane, made)
-  return made
+  lanes.set(lane, stacks)
+  return stacks
 }
 
-/** Innermost of what is still open is its parent, and outlasts it. */
+/** Returns whether the innermost open span is the parent of `span` and ends no earlier. */
 function fitsWithin({ open }: Stack, span: Span): boolean {
-  // The outermost stays: who empties a stack is the lane's to say.
+  // The outermost span stays, because only `acquireStack` may empty a stack.
   while (open.length > 1 && open.at(-1)!.endUs <= span.startUs) open.pop()
   const top = open.at(-1)
   if (top === undefined || top.row !== span.parent || top.lane !== span.lane) return false
   return top.endUs > span.startUs && top.endUs >= span.endUs
 }
 
-function freeStack(
+function acquireStack(
   lane: LaneStacks,
   nowUs: number,
   all: Track[],
@@ -93,7 +95,7 @@ function freeStack(
   return stack
 }
 
-/** A binary heap: the item with the least key is on top. Keys of items in it must not change. */
+/** A binary min-heap. The key of an item must not change while the item is in the heap. */
 class Heap<Item> {
   readonly #items: Item[] = []
   readonly #keyOf: (item: Item) => number
@@ -108,38 +110,38 @@ class Heap<Item> {
 
   push(item: Item): void {
     const items = this.#items
-    let at = items.push(item) - 1
-    while (at > 0) {
-      const above = (at - 1) >>> 1
-      if (this.#keyOf(items[above]!) <= this.#keyOf(item)) break
-      items[at] = items[above]!
-      at = above
+    let index = items.push(item) - 1
+    while (index > 0) {
+      const parent = (index - 1) >>> 1
+      if (this.#keyOf(items[parent]!) <= this.#keyOf(item)) break
+      items[index] = items[parent]!
+      index = parent
     }
-    items[at] = item
+    items[index] = item
   }
 
   pop(): Item | undefined {
     const items = this.#items
     const top = items[0]
     const last = items.pop()
-    if (last !== undefined && items.length > 0) this.#sink(last)
+    if (last !== undefined && items.length > 0) this.#siftDown(last)
     return top
   }
 
-  #sink(item: Item): void {
+  #siftDown(item: Item): void {
     const items = this.#items
-    let at = 0
+    let index = 0
     for (;;) {
-      let below = at * 2 + 1
-      if (below >= items.length) break
-      const other = below + 1
-      if (other < items.length && this.#keyOf(items[other]!) < this.#keyOf(items[below]!)) {
-        below = other
+      let child = index * 2 + 1
+      if (child >= items.length) break
+      const sibling = child + 1
+      if (sibling < items.length && this.#keyOf(items[sibling]!) < this.#keyOf(items[child]!)) {
+        child = sibling
       }
-      if (this.#keyOf(items[below]!) >= this.#keyOf(item)) break
-      items[at] = items[below]!
-      at = below
+      if (this.#keyOf(items[child]!) >= this.#keyOf(item)) break
+      items[index] = items[child]!
+      index = child
     }
-    items[at] = item
+    items[index] = item
   }
 }

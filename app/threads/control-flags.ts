@@ -1,73 +1,81 @@
-/** What the hub sets and an instance's thread obeys at once, in shared memory: by lane. */
+/**
+ * Per-lane flags in shared memory. The coordinator sets them, and instance threads see them
+ * immediately.
+ */
 import type { Fault } from '../sdk/orrery.d.ts'
 import { maxThreads } from './trace-memory.ts'
 
-// Taken before the services' realm loses them.
+// Captured before these globals are removed from the service realm.
 const { add, load, notify, store, sub, wait } = Atomics
-const Memory = SharedArrayBuffer
+const SharedBuffer = SharedArrayBuffer
 
-/** Point faults a run may have. */
+/** The maximum number of crash faults that a run can bind to SDK calls. */
 const maxPoints = 64
-/** Messages an instance may be ahead of the hub before it waits. */
-const mostAhead = 20_000
+/**
+ * The number of unprocessed messages that an instance can send before it must wait for the
+ * coordinator.
+ */
+const maxUnprocessedMessages = 20_000
 
-const pausedAt = 0
-const callsAt = maxThreads
-const sentAt = 2 * maxThreads
-const takenAt = 3 * maxThreads
-const leftAt = 4 * maxThreads
+const pausedOffset = 0
+const callsOffset = maxThreads
+const sentOffset = 2 * maxThreads
+const processedOffset = 3 * maxThreads
+const countdownOffset = 4 * maxThreads
 
 type CrashFault = Extract<Fault, { kind: 'crash' }>
 
-/** The memory behind {@link ControlFlags}. */
+/** The shared memory behind {@link ControlFlags}. `whole` holds the integer flags and counters. */
 export interface LeverMemory {
   readonly whole: SharedArrayBuffer
   readonly slowness: SharedArrayBuffer
-  /** Crashes bound to SDK calls; the others are the hub's own affair. */
+  /** The crashes that are bound to SDK calls. The coordinator schedules timed crashes itself. */
   readonly points: readonly CrashFault[]
 }
 
-/** Levers for a run with these faults. Throws a RangeError for more than can be bound to calls. */
+/**
+ * Allocates the flags for a run. Throws a RangeError if too many crashes are bound to SDK calls.
+ */
 export function allocateLevers(faults: readonly Fault[]): LeverMemory {
   const points = faults.filter(
     (fault): fault is CrashFault => fault.kind === 'crash' && !('atMs' in fault.when),
   )
   if (points.length > maxPoints)
     throw new RangeError(`At most ${maxPoints} crashes can be bound to calls on real threads`)
-  const whole = new Memory(4 * (leftAt + maxPoints))
+  const whole = new SharedBuffer(4 * (countdownOffset + maxPoints))
   const numbers = new Int32Array(whole)
   for (const [index, { when }] of points.entries())
-    numbers[leftAt + index] = 'nth' in when ? when.nth : 1
-  const slowness = new Memory(8 * maxThreads)
+    numbers[countdownOffset + index] = 'nth' in when ? when.nth : 1
+  const slowness = new SharedBuffer(8 * maxThreads)
   new Float64Array(slowness).fill(1)
   return { whole, slowness, points }
 }
 
-/** One thread's view of the levers. */
+/** One thread's view of the shared control flags. */
 export class ControlFlags {
   readonly points: readonly CrashFault[]
-  readonly #whole: Int32Array
+  readonly #integers: Int32Array
   readonly #slowness: Float64Array
 
   constructor(memory: LeverMemory) {
     this.points = memory.points
-    this.#whole = new Int32Array(memory.whole)
+    this.#integers = new Int32Array(memory.whole)
     this.#slowness = new Float64Array(memory.slowness)
   }
 
   pause(lane: number): void {
-    store(this.#whole, pausedAt + lane, 1)
+    store(this.#integers, pausedOffset + lane, 1)
   }
   unpause(lane: number): void {
-    store(this.#whole, pausedAt + lane, 0)
-    notify(this.#whole, pausedAt + lane)
+    store(this.#integers, pausedOffset + lane, 0)
+    notify(this.#integers, pausedOffset + lane)
   }
   isPaused(lane: number): boolean {
-    return load(this.#whole, pausedAt + lane) === 1
+    return load(this.#integers, pausedOffset + lane) === 1
   }
-  /** Stops this thread for as long as its instance is paused. */
+  /** Blocks the calling thread while its instance is paused. */
   waitWhilePaused(lane: number): void {
-    while (this.isPaused(lane)) wait(this.#whole, pausedAt + lane, 1)
+    while (this.isPaused(lane)) wait(this.#integers, pausedOffset + lane, 1)
   }
 
   slow(lane: number, factor: number): void {
@@ -77,40 +85,40 @@ export class ControlFlags {
     return this.#slowness[lane]!
   }
 
-  /** Counts an SDK call of a replica, over all its lives. */
+  /** Counts an SDK call of a replica, across restarts. */
   countCall(lane: number): number {
-    return add(this.#whole, callsAt + lane, 1) + 1
+    return add(this.#integers, callsOffset + lane, 1) + 1
   }
-  /** Counts down a point fault; true for the one call that sets it off. */
+  /** Decrements the counter of a crash point. Returns true for the one call that triggers it. */
   reached(point: number): boolean {
-    return sub(this.#whole, leftAt + point, 1) === 1
+    return sub(this.#integers, countdownOffset + point, 1) === 1
   }
 
-  /** So many messages are about to be sent to the hub. */
+  /** Records that `count` messages are about to be sent to the coordinator. */
   sending(lane: number, count: number): void {
-    add(this.#whole, sentAt + lane, count)
+    add(this.#integers, sentOffset + lane, count)
   }
-  /** Whether the hub has not yet worked on all that was sent. */
+  /** Returns whether the coordinator still has unprocessed messages from this lane. */
   isBehind(lane: number): boolean {
-    return load(this.#whole, sentAt + lane) !== load(this.#whole, takenAt + lane)
+    return load(this.#integers, sentOffset + lane) !== load(this.#integers, processedOffset + lane)
   }
-  /** Waits where the hub is too far behind. */
+  /** Applies backpressure by blocking while the coordinator is too far behind. */
   waitForHub(lane: number): void {
-    const ahead = load(this.#whole, sentAt + lane)
+    const sent = load(this.#integers, sentOffset + lane)
     for (;;) {
-      const taken = load(this.#whole, takenAt + lane)
-      if (ahead - taken <= mostAhead) return
-      wait(this.#whole, takenAt + lane, taken, 1_000)
+      const taken = load(this.#integers, processedOffset + lane)
+      if (sent - taken <= maxUnprocessedMessages) return
+      wait(this.#integers, processedOffset + lane, taken, 1_000)
     }
   }
-  /** The hub has worked on so many. */
+  /** Records that the coordinator has processed `count` messages. */
   taken(lane: number, count: number): void {
-    add(this.#whole, takenAt + lane, count)
-    notify(this.#whole, takenAt + lane)
+    add(this.#integers, processedOffset + lane, count)
+    notify(this.#integers, processedOffset + lane)
   }
-  /** A new life begins with nothing under way. */
+  /** Resets the message counters for a new incarnation. */
   fresh(lane: number): void {
-    store(this.#whole, sentAt + lane, 0)
-    store(this.#whole, takenAt + lane, 0)
+    store(this.#integers, sentOffset + lane, 0)
+    store(this.#integers, processedOffset + lane, 0)
   }
 }

@@ -1,7 +1,7 @@
 /**
- * The middle of a run on real threads: loads, links, faults, broker, and who is alive, by the same
- * engine as in the simulation. The code of its instances runs elsewhere: it is asked by message,
- * and its answers arrive by message.
+ * Coordinates a run on real threads. It uses the simulation engine for loads, links, faults, the
+ * broker, and instance lifecycles. Service code runs in worker threads, which exchange messages
+ * with the coordinator.
  */
 import { databaseOf } from '../engine/database-port.ts'
 import type { Instance, Replica, Service } from '../engine/instances/instance.ts'
@@ -17,12 +17,12 @@ import type { SharedRecorder } from './shared-recorder.ts'
 import { Unasked } from './stub-databases.ts'
 import { awaitLine } from './trace-memory.ts'
 
-/** A service as an instance knows it. */
+/** The description of a service that is sent to instance threads. */
 export type Deployed = Pick<Service, 'name' | 'versions' | 'places'> & {
   readonly instances: readonly { readonly name: string; readonly place: string }[]
 }
 
-/** One life of an instance, as the host is asked to give it a thread. */
+/** Describes one incarnation of an instance, for which the host starts a thread. */
 export interface LifeSpec {
   readonly service: string
   readonly instance: string
@@ -32,24 +32,24 @@ export interface LifeSpec {
   readonly place: string
   readonly database: string | null
   readonly lanes: readonly Lane[]
-  /** All services with their instances, for `instances()` and for names that nobody has. */
+  /** All services and their instances, for `instances()` and for detecting unknown names. */
   readonly deployed: readonly Deployed[]
   readonly declared: number
 }
 
-/** The threads of a run, as their host gives them. */
+/** The host's interface for managing the threads of a run. */
 export interface Threads {
-  /** Starts a thread; what it sends is given to {@link Remote.hear}. */
-  start(life: LifeSpec, remote: Remote): Post
-  /** Ends a thread at once. `row` is the crash's. */
+  /** Starts a thread and passes its messages to the proxy. */
+  start(life: LifeSpec, proxy: Remote): Post
+  /** Terminates a thread immediately. `row` is the crash or stop event. */
   end(lane: number, row: number): void
-  /** Share of the time since it was last asked that an instance's thread was busy, 0 to 1. */
+  /** Returns the fraction of time, from 0 to 1, that a thread was busy since the previous call. */
   utilisation(lane: number): number
-  /** Where a thread tells where it is. */
+  /** Returns the shared header in which a thread reports its progress. */
   header(lane: number): Float64Array
 }
 
-/** What a hub is made of besides what every simulation is. */
+/** The dependencies that a coordinator needs in addition to those of a simulation. */
 export interface HubParts {
   readonly recorder: SharedRecorder
   readonly agenda: WallAgenda
@@ -58,27 +58,33 @@ export interface HubParts {
   readonly threads: Threads
 }
 
-/** Makes the hub of a run; its instances' code is started by {@link Hub.load}. */
+/**
+ * Creates the coordinator of a run. Call {@link ThreadCoordinator.load} to start the instance
+ * threads.
+ */
 export function makeHub(
   plan: Plan,
   ports: Omit<SimulationPorts, 'recorder'>,
   parts: HubParts,
 ): Hub {
-  let hub: Hub | null = null
-  const boot = (instance: Instance) => hub!.boot(instance)
+  let coordinator: Hub | null = null
+  const boot = (instance: Instance) => coordinator!.boot(instance)
   const services = plan.services.map((service) => ({ ...service, boot }))
-  hub = new Hub({ ...plan, services }, ports, parts)
-  return hub
+  coordinator = new Hub({ ...plan, services }, ports, parts)
+  return coordinator
 }
 
-/** A run whose instances live in threads of their own. */
+/** A run in which each instance has its own thread. */
 export class Hub extends WallSimulation {
   readonly levers: ControlFlags
-  /** Messages of all instances, for the rate that is shown. */
+  /**
+   * The number of messages from all instances since the last sample, for the `messages.rate`
+   * metric.
+   */
   messages = 0
   readonly #header: Float64Array
   readonly #threads: Threads
-  readonly #remotes = new Map<Replica, Remote>()
+  readonly #proxies = new Map<Replica, Remote>()
 
   constructor(plan: Plan, ports: Omit<SimulationPorts, 'recorder'>, parts: HubParts) {
     super(plan, { ...ports, databases: () => new Unasked() }, parts)
@@ -88,24 +94,27 @@ export class Hub extends WallSimulation {
     this.metrics.sample = () => this.#sample()
   }
 
-  /** Starts the threads of all first lives; resolves when their code may begin. */
+  /**
+   * Starts a thread for each initial instance. Resolves when all of them are ready to run service
+   * code.
+   */
   load(): Promise<unknown> {
     const replicas = [...this.deployment.replicas.values()]
-    return Promise.all(replicas.map((replica) => this.#remote(replica).loaded))
+    return Promise.all(replicas.map((replica) => this.#startThread(replica).loaded))
   }
 
-  /** Event: an instance's code begins, in a thread that was started before or is started now. */
+  /** Runs an instance's top-level code, and starts its thread first if necessary. */
   boot(instance: Instance): Promise<unknown> {
-    const remote = this.#remotes.get(instance.replica) ?? this.#remote(instance.replica)
-    remote.go(this.span)
-    return remote.ready
+    const proxy = this.#proxies.get(instance.replica) ?? this.#startThread(instance.replica)
+    proxy.go(this.span)
+    return proxy.ready
   }
 
-  #remote(replica: Replica): Remote {
+  #startThread(replica: Replica): Remote {
     const { instance, service, lane, name } = replica
     this.levers.fresh(lane)
-    const remote = new Remote(this, instance)
-    this.#remotes.set(replica, remote)
+    const proxy = new Remote(this, instance)
+    this.#proxies.set(replica, proxy)
     const life: LifeSpec = {
       service: service.name,
       instance: name,
@@ -127,18 +136,18 @@ export class Hub extends WallSimulation {
       ),
       declared: service.declared,
     }
-    remote.post = this.#threads.start(life, remote)
-    for (const other of this.#remotes.values()) other.joined(service.name, name, replica.place)
-    return remote
+    proxy.post = this.#threads.start(life, proxy)
+    for (const other of this.#proxies.values()) other.joined(service.name, name, replica.place)
+    return proxy
   }
 
-  /** Sends what was gathered for the instances. */
+  /** Sends the buffered messages to all instances. */
   flush(): void {
-    for (const remote of this.#remotes.values()) remote.flush()
+    for (const proxy of this.#proxies.values()) proxy.flush()
     this.rows.close()
   }
 
-  /** Closes steps of the metrics that no event has closed. */
+  /** Advances the metrics and checks for the end of the run, even if no event has occurred. */
   tick(): void {
     const { now } = this
     this.#header[headerFields.timeUs] = now
@@ -146,7 +155,7 @@ export class Hub extends WallSimulation {
     if (now >= this.endUs) this.finished = true
   }
 
-  /** A row of the engine's own is also what its threads are told by. */
+  /** Records a row and applies lifecycle events to the affected threads. */
   override record(
     kind: number,
     lane: number,
@@ -159,38 +168,38 @@ export class Hub extends WallSimulation {
   ): number {
     const row = super.record(kind, lane, peer, name, line, parent, request, value)
     if ((kind === EventKind.crash && lane !== this.messaging.lane) || kind === EventKind.stop)
-      this.#ended(lane, row)
-    else if (kind === EventKind.drain) this.#left(peer)
+      this.#terminateThread(lane, row)
+    else if (kind === EventKind.drain) this.#announceDrain(peer)
     else if (kind === EventKind.pause) this.levers.pause(lane)
     else if (kind === EventKind.unpause) this.levers.unpause(lane)
     else if (kind === EventKind.slow || kind === EventKind.unslow) this.levers.slow(lane, value)
     return row
   }
 
-  /** An instance is being stopped: `instances()` leaves it out from now on. */
-  #left(lane: number): void {
+  /** Removes a draining instance from the results of `instances()`. */
+  #announceDrain(lane: number): void {
     const { name, service } = this.recorder.lanes[lane]!
-    for (const remote of this.#remotes.values()) remote.left(service, name)
+    for (const proxy of this.#proxies.values()) proxy.left(service, name)
   }
 
-  #ended(lane: number, row: number): void {
+  #terminateThread(lane: number, row: number): void {
     this.levers.unpause(lane)
     this.#threads.end(lane, row)
-    for (const replica of this.#remotes.keys())
-      if (replica.lane === lane) this.#remotes.delete(replica)
+    for (const replica of this.#proxies.keys())
+      if (replica.lane === lane) this.#proxies.delete(replica)
   }
 
   #sample(): void {
     sampleLevels(this)
     const { metrics } = this
-    for (const replica of this.#remotes.keys()) {
+    for (const replica of this.#proxies.keys()) {
       metrics.gauge(`${replica.name}.utilisation`, this.#threads.utilisation(replica.lane))
     }
     metrics.gauge('messages.rate', (this.messages * 1e6) / metrics.stepUs)
     this.messages = 0
   }
 
-  /** An error of a service's code that its thread has already recorded. */
+  /** Collects a service error that its thread has already written to the trace. */
   noteProblem(problem: Problem, thrown: boolean): void {
     const { file, line, handler, message } = problem
     const key = `${file}:${line}:${handler}:${message.slice(0, 40)}`
@@ -200,7 +209,7 @@ export class Hub extends WallSimulation {
       this.failures.problems.set(key, { ...problem, count: 1, thrown })
   }
 
-  /** The run is over: what its threads last said of themselves. */
+  /** Copies each thread's last awaited line when the run ends. */
   close(): void {
     for (const { instance, lane } of this.deployment.replicas.values())
       instance.line = this.#threads.header(lane)[awaitLine] ?? 0

@@ -1,33 +1,33 @@
-/** Crashes bound to SDK calls, counted by the threads whose calls they are. */
+/** Triggers crashes that are bound to SDK calls, in the thread that makes the calls. */
 import { CrashPoints } from '../engine/faults/crash.ts'
 import type { Instance } from '../engine/instances/instance.ts'
 import { msToUs } from '../engine/instances/timers.ts'
 import type { Simulation } from '../engine/simulation.ts'
 import type { ControlFlags } from './control-flags.ts'
 
-/** What a crash is, told to the hub. */
+/** The details of a crash that are reported to the coordinator. */
 export interface CrashNews {
   readonly because: string
   readonly restartAfterUs: number
   readonly line: number
 }
 
-/** Counts the calls of one instance, with all others in shared memory. */
+/** Counts the SDK calls of one instance, using counters that all threads share. */
 export class CrashCalls extends CrashPoints {
-  readonly #levers: ControlFlags
-  readonly #tell: (news: CrashNews) => void
-  #dying: CrashNews | null = null
+  readonly #controlFlags: ControlFlags
+  readonly #onCrash: (report: CrashNews) => void
+  #pendingCrash: CrashNews | null = null
 
-  constructor(sim: Simulation, levers: ControlFlags, tell: (news: CrashNews) => void) {
+  constructor(sim: Simulation, controlFlags: ControlFlags, onCrash: (report: CrashNews) => void) {
     super(sim)
-    this.#levers = levers
-    this.#tell = tell
+    this.#controlFlags = controlFlags
+    this.#onCrash = onCrash
   }
 
-  override pass(instance: Instance, word: string, detail: string, line: number): 0 | 1 | 2 {
-    const levers = this.#levers
-    const calls = levers.countCall(instance.lane)
-    for (const [index, fault] of levers.points.entries()) {
+  override pass(instance: Instance, sdkFunction: string, detail: string, line: number): 0 | 1 | 2 {
+    const controlFlags = this.#controlFlags
+    const calls = controlFlags.countCall(instance.lane)
+    for (const [index, fault] of controlFlags.points.entries()) {
       if (fault.target !== instance.name && fault.target !== instance.service.name) continue
       const { when } = fault
       if (!('side' in when)) continue
@@ -36,14 +36,14 @@ export class CrashCalls extends CrashPoints {
         if (calls !== when.call) continue
         because = `${when.side} its SDK call ${when.call}`
       } else {
-        if (when.point !== word && when.point !== `${word}:${detail}`) continue
+        if (when.point !== sdkFunction && when.point !== `${sdkFunction}:${detail}`) continue
         const { side, point, nth } = when
         because = nth === 1 ? `${side} ${point}` : `${side} ${point} ${nth}`
       }
-      if (!levers.reached(index)) continue
+      if (!controlFlags.reached(index)) continue
       const { restartAfterMs } = fault
       const restartAfterUs = restartAfterMs === undefined ? -1 : msToUs(restartAfterMs)
-      this.#dying = { because, restartAfterUs, line }
+      this.#pendingCrash = { because, restartAfterUs, line }
       if (when.side === 'after') return 2
       this.die(instance)
       return 1
@@ -53,6 +53,6 @@ export class CrashCalls extends CrashPoints {
 
   override die(instance: Instance): void {
     instance.alive = false
-    this.#tell(this.#dying!)
+    this.#onCrash(this.#pendingCrash!)
   }
 }

@@ -1,4 +1,4 @@
-/** The database of a service from its own thread: statements leave by message and are answered. */
+/** The database client of an instance thread. It exchanges messages with the database thread. */
 
 import type { Instance } from '../engine/instances/instance.ts'
 import { DbSession, Transaction } from '../postgres/job.ts'
@@ -10,18 +10,18 @@ import type { InstanceContext } from './instance-context.ts'
 import { messagesIn, Outbox, type Post } from './message-batcher.ts'
 import { Unasked } from './stub-databases.ts'
 
-/** A parameter as it crosses: text, null, or both readings of a value that may be JSON. */
+/** A serialized parameter: text, null, or both encodings of a value that could be JSON. */
 type SentParam = string | null | readonly [text: string, json: string]
 
-/** A statement on its way to its database's thread. */
+/** A statement that is sent to the database thread. */
 export interface SentJob {
   readonly id: number
   readonly control: Ask['control']
   readonly sql: string
   readonly params: readonly SentParam[] | null
-  /** Number of its transaction in its instance's life; 0 for none. */
+  /** The transaction number within this incarnation, or 0 outside a transaction. */
   readonly transaction: number
-  /** Line that opened it, and the request it was opened for. */
+  /** The source line that opened the transaction. `opener` is the request that opened it. */
   readonly openedAt: number
   readonly opener: number
   readonly line: number
@@ -29,32 +29,32 @@ export interface SentJob {
   readonly request: number
   readonly nameId: number
 }
-/** What a database's thread answers. */
+/** A response from the database thread. */
 export interface SentAnswer {
   readonly id: number
   readonly result: QueryResult | null
   readonly error: DatabaseErrorFields | null
-  /** Row of its execution. */
+  /** The trace row of the statement's execution. */
   readonly row: number
-  /** Whether its transaction is over. */
+  /** True if the statement's transaction has ended. */
   readonly isOver: boolean
 }
 
-interface Waiting {
+interface PendingStatement {
   readonly resolve: (result: QueryResult) => void
   readonly reject: (error: DatabaseErrorFields) => void
   readonly job: SentJob
   readonly transaction: Transaction | null
 }
-/** Rows of an answer kept in the trace. */
-const shownRows = 1_000
+/** The maximum number of result rows that are stored in the trace. */
+const maxRecordedRows = 1_000
 
-const sentParams = (params: EncodedParams | null): readonly SentParam[] | null =>
+const serializeParams = (params: EncodedParams | null): readonly SentParam[] | null =>
   params?.map((param) =>
     param instanceof AmbiguousJsonParam ? [param.text, param.json] : param,
   ) ?? null
 
-/** Parameters as they were before they crossed. */
+/** Restores parameters that were serialized for another thread. */
 export const receivedParams = (params: readonly SentParam[] | null): EncodedParams | null =>
   (params?.map((param) =>
     Array.isArray(param) ? new AmbiguousJsonParam(param[0], param[1]) : param,
@@ -62,38 +62,38 @@ export const receivedParams = (params: readonly SentParam[] | null): EncodedPara
 
 /** One instance's connection to its database. */
 export class RemoteDatabase extends Unasked {
-  readonly #station: InstanceContext
+  readonly #context: InstanceContext
   readonly #outbox: Outbox
-  readonly #waiting = new Map<number, Waiting>()
+  readonly #pending = new Map<number, PendingStatement>()
   readonly #transactions = new Map<Transaction, { number: number; opener: number }>()
-  #jobs = 0
-  #opened = 0
+  #lastJobId = 0
+  #lastTransactionId = 0
 
-  constructor(station: InstanceContext, post: Post) {
+  constructor(context: InstanceContext, post: Post) {
     super()
-    this.#station = station
+    this.#context = context
     this.#outbox = new Outbox(post)
   }
 
-  /** Sends a statement of the code that runs now. */
+  /** Sends a statement for the handler that is currently running. */
   ask(
     { lane }: Instance,
     { control, sql, params, shown, transaction, line }: Ask,
-    resolve: Waiting['resolve'],
-    reject: Waiting['reject'],
+    resolve: PendingStatement['resolve'],
+    reject: PendingStatement['reject'],
   ): void {
-    const station = this.#station
-    const { span, request } = station
-    const nameId = station.recorder.nameOf(sql || control)
-    const row = station.record(EventKind.query, lane, 0, nameId, line, span, request, 0)
-    if (shown !== undefined) station.payload(shown)
+    const context = this.#context
+    const { span, request } = context
+    const nameId = context.recorder.nameOf(sql || control)
+    const row = context.record(EventKind.query, lane, 0, nameId, line, span, request, 0)
+    if (shown !== undefined) context.payload(shown)
     const known = transaction === null ? undefined : this.#transactions.get(transaction)
-    const id = ++this.#jobs
+    const id = ++this.#lastJobId
     const job: SentJob = {
       id,
       control,
       sql,
-      params: sentParams(params),
+      params: serializeParams(params),
       transaction: known?.number ?? 0,
       openedAt: transaction?.line ?? 0,
       opener: known?.opener ?? 0,
@@ -102,40 +102,40 @@ export class RemoteDatabase extends Unasked {
       request,
       nameId,
     }
-    this.#waiting.set(id, { resolve, reject, job, transaction })
+    this.#pending.set(id, { resolve, reject, job, transaction })
     this.#outbox.push([job])
   }
 
-  /** A transaction of the code that runs now. */
+  /** Creates a transaction for the handler that is currently running. */
   begin(instance: Instance, line: number): Transaction {
     const session = new DbSession(instance.service.name, instance.name)
     const transaction = new Transaction(session, line)
-    const opener = this.#station.request
-    this.#transactions.set(transaction, { number: ++this.#opened, opener })
+    const opener = this.#context.request
+    this.#transactions.set(transaction, { number: ++this.#lastTransactionId, opener })
     return transaction
   }
 
-  /** A batch of answers has come. */
+  /** Processes a batch of responses. */
   hear(bytes: Uint8Array): void {
-    for (const [answer] of messagesIn(bytes)) this.#answered(answer as SentAnswer)
-    this.#station.rest()
+    for (const [response] of messagesIn(bytes)) this.#handleResponse(response as SentAnswer)
+    this.#context.rest()
   }
 
-  #answered({ id, result, error, row, isOver }: SentAnswer): void {
-    const waiting = this.#waiting.get(id)
-    if (waiting === undefined) return
-    this.#waiting.delete(id)
-    const { job, transaction } = waiting
-    const station = this.#station
-    const { lane } = station.instance
+  #handleResponse({ id, result, error, row, isOver }: SentAnswer): void {
+    const pending = this.#pending.get(id)
+    if (pending === undefined) return
+    this.#pending.delete(id)
+    const { job, transaction } = pending
+    const context = this.#context
+    const { lane } = context.instance
     if (transaction !== null) {
       transaction.state = isOver ? 'over' : 'open'
       if (isOver) this.#transactions.delete(transaction)
     }
-    station.event(row, job.request, () => {
+    context.event(row, job.request, () => {
       if (result !== null) {
         const { rows, rowCount } = result
-        station.span = station.record(
+        context.span = context.record(
           EventKind.rows,
           lane,
           0,
@@ -146,13 +146,13 @@ export class RemoteDatabase extends Unasked {
           rowCount,
         )
         if (rows.length > 0)
-          station.payload(rows.length > shownRows ? rows.slice(0, shownRows) : rows)
-        waiting.resolve(result)
+          context.payload(rows.length > maxRecordedRows ? rows.slice(0, maxRecordedRows) : rows)
+        pending.resolve(result)
       } else {
         const { request, nameId, line } = job
-        station.span = station.record(EventKind.refuse, lane, 0, nameId, line, row, request, 0)
-        station.payload({ code: error!.code, message: error!.message })
-        waiting.reject(error!)
+        context.span = context.record(EventKind.refuse, lane, 0, nameId, line, row, request, 0)
+        context.payload({ code: error!.code, message: error!.message })
+        pending.reject(error!)
       }
     })
   }

@@ -1,6 +1,6 @@
 /**
- * A database in a thread of its own: the same actor as in the simulation, in real time. Statements
- * take what they take; what the simulation models as a cost is not added.
+ * Runs a database in its own thread, using the same actor as the simulation. Statements take real
+ * time, and the simulation's modeled costs are not added.
  */
 import { type ActorOptions, DatabaseActor } from '../postgres/embedded/actor.ts'
 import {
@@ -20,43 +20,42 @@ import { messagesIn, Outbox, type Post } from './message-batcher.ts'
 import type { WallAgenda } from './real-time-simulation.ts'
 import type { SharedRecorder } from './shared-recorder.ts'
 
-/** One instance's connection, as it is opened. */
+/** Identifies an instance's new connection. */
 export interface Opening {
   readonly connection: number
   readonly service: string
   readonly instance: string
   readonly lane: number
 }
-/** What a desk is made of. */
 export interface DeskParts {
-  /** At the state the run begins with. */
+  /** The database in its initial state. */
   readonly prepared: PreparedDatabase
   readonly history: boolean
-  /** Service by table name, of all databases: it grows as they are migrated. */
+  /** Maps each table in any database to its owning service. Migrations add entries. */
   readonly owners: ReadonlyMap<string, string>
   readonly owns: (service: string, table: string) => void
   readonly recorder: SharedRecorder
   readonly agenda: WallAgenda
   readonly levers: ControlFlags
   readonly header: Float64Array
-  /** Calls back after so long, ms. */
+  /** Schedules a task after a delay in milliseconds. */
   readonly later: (ms: number, task: () => void) => void
-  /** Says that a statement is begun or done with. */
+  /** Signals the start or the end of a statement. */
   readonly turn: () => void
-  /** The database has ended, as a sentence, at a service's line. */
+  /** Reports a fatal database error, with the service and line that caused it. */
   readonly ended: (message: string, service: string, line: number) => void
 }
-/** What a desk gives when the run is over. */
+/** The final state of a database after a run. */
 export interface DeskResult {
   readonly tables: Readonly<Record<string, Readonly<Record<string, readonly unknown[]>>>>
-  /** The same as they are shown to a reader. */
+  /** The same tables, formatted for display. */
   readonly shown: DeskResult['tables']
   readonly shapes: readonly TableShape[]
   readonly changes: readonly RowChange[]
   readonly remarks: readonly RunWarning[]
 }
 
-interface DeskJob
+interface RuntimeJob
   extends Job,
     Omit<SentJob, 'params' | 'transaction' | 'control' | 'sql' | 'line'> {
   readonly request: number
@@ -71,36 +70,43 @@ interface Client {
   readonly transactions: Map<number, Transaction>
 }
 
-/** A statement that waited this long for another's transaction is refused, ms. */
+/** A statement fails after waiting this long for another transaction. */
 const lockTimeoutMs = 10_000
-/** The same for one of its own request. */
+/** The lock timeout for a statement that waits for a transaction of its own request. */
 const ownLockTimeoutMs = 3_000
 const activeTransaction = '25001'
-const free = { statementUs: 0, rowUs: 0, commitUs: 0 }
+const zeroCosts = { statementUs: 0, rowUs: 0, commitUs: 0 }
 
-/** Takes statements from several instances and has one Postgres execute them in turn. */
-export class DatabaseDesk implements ActorHost<DeskJob>, TimeoutHost<DeskJob> {
-  readonly timers: TimeoutHost<DeskJob> = this
+/** Executes statements from several instances sequentially on one PostgreSQL database. */
+export class DatabaseDesk implements ActorHost<RuntimeJob>, TimeoutHost<RuntimeJob> {
+  readonly timers: TimeoutHost<RuntimeJob> = this
   readonly changes: RowChange[] = []
-  readonly #parts: DeskParts
-  readonly #actor: DatabaseActor<DeskJob>
+  readonly #options: DeskParts
+  readonly #actor: DatabaseActor<RuntimeJob>
   readonly #shapes: readonly TableShape[]
   readonly #clients = new Map<number, Client>()
   readonly #openers = new Map<Transaction, number>()
   #startedAt = 0
 
   constructor(parts: DeskParts) {
-    this.#parts = parts
+    this.#options = parts
     const { prepared, history, owners, owns } = parts
     const { port, services, isShared, state } = prepared
-    const options: ActorOptions = { dates: Date, services, isShared, history, owners, costs: free }
-    this.#actor = new DatabaseActor<DeskJob>(port, this, options)
+    const options: ActorOptions = {
+      dates: Date,
+      services,
+      isShared,
+      history,
+      owners,
+      costs: zeroCosts,
+    }
+    this.#actor = new DatabaseActor<RuntimeJob>(port, this, options)
     for (const { service, table } of state.shapes) owns(service, table)
     this.#shapes = state.shapes
     this.#actor.reset(state)
   }
 
-  /** An instance connects. */
+  /** Registers an instance's connection. */
   open({ connection, service, instance, lane }: Opening, post: Post): void {
     this.#clients.set(connection, {
       session: new DbSession(service, instance),
@@ -110,19 +116,19 @@ export class DatabaseDesk implements ActorHost<DeskJob>, TimeoutHost<DeskJob> {
     })
   }
 
-  /** A batch of statements has come over a connection. */
+  /** Processes a batch of statements from a connection. */
   hear(connection: number, bytes: Uint8Array): void {
     const client = this.#clients.get(connection)!
     for (const [job] of messagesIn(bytes)) this.#arrive(client, job as SentJob)
     this.#flush()
   }
 
-  /** A connection was broken off by its instance's end, told of in `row`. */
+  /** Closes the connection of an instance that crashed or stopped at trace row `row`. */
   close(connection: number, row: number): void {
     const client = this.#clients.get(connection)
     if (client === undefined) return
     this.#clients.delete(connection)
-    const nameId = this.#parts.recorder.nameOf('rollback')
+    const nameId = this.#options.recorder.nameOf('rollback')
     const sent = { id: 0, openedAt: 0, opener: 0, row, request: 0, nameId }
     const rest = { transaction: null, sql: '', params: null, line: 0, executed: 0, tookMs: 0 }
     const outcome = { result: null, error: null, costUs: 0 }
@@ -144,40 +150,42 @@ export class DatabaseDesk implements ActorHost<DeskJob>, TimeoutHost<DeskJob> {
     }
     const params = receivedParams(sent.params)
     const outcome = { result: null, error: null, costUs: 0, executed: 0, tookMs: 0 }
-    const job: DeskJob = { ...sent, ...outcome, params, transaction, session, client }
-    this.#startedAt = this.#parts.agenda.fine()
-    this.#says(job)
-    this.#parts.turn()
+    const job: RuntimeJob = { ...sent, ...outcome, params, transaction, session, client }
+    this.#startedAt = this.#options.agenda.fine()
+    this.#publishCurrentJob(job)
+    this.#options.turn()
     this.#actor.arrive(job)
-    this.#parts.turn()
+    this.#options.turn()
     const holder = this.#actor.blockedBy(job)
     if (holder === null) return
     const isOwn = holder.session === session && this.#openers.get(holder) === job.request
-    this.#parts.later(isOwn ? ownLockTimeoutMs : lockTimeoutMs, () => {
+    this.#options.later(isOwn ? ownLockTimeoutMs : lockTimeoutMs, () => {
       if (this.#actor.blockedBy(job) !== null)
         this.#actor.giveUp(job, isOwn ? activeTransaction : undefined)
       this.#flush()
     })
   }
 
-  /** Tells whoever watches whose statement is executed, should it never come back. */
-  #says({ client, line }: DeskJob): void {
-    const { header } = this.#parts
+  /**
+   * Publishes the lane and line of the current statement, so that the watchdog can report a hang.
+   */
+  #publishCurrentJob({ client, line }: RuntimeJob): void {
+    const { header } = this.#options
     header[2] = client.lane
     header[4] = line
   }
 
   #flush(): void {
     for (const { outbox } of this.#clients.values()) outbox.flush()
-    this.#parts.recorder.close()
+    this.#options.recorder.close()
   }
 
   nowUs(): number {
-    return this.#parts.agenda.present()
+    return this.#options.agenda.present()
   }
 
-  executed(job: DeskJob): void {
-    const { recorder, agenda, ended } = this.#parts
+  executed(job: RuntimeJob): void {
+    const { recorder, agenda, ended } = this.#options
     const { client, nameId, row, request, result, error } = job
     const rows = result?.rowCount ?? 0
     const now = agenda.present()
@@ -196,41 +204,44 @@ export class DatabaseDesk implements ActorHost<DeskJob>, TimeoutHost<DeskJob> {
     const fine = agenda.fine()
     job.tookMs = (fine - this.#startedAt) / 1000
     this.#startedAt = fine
-    if (job.control === 'migrate' && error === null) this.#own(job)
+    if (job.control === 'migrate' && error === null) this.#registerTables(job)
     const { fatal } = this.#actor
     if (fatal !== null) ended(fatal, client.session.service, job.line)
   }
 
-  #own({ sql, client }: DeskJob): void {
+  #registerTables({ sql, client }: RuntimeJob): void {
     for (const [, table] of sql.matchAll(/create table (?:if not exists )?"?([a-z_][a-z0-9_]*)/gi))
-      this.#parts.owns(client.session.service, table!)
+      this.#options.owns(client.session.service, table!)
   }
 
-  changed(rows: readonly HistoryRow[], job: DeskJob): void {
+  changed(rows: readonly HistoryRow[], job: RuntimeJob): void {
     for (const row of rows) this.changes.push({ event: job.executed, ...row })
   }
 
-  /** What was only counted, as `pg_sleep` is, passes now; a slow instance waits the longer. */
-  finishAfter(costUs: number, job: DeskJob): void {
-    const factor = this.#parts.levers.slowness(job.client.lane)
+  /**
+   * Waits for time that was only counted, such as `pg_sleep`, plus the extra delay of a slowed
+   * instance.
+   */
+  finishAfter(costUs: number, job: RuntimeJob): void {
+    const factor = this.#options.levers.slowness(job.client.lane)
     const restMs = costUs / 1000 + Math.max(0, factor - 1) * (job.tookMs + costUs / 1000)
     const finish = () => {
-      this.#parts.turn()
-      this.#says(job)
-      this.#startedAt = this.#parts.agenda.fine()
+      this.#options.turn()
+      this.#publishCurrentJob(job)
+      this.#startedAt = this.#options.agenda.fine()
       this.#actor.finished(job)
-      this.#parts.turn()
+      this.#options.turn()
     }
-    this.#parts.later(restMs, () => {
+    this.#options.later(restMs, () => {
       finish()
       this.#flush()
     })
   }
 
-  expireAfter(us: number, job: DeskJob): void {
+  expireAfter(us: number, job: RuntimeJob): void {
     const dueUs = this.nowUs() + us
-    this.#parts.later(us / 1000, () => {
-      // A timer of the operating system can fire slightly early.
+    this.#options.later(us / 1000, () => {
+      // An operating system timer can fire slightly early.
       const remainingUs = dueUs - this.nowUs()
       if (remainingUs > 0) this.expireAfter(remainingUs, job)
       else this.#actor.expire(job)
@@ -238,25 +249,26 @@ export class DatabaseDesk implements ActorHost<DeskJob>, TimeoutHost<DeskJob> {
     })
   }
 
-  slownessOf({ client }: DeskJob): number {
-    return Math.max(1, this.#parts.levers.slowness(client.lane))
+  slownessOf({ client }: RuntimeJob): number {
+    return Math.max(1, this.#options.levers.slowness(client.lane))
   }
 
-  createRollback(job: DeskJob): DeskJob {
-    const nameId = this.#parts.recorder.nameOf('rollback')
+  createRollback(job: RuntimeJob): RuntimeJob {
+    const nameId = this.#options.recorder.nameOf('rollback')
     return { ...job, control: 'gone', sql: '', params: null, transaction: null, nameId }
   }
 
-  answer(job: DeskJob): void {
+  answer(job: RuntimeJob): void {
     const { id, result, error, executed, row, transaction, client } = job
     const isOver = transaction?.state === 'over'
     client.outbox.push([{ id, result, error, row: executed || row, isOver }])
   }
 
-  /** Every table's rows, when the run is over. */
+  /** Returns the rows of every table at the end of the run. */
   result(): DeskResult {
-    const told = { changes: this.changes, remarks: this.#actor.remarks(this.nowUs()) }
-    if (this.#actor.fatal !== null) return { tables: {}, shown: {}, shapes: this.#shapes, ...told }
-    return { ...this.#actor.finalTables(), ...told }
+    const common = { changes: this.changes, remarks: this.#actor.remarks(this.nowUs()) }
+    if (this.#actor.fatal !== null)
+      return { tables: {}, shown: {}, shapes: this.#shapes, ...common }
+    return { ...this.#actor.finalTables(), ...common }
   }
 }

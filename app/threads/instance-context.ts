@@ -1,22 +1,22 @@
-/** What the parts of an instance's thread know of its run. `station.ts` puts them together. */
+/** The state that the modules of an instance thread share. `instance-runtime.ts` implements it. */
 import type { Instance } from '../engine/instances/instance.ts'
 import type { CrashCalls } from './crash-points.ts'
 import type { Outbox } from './message-batcher.ts'
 import type { WallSimulation } from './real-time-simulation.ts'
 
-/** A handler of the service's code, and where it was registered. */
+/** A handler in service code, and the line that registered it. */
 export interface Handler {
   readonly name: string
   readonly line: number
   readonly run: (payload: unknown, about: unknown) => unknown
 }
-/** What settles a promise of the service's code. */
+/** The functions that settle a promise that service code is awaiting. */
 export interface Waiting {
   readonly resolve: (value: unknown) => void
   readonly reject: (failure: unknown) => void
 }
 
-/** The engine around one instance, whose others are reached by message. */
+/** The engine state of one instance, which reaches other instances through messages. */
 export interface InstanceContext extends WallSimulation {
   readonly crashPoints: CrashCalls
   readonly outbox: Outbox
@@ -24,10 +24,10 @@ export interface InstanceContext extends WallSimulation {
   readonly methods: Map<string, Handler>
   readonly takers: Handler[]
   readonly waiting: Map<number, Waiting>
-  /** A number for what the hub is asked. */
+  /** Returns a new ID for a request to the coordinator. */
   nextId(): number
-  /** Runs code of the service: woken by `span`, work for `request`; then all that it woke. */
+  /** Runs service code that `span` triggered for `request`, and then drains the microtask queue. */
   event(span: number, request: number, run: () => void): void
-  /** Nothing is left to do for now: what was gathered goes out. */
+  /** Sends the buffered messages when the instance becomes idle. */
   rest(): void
 }

@@ -1,4 +1,7 @@
-/** One life of an instance as the hub sees it: what it asks is done, what it is asked is sent. */
+/**
+ * Represents an instance thread in the coordinator. It executes the thread's requests and forwards
+ * calls to the thread.
+ */
 
 import type { Declaration } from '../engine/broker/declarations.ts'
 import type { Sending } from '../engine/broker/outgoing-message.ts'
@@ -17,100 +20,105 @@ import { messagesIn, Outbox, type Post } from './message-batcher.ts'
 import { errorAgain, type ThrownError, toHub, toInstance } from './messages.ts'
 import type { WallSimulation } from './real-time-simulation.ts'
 
-/** The run on threads, as the end of one of them knows it. */
-interface HubRun extends WallSimulation {
+/** The part of the coordinator that a proxy uses. */
+interface CoordinatorContext extends WallSimulation {
   readonly levers: ControlFlags
-  /** Messages of all instances, for the rate that is shown. */
+  /** The number of messages from all instances since the last sample. */
   messages: number
-  /** An error of a service's code that its thread has already recorded. */
+  /** Collects a service error that its thread has already written to the trace. */
   noteProblem(problem: Problem, thrown: boolean): void
 }
 
-interface Waiting {
+interface Resolvers {
   readonly resolve: (value: unknown) => void
   readonly reject: (error: unknown) => void
 }
 const noLimit = Number.POSITIVE_INFINITY
 
-/** What an instance's thread may ask for, by the kind of its message. */
-type Obey = (remote: Remote, message: readonly unknown[]) => void
-const obey: Obey[] = []
-obey[toHub.loaded] = (remote) => remote.isLoaded.resolve(undefined)
-obey[toHub.ready] = (remote) => remote.isReady.resolve(undefined)
-obey[toHub.failed] = (remote, [, error, span]) => {
-  remote.enter(span, 0)
-  remote.isReady.reject(errorAgain(error as ThrownError))
+/** Handles one kind of message from an instance thread. */
+type MessageHandler = (proxy: Remote, message: readonly unknown[]) => void
+const messageHandlers: MessageHandler[] = []
+messageHandlers[toHub.loaded] = (proxy) => proxy.isLoaded.resolve(undefined)
+messageHandlers[toHub.ready] = (proxy) => proxy.isReady.resolve(undefined)
+messageHandlers[toHub.failed] = (proxy, [, error, span]) => {
+  proxy.enter(span, 0)
+  proxy.isReady.reject(errorAgain(error as ThrownError))
 }
-obey[toHub.handle] = (remote, [, method, concurrency, line]) =>
-  remote.handle(method as string, concurrency as number, line as number)
-obey[toHub.take] = (remote, [, what, key]) => remote.take(what as Taking, key as number)
-obey[toHub.call] = (remote, message) => remote.call(message)
-obey[toHub.send] = (remote, [, id, what, span, request, row, time]) => {
-  remote.enter(span, request)
-  remote.hub.rows.into(row as number, time as number)
-  remote.send(id as number, what as Sending)
+messageHandlers[toHub.handle] = (proxy, [, method, concurrency, line]) =>
+  proxy.handle(method as string, concurrency as number, line as number)
+messageHandlers[toHub.take] = (proxy, [, spec, key]) => proxy.take(spec as Taking, key as number)
+messageHandlers[toHub.call] = (proxy, message) => proxy.call(message)
+messageHandlers[toHub.send] = (proxy, [, id, spec, span, request, row, time]) => {
+  proxy.enter(span, request)
+  proxy.hub.rows.into(row as number, time as number)
+  proxy.send(id as number, spec as Sending)
 }
-obey[toHub.declare] = (remote, [, id, asked, line, span, request]) => {
-  remote.enter(span, request)
-  remote.declare(id as number, asked as Declaration, line as number)
+messageHandlers[toHub.declare] = (proxy, [, id, declaration, line, span, request]) => {
+  proxy.enter(span, request)
+  proxy.declare(id as number, declaration as Declaration, line as number)
 }
-obey[toHub.start] = (remote, [, id, service, wish, ...at]) => {
-  const { hub } = remote
-  const asker = remote.asker(id, at)
-  launch(hub, hub.deployment.service(service as string), wish as Wish, asker)
+messageHandlers[toHub.start] = (proxy, [, id, service, wish, ...at]) => {
+  const { hub: coordinator } = proxy
+  const caller = proxy.asker(id, at)
+  launch(coordinator, coordinator.deployment.service(service as string), wish as Wish, caller)
 }
-obey[toHub.stop] = (remote, [, id, name, drainUs, ...at]) => {
-  const { hub } = remote
-  const asker = remote.asker(id, at)
-  retire(hub, hub.deployment.replica(name as string)!, drainUs as number, asker)
+messageHandlers[toHub.stop] = (proxy, [, id, name, drainUs, ...at]) => {
+  const { hub: coordinator } = proxy
+  const caller = proxy.asker(id, at)
+  retire(coordinator, coordinator.deployment.replica(name as string)!, drainUs as number, caller)
 }
-obey[toHub.done] = (remote, [, id, value, span]) => remote.answered(id, span)?.resolve(value)
-obey[toHub.threw] = (remote, [, id, error, span]) =>
-  remote.answered(id, span)?.reject(errorAgain(error as ThrownError))
-obey[toHub.crash] = ({ hub, instance }, [, why, restartAfterUs, line, span, request]) => {
-  hub.enter(instance, span as number, request as number)
-  crash(hub, instance, why as string, restartAfterUs as number, line as number)
+messageHandlers[toHub.done] = (proxy, [, id, value, span]) =>
+  proxy.answered(id, span)?.resolve(value)
+messageHandlers[toHub.threw] = (proxy, [, id, error, span]) =>
+  proxy.answered(id, span)?.reject(errorAgain(error as ThrownError))
+messageHandlers[toHub.crash] = (
+  { hub: coordinator, instance },
+  [, reason, restartAfterUs, line, span, request],
+) => {
+  coordinator.enter(instance, span as number, request as number)
+  crash(coordinator, instance, reason as string, restartAfterUs as number, line as number)
 }
-obey[toHub.metric] = ({ hub }, [, kind, name, value]) =>
-  hub.metrics[kind as 'count' | 'gauge' | 'observe'](name as string, value as number)
-obey[toHub.problem] = ({ hub }, [, problem, thrown]) =>
-  hub.noteProblem(problem as Problem, thrown as boolean)
-obey[toHub.warning] = ({ hub }, [, key, remark]) =>
-  hub.warnings.add(key as string, () => remark as RunWarning)
-obey[toHub.end] = ({ hub }, [, problem]) => hub.end(problem as Problem)
+messageHandlers[toHub.metric] = ({ hub: coordinator }, [, kind, name, value]) =>
+  coordinator.metrics[kind as 'count' | 'gauge' | 'observe'](name as string, value as number)
+messageHandlers[toHub.problem] = ({ hub: coordinator }, [, problem, thrown]) =>
+  coordinator.noteProblem(problem as Problem, thrown as boolean)
+messageHandlers[toHub.warning] = ({ hub: coordinator }, [, key, warning]) =>
+  coordinator.warnings.add(key as string, () => warning as RunWarning)
+messageHandlers[toHub.end] = ({ hub: coordinator }, [, problem]) =>
+  coordinator.end(problem as Problem)
 
-/** A promise with what settles it. */
-function latch(): Waiting & { promise: Promise<unknown> } {
-  let resolve: Waiting['resolve'] = () => {}
-  let reject: Waiting['reject'] = () => {}
-  const promise = new Promise((yes, no) => {
-    resolve = yes
-    reject = no
+/** Creates a promise together with the functions that settle it. */
+function createDeferred(): Resolvers & { promise: Promise<unknown> } {
+  let resolve: Resolvers['resolve'] = () => {}
+  let reject: Resolvers['reject'] = () => {}
+  const promise = new Promise((onResolve, onReject) => {
+    resolve = onResolve
+    reject = onReject
   })
   return { promise, resolve, reject }
 }
 
-/** The hub's end of one life's thread. */
+/** The coordinator's proxy for one incarnation of an instance. */
 export class Remote {
-  readonly hub: HubRun
+  readonly hub: CoordinatorContext
   readonly instance: Instance
-  readonly isLoaded = latch()
-  readonly isReady = latch()
+  readonly isLoaded = createDeferred()
+  readonly isReady = createDeferred()
   post: Post = () => {}
   readonly #outbox = new Outbox((bytes) => this.post(bytes))
-  readonly #invoked = new Map<number, Waiting & { request: number }>()
+  readonly #invoked = new Map<number, Resolvers & { request: number }>()
   #invocations = 0
 
-  constructor(hub: HubRun, instance: Instance) {
-    this.hub = hub
+  constructor(coordinator: CoordinatorContext, instance: Instance) {
+    this.hub = coordinator
     this.instance = instance
   }
 
-  /** Resolves when the thread is there. */
+  /** Resolves when the thread has started. */
   get loaded(): Promise<unknown> {
     return this.isLoaded.promise
   }
-  /** Settles with the top level of its code. */
+  /** Settles when the service's top-level code finishes. */
   get ready(): Promise<unknown> {
     return this.isReady.promise
   }
@@ -118,13 +126,13 @@ export class Remote {
   go(span: number): void {
     this.#outbox.push([toInstance.go, span])
   }
-  /** This instance, as it asks the platform for something. */
+  /** Builds the caller context for a platform request from this instance. */
   asker(id: unknown, at: readonly unknown[]): Asker {
     const [line, span, request, row, time] = at as number[]
     this.enter(span, request)
     this.hub.rows.into(row!, time!)
-    const resolve = (name: string) => this.#settled(id, name)
-    const reject = (failure: CallFailure) => this.#refused(id, failure)
+    const resolve = (name: string) => this.#sendResult(id, name)
+    const reject = (failure: CallFailure) => this.#sendFailure(id, failure)
     const { instance } = this
     return { instance, line: line!, span: span!, request: request!, row: 0, resolve, reject }
   }
@@ -138,65 +146,66 @@ export class Remote {
     this.#outbox.flush()
   }
 
-  /** A batch has come from the thread; a dead instance's is not heard. */
+  /** Processes a batch from the thread. Messages from a crashed instance are discarded. */
   hear(bytes: Uint8Array): void {
-    const { hub, instance } = this
+    const { hub: coordinator, instance } = this
     const messages = messagesIn(bytes)
-    hub.levers.taken(instance.lane, messages.length)
-    hub.messages += messages.length
+    coordinator.levers.taken(instance.lane, messages.length)
+    coordinator.messages += messages.length
     for (const message of messages) {
       if (!instance.alive) return
-      if (hub.finished) {
-        this.#afterwards(message)
+      if (coordinator.finished) {
+        this.#handleLateMessage(message)
         continue
       }
-      hub.awaits = 0
-      hub.turns = 0
-      hub.enter(instance, 0, 0)
-      obey[message[0] as number]!(this, message)
-      hub.drain()
-      hub.rows.close()
+      coordinator.awaits = 0
+      coordinator.turns = 0
+      coordinator.enter(instance, 0, 0)
+      messageHandlers[message[0] as number]!(this, message)
+      coordinator.drain()
+      coordinator.rows.close()
     }
   }
 
-  /** The run is over; mistakes in what ran last are still told. */
-  #afterwards([kind, first, second]: readonly unknown[]): void {
-    const { hub, instance } = this
-    if (kind === toHub.problem) hub.noteProblem(first as Problem, second as boolean)
-    else if (kind === toHub.warning) hub.warnings.add(first as string, () => second as RunWarning)
-    else if (kind === toHub.end) hub.end(first as Problem)
+  /** Reports errors and warnings that arrive after the run has ended. */
+  #handleLateMessage([kind, first, second]: readonly unknown[]): void {
+    const { hub: coordinator, instance } = this
+    if (kind === toHub.problem) coordinator.noteProblem(first as Problem, second as boolean)
+    else if (kind === toHub.warning)
+      coordinator.warnings.add(first as string, () => second as RunWarning)
+    else if (kind === toHub.end) coordinator.end(first as Problem)
     else if (kind === toHub.threw)
-      hub.failures.thrown(errorAgain(second as ThrownError), instance, '')
+      coordinator.failures.thrown(errorAgain(second as ThrownError), instance, '')
   }
 
-  /** What follows is done by this instance, woken by `span`, for `request`. */
+  /** Makes this instance current, with `span` as the cause and `request` as the request. */
   enter(span: unknown, request: unknown): void {
     this.hub.enter(this.instance, span as number, request as number)
   }
 
-  answered(id: unknown, span: unknown): Waiting | undefined {
-    const waiting = this.#invoked.get(id as number)
+  answered(id: unknown, span: unknown): Resolvers | undefined {
+    const pending = this.#invoked.get(id as number)
     this.#invoked.delete(id as number)
-    if (waiting !== undefined) this.enter(span, waiting.request)
-    return waiting
+    if (pending !== undefined) this.enter(span, pending.request)
+    return pending
   }
 
-  /** Has the thread run a handler; what comes of it settles the promise. */
-  #invoke(kind: number, what: unknown, payload: unknown, about: unknown): Promise<unknown> {
+  /** Invokes a handler in the thread and returns a promise of its result. */
+  #invoke(kind: number, handlerKey: unknown, payload: unknown, about: unknown): Promise<unknown> {
     const { span, request } = this.hub
     const id = ++this.#invocations
-    this.#outbox.push([kind, id, what, payload, about, span, request])
+    this.#outbox.push([kind, id, handlerKey, payload, about, span, request])
     return new Promise((resolve, reject) => {
       this.#invoked.set(id, { resolve, reject, request })
     })
   }
 
   handle(method: string, concurrency: number, line: number): void {
-    const { hub, instance } = this
+    const { hub: coordinator, instance } = this
     instance.lastHandler = null
     instance.handlers.set(method, {
       method,
-      name: hub.recorder.nameOf(method),
+      name: coordinator.recorder.nameOf(method),
       line,
       run: (payload, from) => this.#invoke(toInstance.handle, method, payload, from),
       isCoroutine: false,
@@ -204,61 +213,75 @@ export class Remote {
       concurrency: concurrency < 0 ? noLimit : concurrency,
       active: 0,
       waiting: new Deque(),
-      latency: hub.metrics.distribution(`${instance.service.name}.${method}`, 'latency'),
+      latency: coordinator.metrics.distribution(`${instance.service.name}.${method}`, 'latency'),
     })
   }
 
-  take(what: Taking, key: number): void {
+  take(spec: Taking, key: number): void {
     const run = (payload: unknown, message: MessageInfo) =>
       this.#invoke(toInstance.take, key, payload, message)
-    take(this.hub, this.instance, { ...what, run })
+    take(this.hub, this.instance, { ...spec, run })
   }
 
   call(message: readonly unknown[]): void {
     const [, id, target, method, payload, line, timeoutUs, span, request, row, time] = message
-    const { hub, instance } = this
+    const { hub: coordinator, instance } = this
     this.enter(span, request)
-    const to = hub.deployment.callee(target as string)
-    const call = hub.calls.take()
+    const to = coordinator.deployment.callee(target as string)
+    const call = coordinator.calls.take()
     call.from = instance
     call.fromLane = instance.lane
     call.to = to
     call.line = line as number
     call.method = method as string
-    call.name = hub.recorder.nameOf(method as string)
+    call.name = coordinator.recorder.nameOf(method as string)
     call.payload = payload
-    call.sentAt = hub.now
-    call.request = hub.request
+    call.sentAt = coordinator.now
+    call.request = coordinator.request
     const peer = to?.lane ?? 0
     const at = line as number
     const { lane } = instance
-    hub.rows.into(row as number, time as number)
-    call.sentRow = hub.record(EventKind.send, lane, peer, call.name, at, hub.span, hub.request, 0)
-    const bytes = hub.payload(payload)
-    call.resolve = (value) => this.#settled(id, value)
-    call.reject = (failure) => this.#refused(id, failure)
-    send(hub, call, target as string, bytes, timeoutUs as number)
+    coordinator.rows.into(row as number, time as number)
+    call.sentRow = coordinator.record(
+      EventKind.send,
+      lane,
+      peer,
+      call.name,
+      at,
+      coordinator.span,
+      coordinator.request,
+      0,
+    )
+    const bytes = coordinator.payload(payload)
+    call.resolve = (value) => this.#sendResult(id, value)
+    call.reject = (failure) => this.#sendFailure(id, failure)
+    send(coordinator, call, target as string, bytes, timeoutUs as number)
   }
 
-  send(id: number, what: Sending): void {
+  send(id: number, spec: Sending): void {
     this.hub.messaging.send(
       this.instance,
-      what,
-      () => this.#settled(id, undefined),
-      (failure: CallFailure) => this.#refused(id, failure),
+      spec,
+      () => this.#sendResult(id, undefined),
+      (failure: CallFailure) => this.#sendFailure(id, failure),
     )
   }
 
-  declare(id: number, asked: Declaration, line: number): void {
-    const resolve = () => this.#settled(id, undefined)
-    const reject = (failure: CallFailure) => this.#refused(id, failure)
-    this.hub.messaging.connections.declare(this.instance, { asked, line, resolve, reject })
+  declare(id: number, declaration: Declaration, line: number): void {
+    const resolve = () => this.#sendResult(id, undefined)
+    const reject = (failure: CallFailure) => this.#sendFailure(id, failure)
+    this.hub.messaging.connections.declare(this.instance, {
+      asked: declaration,
+      line,
+      resolve,
+      reject,
+    })
   }
 
-  #settled(id: unknown, value: unknown): void {
+  #sendResult(id: unknown, value: unknown): void {
     this.#outbox.push([toInstance.settled, id, value, this.hub.span, this.hub.request])
   }
-  #refused(id: unknown, failure: unknown): void {
+  #sendFailure(id: unknown, failure: unknown): void {
     this.#outbox.push([toInstance.refused, id, failure, this.hub.span, this.hub.request])
   }
 }

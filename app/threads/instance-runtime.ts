@@ -1,4 +1,4 @@
-/** One life of an instance in a thread of its own: its words, its clock, its one processor. */
+/** Runs one incarnation of an instance in its own thread, with its own SDK, clock, and CPU. */
 
 import { withSourceLocation } from '../engine/error-location.ts'
 import { Instance, type Replica } from '../engine/instances/instance.ts'
@@ -23,7 +23,6 @@ import { type Drain, type WallAgenda, WallSimulation } from './real-time-simulat
 import type { SharedRecorder } from './shared-recorder.ts'
 import { awaitLine } from './trace-memory.ts'
 
-/** What a station is made of. */
 export interface StationParts {
   readonly life: LifeSpec
   readonly seed: number
@@ -36,18 +35,21 @@ export interface StationParts {
   readonly header: Float64Array
   readonly nativeThen: SimulationPorts['nativeThen']
   readonly drain: Drain
-  /** To the hub, and to the database; null where the service has none. */
+  /**
+   * Sends to the coordinator. `askDatabase` sends to the database, and is null if the service has
+   * none.
+   */
   readonly post: Post
   readonly askDatabase: Post | null
-  /** Says that a turn of the service's code begins or ends. */
+  /** Signals the start or the end of a turn of service code. */
   readonly turn: () => void
-  /** The service's code as a function of its words. */
+  /** Compiles the service into a function that takes the named SDK functions as arguments. */
   readonly evaluate: (names: readonly string[]) => (...words: unknown[]) => unknown
 }
 
-const noLoad = { services: [], topics: [], links: [], loads: [], faults: [] }
+const emptyPlan = { services: [], topics: [], links: [], loads: [], faults: [] }
 
-/** The engine around one instance; everybody else is reached through the hub. */
+/** The engine for one instance. All other instances are reached through the coordinator. */
 export class Station extends WallSimulation implements InstanceContext {
   override readonly crashPoints: CrashCalls
   readonly outbox: Outbox
@@ -56,29 +58,29 @@ export class Station extends WallSimulation implements InstanceContext {
   readonly methods = new Map<string, Handler>()
   readonly takers: Handler[] = []
   readonly waiting = new Map<number, Waiting>()
-  readonly #parts: StationParts
-  #asked = 0
+  readonly #options: StationParts
+  #lastRequestId = 0
 
   constructor(parts: StationParts) {
     const { seed, endMs, header, nativeThen } = parts
-    const plan = { seed, endMs, isCharted: false, ...noLoad, limits: defaultLimits, budgets }
+    const plan = { seed, endMs, isCharted: false, ...emptyPlan, limits: defaultLimits, budgets }
     const { askDatabase } = parts
     const database = (sim: unknown) => new RemoteDatabase(sim as Station, askDatabase!)
     const databases = askDatabase === null ? null : database
     super(plan, { header, nativeThen, locate, databases }, parts)
-    this.#parts = parts
+    this.#options = parts
     this.outbox = new Outbox(parts.post)
-    this.warnings.onAdded = (key, remark) => this.outbox.push([toHub.warning, key, remark])
+    this.warnings.onAdded = (key, warning) => this.outbox.push([toHub.warning, key, warning])
     this.instance = this.#deploy(parts.life)
-    this.crashPoints = new CrashCalls(this, parts.levers, (news) => this.#died(news))
+    this.crashPoints = new CrashCalls(this, parts.levers, (report) => this.#reportCrash(report))
     this.processor = new Processor(this, parts.levers)
     header[awaitLine] = 0
     this.outbox.push([toHub.loaded])
   }
 
-  /** Everybody's name, and of all instances only our own. */
+  /** Registers the names of all services and instances, but creates only this thread's instance. */
   #deploy(spec: LifeSpec): Instance {
-    const { deployed, service: own, instance: name, lane, life, version, place } = spec
+    const { deployed, service: serviceName, instance: name, lane, life, version, place } = spec
     const { services } = this.deployment
     for (const { instances, ...known } of deployed) {
       const rest = {
@@ -91,17 +93,17 @@ export class Station extends WallSimulation implements InstanceContext {
         turn: 0,
       }
       services.set(known.name, { ...rest, ...known, declared: 1, boot: () => undefined })
-      for (const one of instances) this.#joined(known.name, one.name, one.place)
+      for (const member of instances) this.#addReplica(known.name, member.name, member.place)
     }
-    const service = services.get(own)!
+    const service = services.get(serviceName)!
     Object.assign(service, { database: spec.database, declared: spec.declared })
-    const about = { name, lane, service, version, place }
-    const replica = { ...about, lives: life - 1, calls: 0 } as unknown as Replica
+    const identity = { name, lane, service, version, place }
+    const replica = { ...identity, lives: life - 1, calls: 0 } as unknown as Replica
     replica.instance = new Instance(replica, this.seed)
     return replica.instance
   }
 
-  #joined(name: string, instance: string, place: string): void {
+  #addReplica(name: string, instance: string, place: string): void {
     const { services, replicas } = this.deployment
     const service = services.get(name)!
     const replica =
@@ -110,29 +112,29 @@ export class Station extends WallSimulation implements InstanceContext {
     if (!service.replicas.includes(replica)) service.replicas.push(replica)
   }
 
-  #left(name: string, instance: string): void {
+  #removeReplica(name: string, instance: string): void {
     const { replicas } = this.deployment.services.get(name)!
     const at = replicas.findIndex((replica) => replica.name === instance)
     if (at >= 0) replicas.splice(at, 1)
   }
 
-  /** The database of the service, or null. */
+  /** The service's database client, or null if it has no database. */
   get database(): RemoteDatabase | null {
     return this.databases as RemoteDatabase | null
   }
 
-  /** A number for what the hub is asked. */
+  /** Returns a new ID for a request to the coordinator. */
   nextId(): number {
-    return ++this.#asked
+    return ++this.#lastRequestId
   }
 
-  /** A batch from the hub. */
+  /** Processes a batch of messages from the coordinator. */
   hear(bytes: Uint8Array): void {
-    for (const message of messagesIn(bytes)) this.#obey(message)
+    for (const message of messagesIn(bytes)) this.#dispatch(message)
     this.rest()
   }
 
-  #obey(message: readonly unknown[]): void {
+  #dispatch(message: readonly unknown[]): void {
     const [kind, id, second, third, fourth, span, request] = message as [number, ...unknown[]]
     switch (kind) {
       case toInstance.go:
@@ -150,19 +152,19 @@ export class Station extends WallSimulation implements InstanceContext {
         this.#settle(id as number, kind, second, third as number, fourth as number)
         break
       case toInstance.joined:
-        this.#joined(id as string, second as string, third as string)
+        this.#addReplica(id as string, second as string, third as string)
         break
       case toInstance.left:
-        this.#left(id as string, second as string)
+        this.#removeReplica(id as string, second as string)
         break
     }
   }
 
-  /** Runs code of the service: woken by `span`, work for `request`; then all that it woke. */
+  /** Runs service code that `span` triggered for `request`, and then drains the microtask queue. */
   event(span: number, request: number, run: () => void): void {
     if (!this.instance.alive) return
-    const { turn, levers, header } = this.#parts
-    levers.waitWhilePaused(this.instance.lane)
+    const { turn, levers: controlFlags, header } = this.#options
+    controlFlags.waitWhilePaused(this.instance.lane)
     this.awaits = 0
     this.turns = 0
     this.enter(this.instance, span, request)
@@ -179,30 +181,31 @@ export class Station extends WallSimulation implements InstanceContext {
   }
 
   override loops(line: number): void {
-    this.#parts.header[headerFields.line] = line
+    this.#options.header[headerFields.line] = line
   }
 
-  /** Nothing is left to do for now: what was gathered goes out. */
+  /** Sends the buffered messages when the instance becomes idle. */
   rest(): void {
-    const { header, levers } = this.#parts
+    const { header, levers: controlFlags } = this.#options
     header[awaitLine] = this.instance.line
-    levers.sending(this.instance.lane, this.outbox.count)
-    // The hub may end this thread as soon as it hears of a crash: statements before it go first.
+    controlFlags.sending(this.instance.lane, this.outbox.count)
+    // Statements go first, because the coordinator can terminate this thread as soon as it receives
+    // a crash.
     this.database?.flush()
     this.outbox.flush()
-    levers.waitForHub(this.instance.lane)
+    controlFlags.waitForHub(this.instance.lane)
   }
 
-  /** Does what is due; µs until there is more to do. */
+  /** Runs the events that are due. Returns the time until the next one in µs. */
   override pump(sliceMs: number): number {
-    this.#parts.levers.waitWhilePaused(this.instance.lane)
+    this.#options.levers.waitWhilePaused(this.instance.lane)
     const dueUs = super.pump(sliceMs)
     this.rest()
     return this.processor.isBusy ? 0 : dueUs
   }
 
   override step(): boolean {
-    const { turn } = this.#parts
+    const { turn } = this.#options
     if (!this.instance.alive) {
       this.finished = true
       return false
@@ -217,10 +220,10 @@ export class Station extends WallSimulation implements InstanceContext {
   }
 
   #boot(): void {
-    const { module, evaluate, knobs } = this.#parts
-    const own = stationWords(this, this.instance, knobs, this.processor.ask)
-    const names = [...module.imports.map((one) => one.as), ...ambient]
-    const words = [...module.imports.map((one) => one.name), ...ambient]
+    const { module, evaluate, knobs } = this.#options
+    const sdk = stationWords(this, this.instance, knobs, this.processor.ask)
+    const names = [...module.imports.map((entry) => entry.as), ...ambient]
+    const sdkNames = [...module.imports.map((entry) => entry.name), ...ambient]
     const ready = () => {
       this.instance.ready = true
       this.outbox.push([toHub.ready])
@@ -229,7 +232,7 @@ export class Station extends WallSimulation implements InstanceContext {
       this.outbox.push([toHub.failed, thrownError(error, locate), this.span])
     this.begins(0, 0)
     try {
-      const booting = evaluate(names)(...words.map((word) => own[word]))
+      const booting = evaluate(names)(...sdkNames.map((name) => sdk[name]))
       if (booting instanceof Promise) this.nativeThen.call(booting, ready, failed)
       else ready()
     } catch (error) {
@@ -241,7 +244,7 @@ export class Station extends WallSimulation implements InstanceContext {
     id: unknown,
     handler: Handler,
     payload: unknown,
-    about: unknown,
+    metadata: unknown,
     span: number,
     request: number,
   ): void {
@@ -260,7 +263,7 @@ export class Station extends WallSimulation implements InstanceContext {
     this.event(span, request, () => {
       try {
         this.begins(this.recorder.nameOf(handler.name), handler.line)
-        const result = handler.run(payload, about)
+        const result = handler.run(payload, metadata)
         if (result instanceof Promise) this.nativeThen.call(result, done, threw)
         else done(result)
       } catch (error) {
@@ -279,7 +282,7 @@ export class Station extends WallSimulation implements InstanceContext {
     })
   }
 
-  #died({ because, restartAfterUs, line }: CrashNews): void {
+  #reportCrash({ because, restartAfterUs, line }: CrashNews): void {
     this.outbox.push([toHub.crash, because, restartAfterUs, line, this.span, this.request])
   }
 
@@ -289,7 +292,7 @@ export class Station extends WallSimulation implements InstanceContext {
     return problem
   }
 
-  /** What the code did ends the run; the hub says so. */
+  /** Asks the coordinator to end the run because of a problem in service code. */
   override end(problem: Problem): void {
     this.outbox.push([toHub.end, problem])
   }

@@ -1,4 +1,7 @@
-/** The words of a service on a thread: those that reach others go by message, the rest is local. */
+/**
+ * Builds the SDK for a service thread. Functions that reach other instances send messages, and the
+ * rest run locally.
+ */
 
 import { withSourceLocation } from '../engine/error-location.ts'
 import type { Instance } from '../engine/instances/instance.ts'
@@ -34,64 +37,67 @@ import type { InstanceContext } from './instance-context.ts'
 import { toHub } from './messages.ts'
 import type { Processor } from './processor.ts'
 
-type Words = Record<string, unknown>
-type Task = (payload: unknown, about: unknown) => unknown
+type SdkFunctions = Record<string, unknown>
+type Task = (payload: unknown, metadata: unknown) => unknown
 
-/** All words of one life. */
+/** Returns all SDK functions for one incarnation of an instance. */
 export function stationWords(
-  station: InstanceContext,
+  context: InstanceContext,
   instance: Instance,
   knobs: Readonly<Record<string, unknown>>,
   work: Processor['ask'],
-): Words {
-  const calling = callWords(station, instance)
-  const waiting = timeWords(station, instance, work)
+): SdkFunctions {
+  const callSdk = createCallSdk(context, instance)
+  const timeSdk = timeWords(context, instance, work)
   return {
-    ...calling,
-    ...messageWords(station, instance, postOf(station)),
-    ...waiting,
-    ...promisedWords({ ...calling, ...waiting }),
-    ...timerWords(station, instance),
-    ...contextWords(station, instance),
-    ...logWords(station, instance),
-    ...consoleWords(station, instance),
-    ...platformWords(station, instance, deskOf(station)),
-    ...databaseWords(station, instance),
-    ...requestGuards(station),
-    ...guards(station, instance),
-    ...identityWords(station, instance, { ...knobs }),
-    metric: metricWord(station, instance, numbersTo(station)),
+    ...callSdk,
+    ...messageWords(context, instance, createBrokerPort(context)),
+    ...timeSdk,
+    ...promisedWords({ ...callSdk, ...timeSdk }),
+    ...timerWords(context, instance),
+    ...contextWords(context, instance),
+    ...logWords(context, instance),
+    ...consoleWords(context, instance),
+    ...platformWords(context, instance, createPlatformPort(context)),
+    ...databaseWords(context, instance),
+    ...requestGuards(context),
+    ...guards(context, instance),
+    ...identityWords(context, instance, { ...knobs }),
+    metric: metricWord(context, instance, createMetricSink(context)),
     CallError,
     DatabaseError,
     Nack,
   }
 }
 
-/** The row of what is sent now, and when that is; the hub writes it, since it knows to whom. */
-function place(station: InstanceContext): [row: number, time: number] {
-  station.outbox.refuseMore()
-  return [station.rows.reserve(station.instance.lane), station.now]
+/**
+ * Reserves a row and a timestamp for an outgoing message. The coordinator writes the row, because
+ * it chooses the receiver.
+ */
+function reserveRow(context: InstanceContext): [row: number, time: number] {
+  context.outbox.refuseMore()
+  return [context.rows.reserve(context.instance.lane), context.now]
 }
 
-/** Asks the hub, from a line of the service, for something that it settles. */
-function asked(
-  station: InstanceContext,
+/** Sends a request to the coordinator. A failure is attributed to the given source line. */
+function sendRequest(
+  context: InstanceContext,
   line: number,
-  ask: (id: number) => void,
+  submit: (id: number) => void,
 ): Promise<unknown> {
-  const id = station.nextId()
+  const id = context.nextId()
   const promise = new Promise((resolve, reject) => {
-    const refuse = (failure: unknown) =>
+    const rejectWithLocation = (failure: unknown) =>
       reject(
-        withSourceLocation(new CallError(failure as CallFailure), station.instance.program, line),
+        withSourceLocation(new CallError(failure as CallFailure), context.instance.program, line),
       )
-    station.waiting.set(id, { resolve, reject: refuse })
+    context.waiting.set(id, { resolve, reject: rejectWithLocation })
   })
-  ask(id)
+  submit(id)
   return promise
 }
 
-function callWords(station: InstanceContext, instance: Instance): Words {
+function createCallSdk(context: InstanceContext, instance: Instance): SdkFunctions {
   const $call = (
     line: number,
     target: string,
@@ -100,74 +106,74 @@ function callWords(station: InstanceContext, instance: Instance): Words {
     settings?: CallSettings,
   ) => {
     if (!instance.alive) return pendingForever()
-    const site = { sim: station, instance, name: 'call', line }
+    const site = { sim: context, instance, name: 'call', line }
     const { method, options } = checkCall(site, target, name, settings)
-    const side = station.crashPoints.pass(instance, 'call', method, line)
+    const side = context.crashPoints.pass(instance, 'call', method, line)
     if (side === 1) return pendingForever()
-    const { deployment, span, request, outbox } = station
+    const { deployment, span, request, outbox } = context
     if (deployment.replica(target) === undefined) deployment.service(target)
     const sent = copyArgument(site, 'payload', payload)
     const timeoutUs = options?.timeoutMs === undefined ? -1 : msToUs(options.timeoutMs)
-    const promise = asked(station, line, (id) =>
+    const promise = sendRequest(context, line, (id) =>
       outbox.push([
         ...[toHub.call, id, target, method, sent, line, timeoutUs, span, request],
-        ...place(station),
+        ...reserveRow(context),
       ]),
     )
-    if (side === 2) station.crashPoints.die(instance)
+    if (side === 2) context.crashPoints.die(instance)
     return promise
   }
   const $handle = (line: number, name: string, run: Task, options?: HandleSettings) => {
-    const site = { sim: station, instance, name: 'handle', line }
+    const site = { sim: context, instance, name: 'handle', line }
     const { method, concurrency } = checkHandle(site, name, run, options)
-    const first = station.methods.get(method)
-    if (first !== undefined) tellSecond(station, instance, { method, line: first.line }, line)
-    station.methods.set(method, { name: method, line, run })
-    station.outbox.push([toHub.handle, method, concurrency ?? -1, line])
+    const first = context.methods.get(method)
+    if (first !== undefined) tellSecond(context, instance, { method, line: first.line }, line)
+    context.methods.set(method, { name: method, line, run })
+    context.outbox.push([toHub.handle, method, concurrency ?? -1, line])
   }
   return { $call, call: withoutSourceLine($call), $handle, handle: withoutSourceLine($handle) }
 }
 
-/** The way to the broker, which is the hub's. */
-function postOf(station: InstanceContext): Post {
-  const { outbox, takers } = station
+/** Forwards broker operations to the coordinator. */
+function createBrokerPort(context: InstanceContext): Post {
+  const { outbox, takers } = context
   return {
-    send(what) {
-      const { span, request } = station
-      const sent = { ...what, payload: copy(what.payload) }
-      return asked(station, what.line, (id) =>
-        outbox.push([toHub.send, id, sent, span, request, ...place(station)]),
+    send(spec) {
+      const { span, request } = context
+      const sent = { ...spec, payload: copy(spec.payload) }
+      return sendRequest(context, spec.line, (id) =>
+        outbox.push([toHub.send, id, sent, span, request, ...reserveRow(context)]),
       )
     },
-    declare(what, line) {
-      const { span, request } = station
-      return asked(station, line, (id) =>
-        outbox.push([toHub.declare, id, what, line, span, request]),
+    declare(spec, line) {
+      const { span, request } = context
+      return sendRequest(context, line, (id) =>
+        outbox.push([toHub.declare, id, spec, line, span, request]),
       )
     },
-    take({ run, ...what }) {
-      const { name, line } = what
-      outbox.push([toHub.take, what, takers.push({ name, line, run: run as Task }) - 1])
+    take({ run, ...spec }) {
+      const { name, line } = spec
+      outbox.push([toHub.take, spec, takers.push({ name, line, run: run as Task }) - 1])
     },
   }
 }
 
-/** The way to the platform, which is the hub's. */
-function deskOf(station: InstanceContext): PlatformDesk {
-  const ask = (kind: number, what: readonly unknown[], line: number) => {
-    const { span, request, outbox } = station
-    return asked(station, line, (id) =>
-      outbox.push([kind, id, ...what, line, span, request, ...place(station)]),
+/** Forwards platform operations to the coordinator. */
+function createPlatformPort(context: InstanceContext): PlatformDesk {
+  const submit = (kind: number, spec: readonly unknown[], line: number) => {
+    const { span, request, outbox } = context
+    return sendRequest(context, line, (id) =>
+      outbox.push([kind, id, ...spec, line, span, request, ...reserveRow(context)]),
     ) as Promise<string>
   }
   return {
-    start: ({ name }, wish, line) => ask(toHub.start, [name, { ...wish }], line),
-    stop: ({ name }, drainUs, line) => ask(toHub.stop, [name, drainUs], line),
+    start: ({ name }, wish, line) => submit(toHub.start, [name, { ...wish }], line),
+    stop: ({ name }, drainUs, line) => submit(toHub.stop, [name, drainUs], line),
   }
 }
 
-/** The way of a service's numbers to the hub, which has the run's metrics. */
-const numbersTo =
+/** Forwards a service's metric samples to the coordinator, which holds the run's metrics. */
+const createMetricSink =
   ({ outbox }: InstanceContext): TakeNumber =>
   (kind, name, value) => {
     outbox.push([toHub.metric, kind, name, value])

@@ -1,63 +1,68 @@
-/** What goes from thread to thread: values one after another in bytes, a batch at a time. */
+/** Encodes messages between threads and sends them in batches. */
 import { PayloadWriter, readSeries } from '../trace/payload.ts'
 
-/** Sends bytes to another thread; they are the receiver's from then on. */
+/** Sends bytes to another thread and transfers their ownership. */
 export type Post = (bytes: Uint8Array<ArrayBuffer>) => void
 
-const firstBytes = 1 << 13
-/** What one turn of a service's code may send, bytes; what is told besides has as much room. */
-const mostBytes = 8 << 20
+const initialBytes = 1 << 13
+/**
+ * The number of bytes that one turn of service code can send. The buffer leaves additional room for
+ * control messages.
+ */
+const maxTurnBytes = 8 << 20
 
-/** Gathers messages for one receiver and sends them together. */
+/** Buffers the messages for one receiver and sends them as a batch. */
 export class Outbox {
   readonly #post: Post
-  #bytes = new Uint8Array(firstBytes)
+  #bytes = new Uint8Array(initialBytes)
   readonly #writer = new PayloadWriter(this.#bytes)
-  #at = 0
-  /** Messages gathered. */
+  #length = 0
+  /** The number of buffered messages. */
   count = 0
 
   constructor(post: Post) {
     this.#post = post
   }
 
-  /** Throws a RangeError once this turn has sent as much as any receiver could take. */
+  /** Throws a RangeError if this turn has exceeded the size limit. */
   refuseMore(): void {
-    if (this.#at > mostBytes)
+    if (this.#length > maxTurnBytes)
       throw new RangeError(
-        `More than ${mostBytes >> 20} MB were sent in one go: send less, or await`,
+        `More than ${maxTurnBytes >> 20} MB were sent in one go: send less, or await`,
       )
   }
 
-  /** Adds a message. Throws a RangeError when one turn sends more than any receiver could take. */
+  /**
+   * Adds a message. Throws a RangeError if the message does not fit in the largest allowed buffer.
+   */
   push(message: readonly unknown[]): void {
-    let end = this.#writer.put(message, this.#at)
+    let end = this.#writer.put(message, this.#length)
     while (end < 0) {
-      if (this.#bytes.length >= 8 * mostBytes)
-        throw new RangeError(`More than ${mostBytes >> 18} MB were sent as one message`)
+      if (this.#bytes.length >= 8 * maxTurnBytes)
+        throw new RangeError(`More than ${maxTurnBytes >> 18} MB were sent as one message`)
       const larger = new Uint8Array(this.#bytes.length * 2)
-      larger.set(this.#bytes.subarray(0, this.#at))
+      larger.set(this.#bytes.subarray(0, this.#length))
       this.#bytes = larger
       this.#writer.bytes = larger
-      end = this.#writer.put(message, this.#at)
+      end = this.#writer.put(message, this.#length)
     }
-    this.#at = end
+    this.#length = end
     this.count++
   }
 
-  /** Sends what was gathered. */
+  /** Sends the buffered messages. */
   flush(): void {
-    if (this.#at === 0) return
-    const bytes = this.#bytes.slice(0, this.#at)
-    this.#at = 0
+    if (this.#length === 0) return
+    const bytes = this.#bytes.slice(0, this.#length)
+    this.#length = 0
     this.count = 0
     if (this.#bytes.length > 1 << 20) {
-      this.#bytes = new Uint8Array(firstBytes)
+      this.#bytes = new Uint8Array(initialBytes)
       this.#writer.bytes = this.#bytes
     }
     this.#post(bytes)
   }
 }
 
-/** The messages of a batch, made anew in the receiver's own realm. */
+/** Decodes a batch into objects that belong to the receiver's realm. */
 export const messagesIn = (bytes: Uint8Array): unknown[][] => readSeries(bytes) as unknown[][]

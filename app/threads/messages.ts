@@ -1,62 +1,72 @@
-/** The kinds of messages between an instance's thread and the hub, and what each carries. */
+/** The message protocol between instance threads and the coordinator. */
 
-/** From an instance to the hub: the first item says which; the rest is beside it. */
+/**
+ * Messages from an instance to the coordinator. Each is an array of its kind and the listed fields.
+ */
 export const toHub = {
-  /** Its code is there and may begin. */
+  /** The thread has loaded the service and can start it. */
   loaded: 0,
-  /** The top level has finished. */
+  /** The top-level code has finished. */
   ready: 1,
-  /** The top level threw: error, span. */
+  /** The top-level code threw. Fields: error, span. */
   failed: 2,
-  /** method, concurrency, line. */
+  /** Registers a call handler. Fields: method, concurrency, line. */
   handle: 3,
-  /** word, name, options, key of the handler, line. */
+  /** Registers a consumer. Fields: subscription, handler key. */
   take: 4,
-  /** id, target, method, payload, line, time-out in µs (−1: none), span, request, row, time. */
+  /**
+   * Makes a call. Fields: ID, target, method, payload, line, timeout in µs (-1 for none), span,
+   * request, row, time.
+   */
   call: 5,
-  /** id, what is sent, span, request, row, time. */
+  /** Sends to the broker. Fields: ID, message, span, request, row, time. */
   send: 6,
-  /** invocation, result, span. */
+  /** A handler returned. Fields: invocation, result, span. */
   done: 7,
-  /** invocation, error, span. */
+  /** A handler threw. Fields: invocation, error, span. */
   threw: 8,
-  /** why, restart after µs, line, span, request. */
+  /** The instance crashed. Fields: reason, restart delay in µs, line, span, request. */
   crash: 9,
-  /** kind, name, number. */
+  /** Records a metric sample. Fields: kind, name, value. */
   metric: 10,
-  /** problem, whether a handler threw it. */
+  /** Reports an error. Fields: problem, whether a handler threw it. */
   problem: 11,
-  /** problem that ends the run. */
+  /** Ends the run. Fields: problem. */
   end: 12,
-  /** id, declaration, line, span, request. */
+  /** Declares a broker resource. Fields: ID, declaration, line, span, request. */
   declare: 13,
-  /** id, service, wish, line, span, request, row, time: the platform is to start one. */
+  /** Starts an instance. Fields: ID, service, options, line, span, request, row, time. */
   start: 14,
-  /** id, instance, µs to finish, line, span, request, row, time: it is to stop one. */
+  /** Stops an instance. Fields: ID, instance, drain time in µs, line, span, request, row, time. */
   stop: 15,
-  /** key, remark: a warning about the service's code. */
+  /** Reports a warning about service code. Fields: key, warning. */
   warning: 16,
 } as const
 
-/** From the hub to an instance. */
+/** Messages from the coordinator to an instance. */
 export const toInstance = {
-  /** The run, or this life, begins. span. */
+  /** Runs the service's top-level code. Fields: span. */
   go: 0,
-  /** invocation, method, payload, who calls, span, request. */
+  /** Invokes a call handler. Fields: invocation, method, payload, caller, span, request. */
   handle: 1,
-  /** invocation, key, payload, what is known of the message, span, request. */
+  /**
+   * Invokes a consumer. Fields: invocation, handler key, payload, message metadata, span, request.
+   */
   take: 2,
-  /** id, result, span, request. */
+  /** A request succeeded. Fields: ID, result, span, request. */
   settled: 3,
-  /** id, failure, span, request. */
+  /** A request failed. Fields: ID, failure, span, request. */
   refused: 4,
-  /** service, instance, its place: a replica joined. */
+  /** A replica was added. Fields: service, instance, place. */
   joined: 5,
-  /** service, instance: one is being stopped. */
+  /** A replica is draining. Fields: service, instance. */
   left: 6,
 } as const
 
-/** An error on its way to another thread: where it comes from is only known where it was thrown. */
+/**
+ * A serialized error. It includes the source location, which only the throwing thread can
+ * determine.
+ */
 export interface ThrownError {
   readonly name: string
   readonly message: string
@@ -65,25 +75,25 @@ export interface ThrownError {
   readonly line: number | undefined
 }
 
-/** What was thrown, as it crosses; `locate` finds its place. */
+/** Serializes a thrown value, using `locate` to find its source location. */
 export function thrownError(
   error: unknown,
   locate: (error: unknown) => { file?: string; line?: number },
 ): ThrownError {
   const { file, line } = locate(error)
-  const place = { file, line }
+  const location = { file, line }
   if (error === null || typeof error !== 'object')
-    return { name: 'Error', message: String(error), fields: {}, ...place }
+    return { name: 'Error', message: String(error), fields: {}, ...location }
   const { name, message } = error as Error
   const fields: Record<string, unknown> = {}
   for (const [key, value] of Object.entries(error)) {
     if (value === null || ['string', 'number', 'boolean'].includes(typeof value))
       fields[key] = value
   }
-  return { name: String(name ?? 'Error'), message: String(message ?? ''), fields, ...place }
+  return { name: String(name ?? 'Error'), message: String(message ?? ''), fields, ...location }
 }
 
-/** The error again, with its place where `locate` looks first and no one else does. */
+/** Restores an error. Its location is non-enumerable, so that only `locate` sees it. */
 export function errorAgain({ name, message, fields, file, line }: ThrownError): object {
   const error = { ...fields, name, message }
   if (file !== undefined && line !== undefined) {

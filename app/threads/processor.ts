@@ -1,4 +1,4 @@
-/** `work`: the thread's processor, used for real. */
+/** Implements the SDK function `work` by consuming real CPU time. */
 
 import type { Job as AnyJob } from '../engine/instances/cpu.ts'
 import type { Instance } from '../engine/instances/instance.ts'
@@ -10,29 +10,31 @@ import type { InstanceContext } from './instance-context.ts'
 
 type Job = Omit<AnyJob<(value: undefined) => void>, 'next'>
 
-/** Other turns of the instance come in between at least this often, µs. */
+/** Other tasks of the instance can run at least this often. */
 const sliceUs = 1_000
-/** A longer pause between two looks at the clock was somebody else's: it is not counted, µs. */
-const gapUs = 50
+/**
+ * A longer gap between two clock reads means that the thread was descheduled, so it is not counted.
+ */
+const maxGapUs = 50
 
-/** Works off jobs one after another, in slices. */
+/** Runs CPU jobs sequentially, in time slices. */
 export class Processor {
-  readonly #station: InstanceContext
-  readonly #levers: ControlFlags
+  readonly #context: InstanceContext
+  readonly #controlFlags: ControlFlags
   readonly #backlog = new Deque<Job>()
   #job: Job | null = null
-  #leftUs = 0
+  #remainingUs = 0
 
-  constructor(station: InstanceContext, levers: ControlFlags) {
-    this.#station = station
-    this.#levers = levers
+  constructor(context: InstanceContext, controlFlags: ControlFlags) {
+    this.#context = context
+    this.#controlFlags = controlFlags
   }
 
   get isBusy(): boolean {
     return this.#job !== null
   }
 
-  /** The word `work`: waits for the processor, first come, first served. */
+  /** Queues a `work` job. Jobs run in FIFO order. */
   readonly ask = (
     _: unknown,
     { lane }: Instance,
@@ -40,10 +42,10 @@ export class Processor {
     line: number,
     waiter: Job['waiter'],
   ): void => {
-    const station = this.#station
+    const context = this.#context
     const us = msToUs(ms)
-    const { request } = station
-    const row = station.record(EventKind.work, lane, 0, 0, line, station.span, request, us)
+    const { request } = context
+    const row = context.record(EventKind.work, lane, 0, 0, line, context.span, request, us)
     const job = { us, waiter, row, request }
     if (this.#job === null) this.#begin(job)
     else this.#backlog.push(job)
@@ -51,19 +53,19 @@ export class Processor {
 
   #begin(job: Job): void {
     this.#job = job
-    this.#leftUs = job.us * this.#levers.slowness(this.#station.instance.lane)
+    this.#remainingUs = job.us * this.#controlFlags.slowness(this.#context.instance.lane)
   }
 
-  /** Uses the processor for a slice, and goes on with whoever waited for it. */
+  /** Runs the current job for one slice, and resumes its caller if the job is complete. */
   slice(): void {
     const job = this.#job
     if (job === null) return
-    this.#leftUs -= this.#spin(Math.min(sliceUs, this.#leftUs))
-    if (this.#leftUs > 0) return
-    const station = this.#station
-    const { lane } = station.instance
-    station.event(job.row, job.request, () => {
-      station.span = station.record(EventKind.worked, lane, 0, 0, 0, job.row, job.request, 0)
+    this.#remainingUs -= this.#spin(Math.min(sliceUs, this.#remainingUs))
+    if (this.#remainingUs > 0) return
+    const context = this.#context
+    const { lane } = context.instance
+    context.event(job.row, job.request, () => {
+      context.span = context.record(EventKind.worked, lane, 0, 0, 0, job.row, job.request, 0)
       const next = this.#backlog.shift()
       if (next === undefined) this.#job = null
       else this.#begin(next)
@@ -72,19 +74,18 @@ export class Processor {
   }
 
   /**
-   * Runs for so long and answers how long it ran. On a busy machine the thread is put aside now
-   * and then; that time was not spent here, and counting it would let two threads share a core
-   * unseen.
+   * Busy-waits for `us` of CPU time and returns the time spent. Time during which the thread was
+   * descheduled is excluded. Otherwise, two threads could share a core without slowing down.
    */
   #spin(us: number): number {
-    const { fine } = this.#station.wall
+    const { fine } = this.#context.wall
     let spent = 0
     let last = fine()
     while (spent < us) {
       const now = fine()
       const gap = now - last
       last = now
-      if (gap < gapUs) spent += gap
+      if (gap < maxGapUs) spent += gap
     }
     return spent
   }

@@ -1,4 +1,4 @@
-/** The engine by the clock on the wall: its agenda gives out what is due, rows tell real time. */
+/** Runs the engine on the wall clock. Events fire when they are due, and rows record real time. */
 
 import { type Awaited, ScheduledEvent } from '../engine/scheduler/event.ts'
 import { Agenda } from '../engine/scheduler/scheduler.ts'
@@ -6,15 +6,15 @@ import { Simulation } from '../engine/simulation.ts'
 import type { Plan, SimulationPorts } from '../engine/simulation-config.ts'
 import type { SharedRecorder } from './shared-recorder.ts'
 
-/** Real time since the run's start, µs; 0 until it starts. Fractions are kept. */
+/** Returns the fractional microseconds since the run started, or 0 before it starts. */
 export type WallClock = () => number
 
-const before = (a: ScheduledEvent, b: ScheduledEvent) =>
+const isBefore = (a: ScheduledEvent, b: ScheduledEvent) =>
   a.time < b.time || (a.time === b.time && a.order < b.order)
 
-/** What is to happen when, by real time. Nothing is ever due early; late is as it comes. */
+/** Schedules events in real time. An event can fire late, but never early. */
 export class WallAgenda extends Agenda {
-  /** The clock itself, with its fractions. */
+  /** The underlying clock, with fractional microseconds. */
   readonly fine: WallClock
   readonly #heap: ScheduledEvent[] = []
   #added = 0
@@ -24,7 +24,7 @@ export class WallAgenda extends Agenda {
     this.fine = clock
   }
 
-  /** The present, whole µs. */
+  /** Returns the current time in whole microseconds. */
   present(): number {
     return Math.floor(this.fine())
   }
@@ -33,7 +33,7 @@ export class WallAgenda extends Agenda {
     return this.#heap.length
   }
 
-  /** When the next event is due, µs; infinite for never. */
+  /** The time of the next event in µs, or Infinity if there is none. */
   get nextTime(): number {
     return this.#heap[0]?.time ?? Number.POSITIVE_INFINITY
   }
@@ -51,15 +51,15 @@ export class WallAgenda extends Agenda {
     Object.assign(event, { time, action, owner, subject, value, span, request })
     event.order = this.#added++
     const heap = this.#heap
-    let place = heap.length
+    let index = heap.length
     heap.push(event)
-    while (place > 0) {
-      const up = (place - 1) >> 1
-      if (before(heap[up]!, event)) break
-      heap[place] = heap[up]!
-      place = up
+    while (index > 0) {
+      const parent = (index - 1) >> 1
+      if (isBefore(heap[parent]!, event)) break
+      heap[index] = heap[parent]!
+      index = parent
     }
-    heap[place] = event
+    heap[index] = event
   }
 
   override addDeadline(
@@ -73,38 +73,38 @@ export class WallAgenda extends Agenda {
     this.add(this.present() + us, action, owner, subject, null, span, request)
   }
 
-  /** The next event that is due, with the time at which it is taken. */
+  /** Removes the next due event and sets its time to the current time. */
   override take(): ScheduledEvent | null {
     const present = this.present()
     const first = this.#heap[0]
     if (first === undefined || first.time > present) return null
     const last = this.#heap.pop()!
-    if (this.#heap.length > 0) this.#sink(last)
+    if (this.#heap.length > 0) this.#siftDown(last)
     first.time = present
     return first
   }
 
   override free(): void {}
 
-  #sink(event: ScheduledEvent): void {
+  #siftDown(event: ScheduledEvent): void {
     const heap = this.#heap
-    let place = 0
+    let index = 0
     for (;;) {
-      let child = 2 * place + 1
+      let child = 2 * index + 1
       if (child >= heap.length) break
-      if (child + 1 < heap.length && before(heap[child + 1]!, heap[child]!)) child++
-      if (before(event, heap[child]!)) break
-      heap[place] = heap[child]!
-      place = child
+      if (child + 1 < heap.length && isBefore(heap[child + 1]!, heap[child]!)) child++
+      if (isBefore(event, heap[child]!)) break
+      heap[index] = heap[child]!
+      index = child
     }
-    heap[place] = event
+    heap[index] = event
   }
 }
 
-/** Empties the microtask queue. */
+/** Drains the microtask queue. */
 export type Drain = () => void
 
-/** A simulation's state and rules, told the time by a real clock. */
+/** A simulation that is driven by a real clock. */
 export class WallSimulation extends Simulation {
   readonly wall: WallAgenda
   readonly rows: SharedRecorder
@@ -113,12 +113,12 @@ export class WallSimulation extends Simulation {
   constructor(
     plan: Plan,
     ports: Omit<SimulationPorts, 'recorder' | 'agenda'>,
-    own: { recorder: SharedRecorder; agenda: WallAgenda; drain: Drain },
+    options: { recorder: SharedRecorder; agenda: WallAgenda; drain: Drain },
   ) {
-    super(plan, { ...ports, recorder: own.recorder, agenda: own.agenda })
-    this.wall = own.agenda
-    this.rows = own.recorder
-    this.drain = own.drain
+    super(plan, { ...ports, recorder: options.recorder, agenda: options.agenda })
+    this.wall = options.agenda
+    this.rows = options.recorder
+    this.drain = options.drain
   }
 
   override get now(): number {
@@ -139,7 +139,10 @@ export class WallSimulation extends Simulation {
     return super.record(kind, lane, peer, name, line, parent, request, value)
   }
 
-  /** Does what is due, for at most so long (ms of real time); µs until more is due. */
+  /**
+   * Runs due events for at most `sliceMs` of real time. Returns the time until the next event in
+   * µs.
+   */
   pump(sliceMs: number): number {
     const stopAt = this.now + sliceMs * 1000
     while (!this.finished) {

@@ -1,4 +1,7 @@
-/** What the lab's realm offers a host of real threads: the hub of a run, and its stations. */
+/**
+ * The functions that the lab's realm exposes to the threads host, which create the coordinator and
+ * the instance runtimes.
+ */
 import type { Plan } from '../engine/simulation-config.ts'
 import type { Compiled, MakeFunction } from '../protocol/compiled-module.ts'
 import { enterRun, nativeThen } from '../runtime/globals/install-globals.ts'
@@ -15,10 +18,12 @@ import { type Drain, WallAgenda, type WallClock } from './real-time-simulation.t
 import { SharedRecorder } from './shared-recorder.ts'
 import { maxThreads, SharedTrace, type TraceMemory } from './trace-memory.ts'
 
-/** Lanes are numbers of threads too; the last of these are the databases'. */
+/**
+ * Lane numbers also serve as thread numbers. The last 32 thread numbers are reserved for databases.
+ */
 export const mostLanes = maxThreads - 32
 
-/** What a host gives a run. */
+/** The resources that the host provides for a run. */
 export interface ThreadsSetUp {
   readonly memory: TraceMemory
   readonly clock: WallClock
@@ -26,7 +31,7 @@ export interface ThreadsSetUp {
   readonly threads: Threads
   readonly joined: (lane: Lane) => void
 }
-/** A run on threads: its session judges it, its hub drives it. */
+/** A run on real threads. The coordinator (`hub`) drives it, and the session evaluates it. */
 export interface ThreadsRun {
   readonly session: RunSession
   readonly hub: Hub
@@ -34,7 +39,7 @@ export interface ThreadsRun {
   readonly endMs: number
 }
 
-const known: ReadonlySet<string> = new Set<Fault['kind']>([
+const supportedFaults: ReadonlySet<string> = new Set<Fault['kind']>([
   'crash',
   'restart',
   'start',
@@ -47,12 +52,15 @@ const known: ReadonlySet<string> = new Set<Fault['kind']>([
   'delay',
 ])
 
-/** Makes a run of real threads. Throws a {@link LabError} for what a real clock cannot do. */
-export function makeThreadsRun(parts: RunInputs, setUp: ThreadsSetUp): ThreadsRun {
-  const { memory, clock, drain, threads, joined } = setUp
+/**
+ * Creates a run on real threads. Throws a {@link LabError} if the lab needs a simulation-only
+ * feature.
+ */
+export function makeThreadsRun(parts: RunInputs, options: ThreadsSetUp): ThreadsRun {
+  const { memory, clock, drain, threads, joined } = options
   const { definition } = parts
-  let hub: Hub | null = null
-  let memoryOfLevers: LeverMemory | null = null
+  let coordinator: Hub | null = null
+  let flagMemory: LeverMemory | null = null
   let endMs = 0
   const session = new RunSession({
     ...parts,
@@ -61,33 +69,33 @@ export function makeThreadsRun(parts: RunInputs, setUp: ThreadsSetUp): ThreadsRu
     header: new Float64Array(memory.headers, 0, 8),
     databases: null,
     make: (plan, ports) => {
-      refuse(definition.id, plan)
+      assertSupported(definition.id, plan)
       endMs = plan.endMs
-      memoryOfLevers = allocateLevers(plan.faults)
+      flagMemory = allocateLevers(plan.faults)
       const trace = new SharedTrace(memory, 0)
       trace.nameOf('')
       const recorder = new SharedRecorder(trace, 0, [], joined)
       recorder.lane({ name: '', service: '', kind: 'service' })
       const agenda = new WallAgenda(clock)
-      const levers = new ControlFlags(memoryOfLevers)
-      hub = makeHub(plan, ports, { recorder, agenda, drain, levers, threads })
-      return hub
+      const controlFlags = new ControlFlags(flagMemory)
+      coordinator = makeHub(plan, ports, { recorder, agenda, drain, levers: controlFlags, threads })
+      return coordinator
     },
   })
-  return { session, hub: hub!, levers: memoryOfLevers!, endMs }
+  return { session, hub: coordinator!, levers: flagMemory!, endMs }
 }
 
-function refuse(id: string, { faults, services }: Plan): void {
+function assertSupported(id: string, { faults, services }: Plan): void {
   const file = `${id}/lab.ts`
   for (const { kind } of faults) {
-    if (known.has(kind)) continue
-    const why = `The fault '${kind}' is bound to the order of events, which real threads do not repeat`
-    throw new LabError(file, `${why}: run it in the simulation`)
+    if (supportedFaults.has(kind)) continue
+    const reason = `The fault '${kind}' is bound to the order of events, which real threads do not repeat`
+    throw new LabError(file, `${reason}: run it in the simulation`)
   }
-  const broad = services.find(({ cores = 1 }) => cores > 1)
-  if (broad !== undefined) {
-    const why = `An instance of ${broad.name} has ${broad.cores} cores, and a thread is one`
-    throw new LabError(file, `${why}: run it in the simulation`)
+  const multicore = services.find(({ cores = 1 }) => cores > 1)
+  if (multicore !== undefined) {
+    const reason = `An instance of ${multicore.name} has ${multicore.cores} cores, and a thread is one`
+    throw new LabError(file, `${reason}: run it in the simulation`)
   }
   let instances = 0
   for (const { replicas } of services) instances += replicas
@@ -96,7 +104,7 @@ function refuse(id: string, { faults, services }: Plan): void {
   throw new LabError(file, `${message}: run it in the simulation, or with fewer replicas`)
 }
 
-/** What a thread is given for one life of an instance. */
+/** The inputs of one instance thread. */
 export interface StationSetUp {
   readonly life: LifeSpec
   readonly seed: number
@@ -112,21 +120,21 @@ export interface StationSetUp {
   readonly makeFunction: MakeFunction
 }
 
-/** Makes the engine around one instance; its code begins when the hub says so. */
-export function makeStation(setUp: StationSetUp): Station {
-  const { life, memory, clock, module, makeFunction } = setUp
+/** Creates the runtime of one instance. Service code starts when the coordinator requests it. */
+export function makeStation(options: StationSetUp): Station {
+  const { life, memory, clock, module, makeFunction } = options
   const { lane } = life
   const trace = new SharedTrace(memory, lane)
-  const station = new Station({
-    ...setUp,
+  const runtime = new Station({
+    ...options,
     recorder: new SharedRecorder(trace, lane, [...life.lanes]),
     agenda: new WallAgenda(clock),
-    levers: new ControlFlags(setUp.levers),
+    levers: new ControlFlags(options.levers),
     header: trace.header(lane),
     nativeThen,
     turn: () => trace.turn(lane),
     evaluate: (names) => makeFunction(module, names),
   })
-  enterRun(station)
-  return station
+  enterRun(runtime)
+  return runtime
 }

@@ -1,4 +1,4 @@
-/** Writes one thread's rows into the trace that all threads of a run share. */
+/** Writes one thread's rows to the trace that all threads of a run share. */
 import type { RunRecorder } from '../engine/recording/recorder.ts'
 import { type Chunk, chunkRows, type Lane, payloadChunkBytes } from '../trace/format.ts'
 import { PayloadWriter } from '../trace/payload.ts'
@@ -7,19 +7,22 @@ import type { SharedTrace } from './trace-memory.ts'
 const rowMask = chunkRows - 1
 const rowBits = Math.log2(chunkRows)
 
-/** The recorder of one thread. It never hashes: what is measured is not to be repeated. */
+/**
+ * The recorder of one thread. It computes no fingerprint, because real-time runs are not
+ * reproducible.
+ */
 export class SharedRecorder implements RunRecorder {
   readonly lanes: Lane[]
   readonly trace: SharedTrace
   readonly batches: string[] = []
-  /** This thread's last row. */
+  /** The last row that this thread wrote. */
   #row = 0
   readonly #thread: number
-  readonly #joined: (lane: Lane) => void
+  readonly #onLaneAdded: (lane: Lane) => void
   readonly #writer = new PayloadWriter(new Uint8Array(0))
-  /** Chunk of payloads written to; −1: none yet, or none is left. */
+  /** The current payload chunk, or -1 if none has been claimed or none is left. */
   #index = -1
-  #at = 0
+  #offset = 0
   #scratch: Uint8Array | null = null
 
   constructor(
@@ -31,10 +34,10 @@ export class SharedRecorder implements RunRecorder {
     this.trace = trace
     this.#thread = thread
     this.lanes = lanes
-    this.#joined = joined
+    this.#onLaneAdded = joined
   }
 
-  /** Rows of all threads. */
+  /** The number of rows from all threads. */
   get count(): number {
     return this.trace.count
   }
@@ -65,19 +68,18 @@ export class SharedRecorder implements RunRecorder {
     return this.trace.nameOf(name)
   }
 
-  /** A lane that is known by its name is found; another joins. */
+  /** Returns the index of a lane, and adds the lane if it is new. */
   lane(lane: Lane): number {
-    const known = this.lanes.findIndex((one) => one.name === lane.name && one.kind === lane.kind)
+    const known = this.lanes.findIndex(
+      (candidate) => candidate.name === lane.name && candidate.kind === lane.kind,
+    )
     if (known >= 0) return known
     this.lanes.push(lane)
-    this.#joined(lane)
+    this.#onLaneAdded(lane)
     return this.lanes.length - 1
   }
 
-  /**
-   * Keeps a place for a row that the hub will write, so that what this thread writes after it comes
-   * after it.
-   */
+  /** Reserves a row for the coordinator to write, so that this thread's later rows follow it. */
   reserve(instance: number): number {
     const row = this.trace.nextRow(this.#thread)
     const chunk = this.trace.chunks[(row - 1) >>> rowBits]
@@ -85,7 +87,7 @@ export class SharedRecorder implements RunRecorder {
     return row
   }
 
-  /** The next row is written where its sender has reserved it, with the time of then. */
+  /** Directs the next write to a row that the sender reserved, with the sender's timestamp. */
   into(row: number, time: number): void {
     this.#reserved = { row, time }
   }
@@ -119,7 +121,7 @@ export class SharedRecorder implements RunRecorder {
     chunk.instance[index] = instance
     chunk.peer[index] = peer
     chunk.line[index] = line
-    // The last to be written: a row of no kind is not there yet.
+    // The kind is written last, because readers treat kind 0 as an unwritten row.
     chunk.kind[index] = kind
     return row
   }
@@ -127,38 +129,40 @@ export class SharedRecorder implements RunRecorder {
   payload(value: unknown): number {
     const row = this.#row
     const chunk = this.trace.chunks[(row - 1) >>> rowBits]
-    let end = this.#index < 0 ? -1 : this.#writer.put(value, this.#at)
-    if (end < 0 && chunk !== undefined && this.#turnPage()) {
+    let end = this.#index < 0 ? -1 : this.#writer.put(value, this.#offset)
+    if (end < 0 && chunk !== undefined && this.#claimChunk()) {
       end = this.#writer.put(value, 0)
       if (end < 0) end = this.#writer.put({ cut: 'too large to keep' }, 0)
     }
-    if (end < 0) return this.#sizeOf(value)
-    const bytes = end - this.#at
+    if (end < 0) return this.#measure(value)
+    const bytes = end - this.#offset
     if (chunk !== undefined)
-      chunk.payload[(row - 1) & rowMask] = this.#index * payloadChunkBytes + this.#at + 1
-    this.#at = end
+      chunk.payload[(row - 1) & rowMask] = this.#index * payloadChunkBytes + this.#offset + 1
+    this.#offset = end
     this.trace.setPayloadEnd(this.#index, end)
     return bytes
   }
 
-  #turnPage(): boolean {
+  #claimChunk(): boolean {
     if (this.#scratch !== null) return false
     this.#index = this.trace.claimPayloads()
-    this.#at = 0
+    this.#offset = 0
     if (this.#index < 0) return false
     this.#writer.bytes = this.trace.payloads[this.#index]!
     return true
   }
 
-  /** Where nothing is kept any more a message still has its size, on which bandwidth depends. */
-  #sizeOf(value: unknown): number {
+  /**
+   * Measures a payload that cannot be stored, because bandwidth limits still depend on its size.
+   */
+  #measure(value: unknown): number {
     this.#scratch ??= new Uint8Array(payloadChunkBytes)
     this.#writer.bytes = this.#scratch
     this.#index = -1
     return Math.max(0, this.#writer.put(value, 0))
   }
 
-  /** Nothing more belongs to the last row. */
+  /** Marks the last row as complete. */
   close(): void {
     this.trace.closeRow(this.#thread)
   }

@@ -1,7 +1,9 @@
-/** Databases as the engine sees them where no statement passes through it. */
 import type { Databases } from '../engine/database-port.ts'
 
-/** On threads statements go from an instance to its database, past the engine. */
+/**
+ * A no-op implementation for the threads host, where statements bypass the engine and go directly
+ * to the database thread.
+ */
 export class Unasked implements Databases {
   onStatement(): boolean {
     return false

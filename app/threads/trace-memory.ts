@@ -1,7 +1,7 @@
 /**
- * A trace that several threads write at once. A row's number is drawn from one counter, so that the
- * order of the rows is one for all threads, and whoever was woken comes after what woke it. It lies
- * in the same columns as any other trace.
+ * A trace that several threads write concurrently. Row numbers come from one atomic counter, so all
+ * threads agree on the order and every effect follows its cause. The column layout is the same as
+ * in any other trace.
  */
 import { headerFields } from '../engine/simulation-config.ts'
 import {
@@ -13,201 +13,219 @@ import {
   payloadChunkBytes,
 } from '../trace/format.ts'
 
-// The services' realm takes these from its globals; what is written here runs in it too.
+// Captured because this code also runs in the service realm, which removes `Atomics` from its
+// globals.
 const { add, compareExchange, load, notify, store, wait } = Atomics
 
-/** Threads of one run at most: instances in all their lives at one time, databases, the hub. */
+/**
+ * The maximum number of concurrent threads in a run, including instances, databases, and the
+ * coordinator.
+ */
 export const maxThreads = 160
 const maxNames = 60_000
-/** How far back the rows a thread has reserved are looked for. */
-const reservedAtMost = 100_000
-const nameLetters = 4 << 20
-/** Numbers of one thread's header: see `headerFields`; the last is the line of its last await. */
+/** The number of recent rows to search for a terminated thread's reservations. */
+const reservationSearchRows = 100_000
+const maxNameChars = 4 << 20
+/** The number of fields in a thread's header. See `headerFields`. */
 export const headerNumbers = 8
-/** Where a thread's last await is told, among the numbers of its header. */
+/** The index of the header field that holds the line of the thread's last await. */
 export const awaitLine = 7
 
-const at = { rows: 0, payloadChunks: 1, nameLock: 2, names: 3, cut: 4 } as const
-const openAt = 8
-const turnAt = openAt + maxThreads
-const payloadEndsAt = turnAt + maxThreads
+const counterIndex = { rows: 0, payloadChunks: 1, nameLock: 2, names: 3, cut: 4 } as const
+const openRowsOffset = 8
+const turnsOffset = openRowsOffset + maxThreads
+const payloadEndsOffset = turnsOffset + maxThreads
 
-/** The memory itself, as it is handed from thread to thread. */
+/** The shared buffers, which can be passed between threads. */
 export interface TraceMemory {
   readonly rows: readonly SharedArrayBuffer[]
   readonly payloads: readonly SharedArrayBuffer[]
-  /** Counters; then each thread's open row, each thread's turns, each payload chunk's end. */
+  /**
+   * The global counters, followed by each thread's open row, each thread's turn count, and each
+   * payload chunk's end.
+   */
   readonly counters: SharedArrayBuffer
-  /** Where each name ends, then the letters. */
+  /** The end offset of each name, followed by the characters of all names. */
   readonly names: SharedArrayBuffer
   readonly headers: SharedArrayBuffer
 }
 
-/** Memory for a trace of so many rows and bytes of payloads; pages cost nothing until written. */
+/**
+ * Allocates a trace with the given capacity. Pages use no physical memory until they are written.
+ */
 export function allocateTrace(rows: number, payloadBytes: number): TraceMemory {
-  const list = (count: number, bytes: number) =>
+  const allocateBuffers = (count: number, bytes: number) =>
     Array.from({ length: Math.max(1, count) }, () => new SharedArrayBuffer(bytes))
-  const payloads = list(Math.floor(payloadBytes / payloadChunkBytes), payloadChunkBytes)
+  const payloads = allocateBuffers(Math.floor(payloadBytes / payloadChunkBytes), payloadChunkBytes)
   return {
-    rows: list(Math.ceil(rows / chunkRows), chunkBytes),
+    rows: allocateBuffers(Math.ceil(rows / chunkRows), chunkBytes),
     payloads,
-    counters: new SharedArrayBuffer(4 * (payloadEndsAt + payloads.length)),
-    names: new SharedArrayBuffer(4 * maxNames + 2 * nameLetters),
+    counters: new SharedArrayBuffer(4 * (payloadEndsOffset + payloads.length)),
+    names: new SharedArrayBuffer(4 * maxNames + 2 * maxNameChars),
     headers: new SharedArrayBuffer(8 * headerNumbers * maxThreads),
   }
 }
 
-/** The memory as one thread sees it. */
+/** One thread's view of the shared trace. */
 export class SharedTrace {
   readonly chunks: Chunk[]
   readonly payloads: Uint8Array[]
   readonly headers: Float64Array
   readonly #counters: Int32Array
   readonly #nameEnds: Int32Array
-  readonly #letters: Uint16Array
+  readonly #characters: Uint16Array
   readonly #numbers = new Map<string, number>()
-  /** Names this thread has seen, by their numbers. */
+  /** The names that this thread has read, by index. */
   readonly names: string[] = []
 
-  readonly #holder: number
+  readonly #lockId: number
 
-  /** `thread` is whose view it is. */
+  /** `thread` is the number of the thread that owns this view. */
   constructor(memory: TraceMemory, thread: number) {
-    this.#holder = thread + 1
+    this.#lockId = thread + 1
     this.chunks = memory.rows.map(chunkOf)
     this.payloads = memory.payloads.map((bytes) => new Uint8Array(bytes))
     this.headers = new Float64Array(memory.headers)
     this.#counters = new Int32Array(memory.counters)
     this.#nameEnds = new Int32Array(memory.names, 0, maxNames)
-    this.#letters = new Uint16Array(memory.names, 4 * maxNames)
+    this.#characters = new Uint16Array(memory.names, 4 * maxNames)
   }
 
-  /** Rows that can be kept. */
+  /** The maximum number of rows that can be stored. */
   get capacity(): number {
     return this.chunks.length * chunkRows
   }
-  /** Rows numbered so far, by all threads. */
+  /** The number of rows that all threads have allocated. */
   get count(): number {
-    return load(this.#counters, at.rows)
+    return load(this.#counters, counterIndex.rows)
   }
-  /** Rows or payloads were more than can be kept. */
+  /** True if rows or payloads exceeded the capacity. */
   get isCut(): boolean {
-    return this.count > this.capacity || load(this.#counters, at.cut) !== 0
+    return this.count > this.capacity || load(this.#counters, counterIndex.cut) !== 0
   }
 
-  /** The numbers in which a thread tells where it is. */
+  /** Returns the header in which a thread reports its progress. */
   header(thread: number): Float64Array {
     return this.headers.subarray(headerNumbers * thread, headerNumbers * (thread + 1))
   }
 
-  /** The next row's number, which is then the thread's open one: its payload may still come. */
+  /**
+   * Allocates the next row and marks it as the thread's open row, which can still receive a
+   * payload.
+   */
   nextRow(thread: number): number {
-    const row = add(this.#counters, at.rows, 1) + 1
-    store(this.#counters, openAt + thread, row)
+    const row = add(this.#counters, counterIndex.rows, 1) + 1
+    store(this.#counters, openRowsOffset + thread, row)
     return row
   }
-  /** The row a thread writes next is this one, which another has reserved. */
+  /** Marks a row that another thread reserved as this thread's open row. */
   open(thread: number, row: number): void {
-    store(this.#counters, openAt + thread, row)
+    store(this.#counters, openRowsOffset + thread, row)
   }
-  /** Says that the thread's last row has all that belongs to it. */
+  /** Marks the thread's last row as complete. */
   closeRow(thread: number): void {
-    store(this.#counters, openAt + thread, 0)
+    store(this.#counters, openRowsOffset + thread, 0)
   }
-  /** The row whose payload may still come; 0 for none. */
+  /** Returns the row that can still receive a payload, or 0 if there is none. */
   openRow(thread: number): number {
-    return load(this.#counters, openAt + thread)
+    return load(this.#counters, openRowsOffset + thread)
   }
 
-  /** Begins or ends a turn of a thread's code; odd while it runs. */
+  /** Starts or ends a turn of a thread's code. The counter is odd during a turn. */
   turn(thread: number): void {
-    add(this.#counters, turnAt + thread, 1)
+    add(this.#counters, turnsOffset + thread, 1)
   }
-  /** Turns begun and ended. */
+  /** Returns the number of turn starts plus turn ends. */
   turnsOf(thread: number): number {
-    return load(this.#counters, turnAt + thread)
+    return load(this.#counters, turnsOffset + thread)
   }
 
-  /** Changes with every turn, and within a long one whose loops are counted. */
+  /**
+   * Returns a progress counter that changes with every turn, and within a long turn whose loops are
+   * counted.
+   */
   stepsOf(thread: number): number {
     return this.turnsOf(thread) + this.header(thread)[headerFields.events]!
   }
 
-  /** A chunk for payloads of one thread alone; −1 when there is none left. */
+  /** Claims a payload chunk for the calling thread. Returns -1 if none is left. */
   claimPayloads(): number {
-    const index = add(this.#counters, at.payloadChunks, 1)
+    const index = add(this.#counters, counterIndex.payloadChunks, 1)
     if (index < this.payloads.length) return index
-    store(this.#counters, at.cut, 1)
+    store(this.#counters, counterIndex.cut, 1)
     return -1
   }
-  /** Says up to where a chunk is written. */
+  /** Publishes how much of a chunk has been written. */
   setPayloadEnd(index: number, end: number): void {
-    store(this.#counters, payloadEndsAt + index, end)
+    store(this.#counters, payloadEndsOffset + index, end)
   }
   payloadEnd(index: number): number {
-    return load(this.#counters, payloadEndsAt + index)
+    return load(this.#counters, payloadEndsOffset + index)
   }
 
-  /** Number of a name, the same for all threads. Past the limit further names share one. */
+  /**
+   * Returns the index of a name, which is the same in all threads. Names beyond the limit share one
+   * index.
+   */
   nameOf(name: string): number {
     const known = this.#numbers.get(name)
     if (known !== undefined) return known
     const counters = this.#counters
     for (;;) {
-      const holder = compareExchange(counters, at.nameLock, 0, this.#holder)
+      const holder = compareExchange(counters, counterIndex.nameLock, 0, this.#lockId)
       if (holder === 0) break
-      wait(counters, at.nameLock, holder, 5)
+      wait(counters, counterIndex.nameLock, holder, 5)
     }
-    const number = this.#named(name)
-    store(counters, at.nameLock, 0)
-    notify(counters, at.nameLock, 1)
+    const number = this.#addName(name)
+    store(counters, counterIndex.nameLock, 0)
+    notify(counters, counterIndex.nameLock, 1)
     return number
   }
 
-  #named(name: string): number {
+  #addName(name: string): number {
     this.readNames()
     const known = this.#numbers.get(name)
     if (known !== undefined) return known
     const number = this.names.length
     const start = number === 0 ? 0 : this.#nameEnds[number - 1]!
-    if (number >= maxNames - 1 || start + name.length > nameLetters - 1)
+    if (number >= maxNames - 1 || start + name.length > maxNameChars - 1)
       return name === '…' ? 0 : this.#overflow()
-    for (let i = 0; i < name.length; i++) this.#letters[start + i] = name.charCodeAt(i)
+    for (let i = 0; i < name.length; i++) this.#characters[start + i] = name.charCodeAt(i)
     this.#nameEnds[number] = start + name.length
     this.names.push(name)
     this.#numbers.set(name, number)
-    store(this.#counters, at.names, number + 1)
+    store(this.#counters, counterIndex.names, number + 1)
     return number
   }
 
   #overflow(): number {
-    return this.#numbers.get('…') ?? this.#named('…')
+    return this.#numbers.get('…') ?? this.#addName('…')
   }
 
-  /** Learns the names other threads have given numbers. */
+  /** Reads the names that other threads have added. */
   readNames(): void {
-    const count = load(this.#counters, at.names)
+    const count = load(this.#counters, counterIndex.names)
     while (this.names.length < count) {
       const number = this.names.length
       const start = number === 0 ? 0 : this.#nameEnds[number - 1]!
       let name = ''
       for (let i = start; i < this.#nameEnds[number]!; i++)
-        name += String.fromCharCode(this.#letters[i]!)
+        name += String.fromCharCode(this.#characters[i]!)
       this.#numbers.set(name, number)
       this.names.push(name)
     }
   }
 
   /**
-   * Rows that are there from `from` (counted from 0) on, up to the first that is not or, while a
-   * thread may still add to its last row, up to that. Clocks read by two threads may be a few µs
-   * apart in the other order than their rows: times are made to never go back.
+   * Returns the end of the complete rows, starting at the zero-based index `from`. It stops at the
+   * first unwritten row, or at a row that a thread can still add to. Timestamps from different
+   * threads can be a few µs out of order, so this also makes them monotonic.
    */
   readyRows(from: number, isOver: (thread: number, row: number) => boolean): number {
-    const most = Math.min(this.count, this.capacity)
+    const limit = Math.min(this.count, this.capacity)
     let ready = from
     let last = from === 0 ? 0 : this.#timeOf(from - 1)
-    for (; ready < most; ready++) {
+    for (; ready < limit; ready++) {
       const chunk = this.chunks[Math.floor(ready / chunkRows)]!
       const index = ready % chunkRows
       if (chunk.kind[index] === 0) break
@@ -225,28 +243,28 @@ export class SharedTrace {
     return this.chunks[Math.floor(index / chunkRows)]!.time[index % chunkRows]!
   }
 
-  /** All threads have ended: a row that one of them left unwritten is called a line of the log. */
+  /** Turns unwritten rows into log rows. Call this after all threads have exited. */
   settle(): void {
-    const most = Math.min(this.count, this.capacity)
-    for (let ready = 0; ready < most; ready++) {
+    const limit = Math.min(this.count, this.capacity)
+    for (let ready = 0; ready < limit; ready++) {
       ready = this.readyRows(ready, () => true)
-      if (ready < most)
+      if (ready < limit)
         this.chunks[Math.floor(ready / chunkRows)]!.kind[ready % chunkRows] = EventKind.log
     }
   }
 
-  /** Frees what a thread held when it was ended. */
+  /** Releases the rows and the lock that a terminated thread held. */
   forget(thread: number): void {
     this.closeRow(thread)
-    const most = Math.min(this.count, this.capacity)
-    // Rows it had reserved for messages that died with it.
-    for (let index = Math.max(0, most - reservedAtMost); index < most; index++) {
+    const limit = Math.min(this.count, this.capacity)
+    // These rows were reserved for messages that were lost with the thread.
+    for (let index = Math.max(0, limit - reservationSearchRows); index < limit; index++) {
       const chunk = this.chunks[Math.floor(index / chunkRows)]!
-      const place = index % chunkRows
-      if (chunk.kind[place] === 0 && chunk.instance[place] === thread)
-        chunk.kind[place] = EventKind.log
+      const offset = index % chunkRows
+      if (chunk.kind[offset] === 0 && chunk.instance[offset] === thread)
+        chunk.kind[offset] = EventKind.log
     }
-    if (load(this.#counters, turnAt + thread) % 2 === 1) this.turn(thread)
-    compareExchange(this.#counters, at.nameLock, thread + 1, 0)
+    if (load(this.#counters, turnsOffset + thread) % 2 === 1) this.turn(thread)
+    compareExchange(this.#counters, counterIndex.nameLock, thread + 1, 0)
   }
 }

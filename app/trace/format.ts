@@ -1,115 +1,124 @@
 /**
- * The trace as it lies in memory: rows in columns, in chunks of fixed size, appended by the
- * recorder and read by everyone else. A row is an event; its number is its place in the run.
+ * The in-memory trace format. Rows are stored by column in fixed-size chunks, and only the recorder
+ * appends to them. Each row is an event, and its number is its position in the run.
  */
 import type { Fault } from '../sdk/orrery.d.ts'
 
-/** What a row says happened. Numbers are part of the fingerprint: append, never renumber. */
+/**
+ * The kinds of trace events. The numbers are part of the fingerprint, so add new kinds without
+ * renumbering.
+ */
 export const EventKind = {
   /**
-   * A call leaves. instance → peer; name = method; payload; roots a request when the load sends it.
+   * `instance` sends a call to `peer`. name = method; payload = argument. A call from a load starts
+   * a request.
    */
   send: 1,
-  /** The load calls at the service's door (no network between): send and receive in one. */
+  /** A load calls a service directly, without a network hop. It combines `send` and `receive`. */
   arrive: 2,
   /** A call reaches its instance. */
   receive: 3,
-  /** A handler that had to wait for its turn begins. value = row of the call. */
+  /** A queued handler starts. value = the call row. */
   start: 4,
   /**
-   * A handler returned; the answer leaves. payload = result, value = row of the call (send or
-   * arrive).
+   * A handler returns and sends its response. payload = result; value = the call row (`send` or
+   * `arrive`).
    */
   reply: 5,
-  /** A handler threw; the error leaves. payload = { name, message }, value = row of the call. */
+  /** A handler throws and sends the error. payload = { name, message }; value = the call row. */
   fail: 6,
-  /** The answer reached the caller, whose code goes on. value = row of the call. */
+  /** The response reaches the caller, which resumes. value = the call row. */
   resume: 7,
   /**
-   * The caller learns that its call (or publish) failed. payload = { code, message }; value = its
-   * row.
+   * The caller learns that its call or publish failed. payload = { code, message }; value = the
+   * call or publish row.
    */
   reject: 8,
 
-  /** An event or queue message leaves for the broker. name = topic or queue; payload. */
+  /** A message is sent to the broker. name = topic or queue; payload = message. */
   publish: 10,
   /**
-   * The broker took it. value = queues it was copied to; payload = { id, key, payload }; parent =
-   * the publish row.
+   * The broker accepts a message. value = number of queues that receive it; payload = { id, key,
+   * payload }; parent = the publish row.
    */
   accept: 11,
-  /** The publisher learns that the broker has it. value = the publish row. */
+  /** The publisher receives the broker's confirmation. value = the publish row. */
   confirm: 12,
   /**
-   * A message reaches a consumer, whose handler begins. value = attempt; payload = { id, payload };
-   * parent = accept row.
+   * A message reaches a consumer, whose handler starts. value = attempt; payload = { id, payload };
+   * parent = the accept row.
    */
   deliver: 13,
-  /** The handler returned: acknowledged. value = the deliver row. */
+  /** The handler returns, which acknowledges the message. value = the deliver row. */
   ack: 14,
   /**
-   * The handler threw: it will be delivered again. payload = { name, message }; value = the deliver
-   * row.
+   * The handler throws, so the message will be redelivered. payload = { name, message }; value =
+   * the deliver row.
    */
   nack: 15,
-  /** The broker took a message back: its consumer died or did not answer in time. */
+  /**
+   * The broker requeues a message because its consumer crashed or did not acknowledge it in time.
+   */
   requeue: 16,
-  /** Delivered too often: put aside. name = queue. */
+  /** A message is dead-lettered after too many deliveries. name = queue. */
   deadLetter: 17,
   /**
-   * The broker put a message where its rules say. name = queue it was copied to by an exchange, or
-   * partition of a log, `topic[0]`, and value = its offset there; parent = the accept row.
+   * The broker routes a message. name = the queue that an exchange chose, or a log partition such
+   * as `topic[0]`; value = the offset in that partition; parent = the accept row.
    */
   route: 18,
   /**
-   * A place in a partition moved to offset `value`. name = `topic/group[0]`: the group has done
-   * with what is before; `topic[0]`: the log has forgotten it.
+   * An offset in a partition advances to `value`. name = `topic/group[0]` if the group has
+   * processed all earlier records, or `topic[0]` if the log has deleted them.
    */
   offset: 19,
 
   /**
-   * A statement leaves for the database. name = SQL (or begin, commit, rollback); payload = params.
+   * A statement is sent to the database. name = SQL, `begin`, `commit`, or `rollback`; payload =
+   * parameters.
    */
   query: 20,
   /**
-   * The database executed it. value = rows; payload = error, if refused, else { pages } that it
-   * touched, where they cost something. instance = who asked.
+   * The database executes a statement. instance = the client; value = row count; payload = the
+   * error if it failed, or { pages } if page accesses have a cost.
    */
   execute: 21,
-  /** Its answer reached the instance. payload = rows, value = rows. */
+  /** A query result reaches the instance. payload = rows; value = row count. */
   rows: 22,
-  /** Its error reached the instance. payload = { code, message }. */
+  /** A database error reaches the instance. payload = { code, message }. */
   refuse: 23,
 
   sleep: 30,
   wake: 31,
-  /** Work asked of the processor. value = µs. */
+  /** An instance requests CPU time. value = µs. */
   work: 32,
   worked: 33,
   timer: 34,
   fire: 35,
   /**
-   * Stored work is taken up again: what the code does next is work for `request`. value = the row
-   * where its context was taken.
+   * Stored work resumes, and the following events belong to `request`. value = the row at which its
+   * context was captured.
    */
   rejoin: 36,
 
-  /** name = '' ; payload = text. */
+  /** A service logs a message. name = ''; payload = text. */
   log: 40,
-  /** name = path in `state`; payload = new value. */
+  /** A service changes its `state`. name = path; payload = new value. */
   state: 41,
   /**
-   * A number counted for the time at which something happened. name = metric; value = by how much;
-   * payload = { atMs }.
+   * A counter is incremented with an event time. name = metric; value = increment; payload = { atMs
+   * }.
    */
   count: 42,
 
-  /** An instance's code is loaded and its top level has finished. */
+  /** An instance has loaded and finished its top-level code. */
   ready: 50,
-  /** payload = why, in words. */
+  /** An instance crashes. payload = reason. */
   crash: 51,
   restart: 52,
-  /** A message was lost on its way. instance → peer; parent = its send. payload = why. */
+  /**
+   * A message from `instance` to `peer` is lost. parent = the row that sent it; payload = reason.
+   */
   drop: 53,
   duplicate: 54,
   delay: 55,
@@ -119,85 +128,84 @@ export const EventKind = {
   unpause: 59,
   slow: 60,
   unslow: 61,
-  /** An error nobody caught. payload = { name, message, line }. */
+  /** Service code throws an uncaught error. payload = { name, message, line }. */
   uncaught: 62,
-  /** The run was ended by a limit. payload = sentence. */
+  /** A limit ends the run. payload = message. */
   limit: 63,
-  /** An instance's connection to the broker broke; both ends know. payload = why. */
+  /** An instance loses its broker connection, and both ends detect it. payload = reason. */
   disconnect: 64,
-  /** It is connected again. */
+  /** An instance reconnects to the broker. */
   connect: 65,
   /**
-   * An instance has the broker make an exchange, a queue or a binding. name = what is made or
-   * bound; payload = how, and why it was refused.
+   * An instance declares an exchange, a queue, or a binding. name = the declared or bound resource;
+   * payload = options, and the reason if it was rejected.
    */
   declare: 66,
-  /** An instance reads a partition from here on. name = `topic/group[0]`, value = the offset. */
+  /** A partition is assigned to an instance. name = `topic/group[0]`; value = starting offset. */
   assign: 67,
 
   /**
-   * The platform begins to start `peer`, whose `restart` follows when it runs. instance = who
-   * asked; value = µs it takes; payload = { version, place } as far as they were asked for.
+   * The platform begins to start `peer`, and a `restart` follows when it runs. instance =
+   * requester; value = startup time in µs; payload = { version, place }, if requested.
    */
   launch: 70,
   /**
-   * `peer` is being stopped: it gets no new work and finishes what it has. instance = who asked;
-   * value = µs it has for that.
+   * `peer` starts draining: it finishes its current work and gets no new work. instance =
+   * requester; value = drain timeout in µs.
    */
   drain: 71,
-  /** An instance that was being stopped is gone. payload = how that went. */
+  /** A draining instance stops. payload = outcome. */
   stop: 72,
-  /** The platform has done what was asked. peer = the instance it was about; value = its row. */
+  /**
+   * The platform completes a request. peer = the affected instance; value = the row of the request.
+   */
   obeyed: 73,
 } as const
-/** Name of a kind. */
 export type KindName = keyof typeof EventKind
-/** Number of a kind. */
 export type KindCode = (typeof EventKind)[KindName]
 
-/** Does a row of this kind end the life of its instance? */
+/** Returns whether an event of this kind terminates its instance. */
 export const endsLife = (kind: number): boolean =>
   kind === EventKind.crash || kind === EventKind.stop
 
-/** Kind names by number. */
+/** The event kind names, indexed by code. */
 export const kindNames: readonly string[] = (() => {
   const names: string[] = []
   for (const [name, code] of Object.entries(EventKind)) names[code] = name
   return names
 })()
 
-/** Rows in a chunk. */
+/** The number of rows in a chunk. */
 export const chunkRows = 16_384
-/** Bytes in a payload chunk; one payload never straddles two. */
+/** The size of a payload chunk. A payload never spans two chunks. */
 export const payloadChunkBytes = 1 << 20
 
-/** Columns in the order they lie in a chunk: widest first, so that each is aligned. */
+/** The columns in storage order. The widest come first, so that every column is aligned. */
 export const columns = [
-  /** Virtual µs. */
+  /** Virtual time in microseconds. */
   { name: 'time', bytes: 8 },
   { name: 'value', bytes: 8 },
-  /** Row that woke this code, 0 for none (rows are numbered from 1). */
+  /** The row that caused this event, or 0 for none. Rows are numbered from 1. */
   { name: 'parent', bytes: 4 },
-  /** Row of the request this is work for, 0 for none. */
+  /** The row of the request that this event belongs to, or 0 for none. */
   { name: 'request', bytes: 4 },
-  /** Where the payload lies: chunk × payloadChunkBytes + offset, + 1; 0 for none. */
+  /** The payload position (chunk × payloadChunkBytes + offset + 1), or 0 for none. */
   { name: 'payload', bytes: 4 },
-  /** Index into the name table. */
+  /** An index into the name table. */
   { name: 'name', bytes: 2 },
-  /** Index into the instance table; 0 is nobody. */
+  /** An index into the lane table, or 0 for none. */
   { name: 'instance', bytes: 2 },
   { name: 'peer', bytes: 2 },
-  /** Line in the service's file, 0 for unknown. */
+  /** The line in the service's source file, or 0 if unknown. */
   { name: 'line', bytes: 2 },
   { name: 'kind', bytes: 1 },
 ] as const
 
-/** Bytes of one row over all columns. */
+/** The size of one row across all columns. */
 export const rowBytes = 39
-/** Bytes of one chunk. */
 export const chunkBytes = rowBytes * chunkRows
 
-/** Views of one chunk's columns. */
+/** Typed views of one chunk's columns. */
 export interface Chunk {
   readonly time: Float64Array
   readonly value: Float64Array
@@ -211,12 +219,12 @@ export interface Chunk {
   readonly kind: Uint8Array
 }
 
-/** Lays the columns over a buffer of {@link chunkBytes} bytes. */
+/** Creates the column views over a buffer of {@link traceChunkBytes} bytes. */
 export function chunkOf(buffer: ArrayBufferLike): Chunk {
-  let at = 0
+  let offset = 0
   const next = (bytes: number) => {
-    const start = at
-    at += bytes * chunkRows
+    const start = offset
+    offset += bytes * chunkRows
     return start
   }
   return {
@@ -233,55 +241,64 @@ export function chunkOf(buffer: ArrayBufferLike): Chunk {
   }
 }
 
-/** What an entry of the instance table is: index 0 is nobody. */
+/** A participant in a trace: an instance, a load, the broker, or a database. Lane 0 means none. */
 export interface Lane {
-  /** `order`, `server#2`, `broker`, the name of a load, or `database/order` once that fails. */
+  /**
+   * For example, `order`, `server#2`, `broker`, a load's name, or `database/order` once that
+   * database fails.
+   */
   readonly name: string
-  /** The service; for all others their own name. */
+  /** The service of an instance. Other lanes repeat their name. */
   readonly service: string
   readonly kind: 'service' | 'load' | 'broker' | 'database'
-  /** Where it is, if the lab says so. */
+  /** The location, such as a region, if the lab specifies one. */
   readonly place?: string
-  /** The database it is connected to, if it has one: several may share it. */
+  /** The database that the lane uses, if any. Several lanes can share one. */
   readonly database?: string
 }
 
-/** One committed change of a row, recorded when a run is made to be looked at. */
+/** A committed change to a table row. Changes are recorded only for runs that will be inspected. */
 export interface RowChange {
-  /** Trace row of the statement or commit that made it visible. */
+  /** The trace row of the statement or commit that made the change visible. */
   readonly event: number
-  /** Service that owns the table. */
+  /** The service that owns the table. */
   readonly service: string
   readonly table: string
   readonly op: 'insert' | 'update' | 'delete'
-  /** Cells as Postgres prints them, by column order of {@link TableShape}; null for SQL null. */
+  /** Cells in PostgreSQL's text format, in the table's column order. Null is SQL NULL. */
   readonly before: readonly (string | null)[] | null
   readonly after: readonly (string | null)[] | null
 }
-/** A table the run's services made. */
+/** The schema and initial rows of a table that a service created. */
 export interface TableShape {
   readonly service: string
   readonly table: string
   readonly columns: readonly string[]
-  /** Positions of the primary key's columns; empty if there is none. */
+  /** The indexes of the primary key columns. Empty if there is no primary key. */
   readonly key: readonly number[]
-  /** Rows before the first event, as {@link RowChange.after}; of a long table the first. */
+  /** The rows before the first event, in PostgreSQL's text format. A large table is truncated. */
   readonly rows: readonly (readonly (string | null)[])[]
-  /** How many more there were; absent for none. */
+  /** The number of omitted rows, if any. */
   readonly more?: number
 }
 
-/** Levels and percentiles by second of virtual time: what charts draw. */
+/** A metric's values and percentiles over virtual time, as shown in charts. */
 export interface MetricSeries {
-  /** `order.placeOrder` (a latency), `clients.placeOrder` (as the load saw it), or a lab's own. */
+  /**
+   * For example, `order.placeOrder` (handler latency), `clients.placeOrder` (load latency), or a
+   * custom metric.
+   */
   readonly name: string
   readonly kind: 'latency' | 'count' | 'gauge' | 'observe'
-  /** Width of one point, virtual ms. */
+  /** The width of one step in virtual milliseconds. */
   readonly stepMs: number
-  /** Points: atMs = end of the step. For latency and observe the percentiles are in ms. */
+  /**
+   * `atMs` is the end of the step. Percentiles of `latency` and `observe` metrics are in
+   * milliseconds.
+   */
   readonly points: readonly {
     readonly atMs: number
-    /** Samples in the step, or the counter's increase, or the gauge's last value. */
+    /** The number of samples in the step, the counter's increase, or the gauge's last value. */
     readonly value: number
     readonly p50?: number
     readonly p95?: number
@@ -290,25 +307,30 @@ export interface MetricSeries {
   }[]
 }
 
-/** What a run tells of its schedule besides its trace; absent where it came to no run. */
+/**
+ * Schedule information that accompanies a trace. The fields are absent if the run never started.
+ */
 export interface Told {
-  /** All faults it was made with, the scenario's first. */
+  /** All faults of the run, starting with those of the scenario. */
   readonly faults?: readonly Fault[]
-  /** The log of its messages, for `messages.ts`. */
+  /** The message log, which `indexes/link-messages.ts` reads. */
   readonly messages?: Uint8Array
 }
 
-/** A slice of the trace, sent as it grows. Bytes are the columns' slices, in order, packed. */
+/** An increment of a growing trace. `columns` holds the packed column slices in storage order. */
 export interface TracePart {
   readonly type: 'trace'
   readonly run: number
-  /** First row of the slice, from 0, and how many; a slice never crosses a chunk. */
+  /** The zero-based index of the first row. A part never crosses a chunk boundary. */
   readonly from: number
   readonly rows: number
   readonly columns: Uint8Array
-  /** Payload bytes new since the last part: { at: position in the arena, bytes }. */
+  /** The payload bytes added since the previous part. `at` is their position in the arena. */
   readonly payloads: readonly { readonly at: number; readonly bytes: Uint8Array }[]
-  /** Names and lanes new since the last part; `late`: a row sent before its payload had a place. */
+  /**
+   * The names and lanes added since the previous part. `late` supplies the payload position of a
+   * row that was already sent.
+   */
   readonly names: readonly string[]
   readonly lanes: readonly Lane[]
   readonly late?: { readonly row: number; readonly place: number }

@@ -1,14 +1,14 @@
-/** Who sent a message and who got it, whichever of its rows one looks at. */
+/** Finds the sender and receiver of a message from any of its rows. */
 import { EventKind } from './format.ts'
 import type { TraceReader } from './reader.ts'
 
-/** Lane numbers of both ends of a message; 0 for an end that is not known. */
+/** The lane numbers of a message's sender and receiver, or 0 if unknown. */
 export interface Ends {
   readonly from: number
   readonly to: number
 }
 
-const leaving = new Set<number>([
+const departureKinds = new Set<number>([
   EventKind.send,
   EventKind.reply,
   EventKind.fail,
@@ -17,28 +17,28 @@ const leaving = new Set<number>([
   EventKind.nack,
   EventKind.drop,
 ])
-const arriving = new Set<number>([
+const arrivalKinds = new Set<number>([
   EventKind.receive,
   EventKind.resume,
   EventKind.reject,
   EventKind.confirm,
 ])
 
-/** Sender and receiver of the message a row is about. */
+/** Returns the sender and receiver of the message that a row describes. */
 export function endsOf(trace: TraceReader, row: number): Ends {
   const kind = trace.kind(row)
   const instance = trace.instance(row)
   const peer = trace.peer(row)
-  if (leaving.has(kind)) return { from: instance, to: peer }
-  if (arriving.has(kind)) return { from: peer, to: instance }
-  // Rows that stand for both ends: the lanes' kinds say which is which.
-  if (kind === EventKind.arrive) return ordered(trace, instance, peer, 'load', true)
-  if (kind === EventKind.accept) return ordered(trace, instance, peer, 'broker', false)
-  if (kind === EventKind.deliver) return ordered(trace, instance, peer, 'broker', true)
+  if (departureKinds.has(kind)) return { from: instance, to: peer }
+  if (arrivalKinds.has(kind)) return { from: peer, to: instance }
+  // For these events, the lane kinds determine the direction.
+  if (kind === EventKind.arrive) return orientEndpoints(trace, instance, peer, 'load', true)
+  if (kind === EventKind.accept) return orientEndpoints(trace, instance, peer, 'broker', false)
+  if (kind === EventKind.deliver) return orientEndpoints(trace, instance, peer, 'broker', true)
   return { from: instance, to: peer }
 }
 
-function ordered(
+function orientEndpoints(
   trace: TraceReader,
   instance: number,
   peer: number,
@@ -50,8 +50,8 @@ function ordered(
   return sends ? { from: known, to: other } : { from: other, to: known }
 }
 
-/** Rows whose value is the row they answer. */
-const answering = new Set<number>([
+/** Event kinds whose value is the row that they respond to. */
+const responseKinds = new Set<number>([
   EventKind.start,
   EventKind.reply,
   EventKind.fail,
@@ -63,8 +63,11 @@ const answering = new Set<number>([
   EventKind.obeyed,
 ])
 
-/** Which kinds of row tell that a message of this kind has left. */
-const departures: ReadonlyMap<number, readonly number[]> = new Map<number, readonly number[]>([
+/** Maps each arrival kind to the kinds that can have sent the message. */
+const departureKindsByArrival: ReadonlyMap<number, readonly number[]> = new Map<
+  number,
+  readonly number[]
+>([
   [EventKind.receive, [EventKind.send]],
   [EventKind.resume, [EventKind.reply]],
   [EventKind.reject, [EventKind.fail]],
@@ -82,37 +85,40 @@ const departures: ReadonlyMap<number, readonly number[]> = new Map<number, reado
   ],
 ])
 
-/** The row where the message that arrives (or is lost) at `row` had left; 0 if it has none. */
+/**
+ * Returns the row that sent the message that arrives or is lost at `row`, or 0 if there is none.
+ */
 export function departureOf(trace: TraceReader, row: number): number {
-  const kinds = departures.get(trace.kind(row))
+  const kinds = departureKindsByArrival.get(trace.kind(row))
   if (kinds === undefined) return 0
   const parent = trace.parent(row)
   return parent !== 0 && kinds.includes(trace.kind(parent)) ? parent : 0
 }
 
-/** What befell a message, told in the row after the one it left by. */
+/** The network faults that are recorded in the row directly after a message is sent. */
 export const fates: ReadonlySet<number> = new Set([
   EventKind.drop,
   EventKind.duplicate,
   EventKind.delay,
 ])
 
-/** Was the message that left at a row lost, late or doubled? */
+/** Returns whether the message sent at a row was dropped, delayed, or duplicated. */
 export function isBefallen(trace: TraceReader, row: number): boolean {
   const next = row + 1
   return next <= trace.count && fates.has(trace.kind(next)) && trace.parent(next) === row
 }
 
 /**
- * The row that asked for what `row` brings: of an answer its call (or publish), of an
- * acknowledgement its delivery; 0 if the row brings nothing.
+ * Returns the row that `row` responds to: the call or publish of a response, or the delivery of an
+ * acknowledgment. Returns 0 for other rows.
  */
 export function findRequestRow(trace: TraceReader, row: number): number {
-  return answering.has(trace.kind(row)) ? trace.value(row) : 0
+  return responseKinds.has(trace.kind(row)) ? trace.value(row) : 0
 }
 
 /**
- * Why a call was rejected: `refused`, `failed`, `timeout` or `lost`; '' if the trace does not say.
+ * Returns the error code of a rejected call (`refused`, `failed`, `timeout`, or `lost`), or '' if
+ * it was not recorded.
  */
 export function rejectCode(trace: TraceReader, row: number): string {
   const payload = trace.payload(row)

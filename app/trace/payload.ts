@@ -1,6 +1,7 @@
 /**
- * Payloads as bytes: a small self-describing encoding, canonical (equal values give equal bytes),
- * written during the run and read by panes and checks. Dates keep their ms, bigints their digits.
+ * A compact, self-describing binary encoding for payloads. It is canonical, so equal values produce
+ * equal bytes. The run writes payloads, and the UI and checks read them. Dates keep their
+ * milliseconds, and bigints keep all digits.
  */
 
 import { shortText } from './string-cache.ts'
@@ -26,74 +27,78 @@ const double = new Float64Array(1)
 const doubleBytes = new Uint8Array(double.buffer)
 const maxDepth = 100
 
-/** Writes values into a byte array; `put` returns the end position, or -1 when it does not fit. */
+/**
+ * Encodes values into a byte array. `put` returns the end position, or -1 if the value does not
+ * fit.
+ */
 export class PayloadWriter {
   bytes: Uint8Array
-  #at = 0
+  #position = 0
 
   constructor(bytes: Uint8Array) {
     this.bytes = bytes
   }
 
   put(value: unknown, at: number): number {
-    this.#at = at
-    return this.#value(value, 0) ? this.#at : -1
+    this.#position = at
+    return this.#writeValue(value, 0) ? this.#position : -1
   }
 
-  #room(bytes: number): boolean {
-    return this.#at + bytes <= this.bytes.length
+  #hasRoom(bytes: number): boolean {
+    return this.#position + bytes <= this.bytes.length
   }
 
-  #value(value: unknown, depth: number): boolean {
+  #writeValue(value: unknown, depth: number): boolean {
     switch (typeof value) {
       case 'string':
-        return this.#text(value)
+        return this.#writeText(value)
       case 'number':
-        return this.#number(value)
+        return this.#writeNumber(value)
       case 'object':
-        if (value === null) return this.#byte(tag.null)
-        if (depth > maxDepth) return this.#byte(tag.cut)
-        return this.#object(value, depth)
+        if (value === null) return this.#writeByte(tag.null)
+        if (depth > maxDepth) return this.#writeByte(tag.cut)
+        return this.#writeObject(value, depth)
       case 'boolean':
-        return this.#byte(value ? tag.true : tag.false)
+        return this.#writeByte(value ? tag.true : tag.false)
       case 'undefined':
-        return this.#byte(tag.undefined)
+        return this.#writeByte(tag.undefined)
       case 'bigint':
-        return this.#byte(tag.bigint) && this.#text(String(value))
+        return this.#writeByte(tag.bigint) && this.#writeText(String(value))
       default:
-        return this.#byte(tag.cut)
+        return this.#writeByte(tag.cut)
     }
   }
 
-  #object(value: object, depth: number): boolean {
+  #writeObject(value: object, depth: number): boolean {
     if (Array.isArray(value)) {
-      if (!this.#head(tag.array, value.length)) return false
-      for (let i = 0; i < value.length; i++) if (!this.#value(value[i], depth + 1)) return false
+      if (!this.#writeHeader(tag.array, value.length)) return false
+      for (let i = 0; i < value.length; i++)
+        if (!this.#writeValue(value[i], depth + 1)) return false
       return true
     }
     const isPlain = Object.getPrototypeOf(value) === Object.prototype
     if (!isPlain && typeof (value as Date).getTime === 'function') {
-      return this.#byte(tag.date) && this.#double((value as Date).getTime())
+      return this.#writeByte(tag.date) && this.#writeDouble((value as Date).getTime())
     }
     const record = value as Record<string, unknown>
-    const start = this.#at
-    if (!this.#head(tag.object, 0)) return false
+    const start = this.#position
+    if (!this.#writeHeader(tag.object, 0)) return false
     let count = 0
     for (const key in record) {
       count++
-      if (!this.#text(key) || !this.#value(record[key], depth + 1)) return false
+      if (!this.#writeText(key) || !this.#writeValue(record[key], depth + 1)) return false
     }
-    this.#count(start + 1, count)
+    this.#writeCount(start + 1, count)
     return true
   }
 
-  #byte(value: number): boolean {
-    if (!this.#room(1)) return false
-    this.bytes[this.#at++] = value
+  #writeByte(value: number): boolean {
+    if (!this.#hasRoom(1)) return false
+    this.bytes[this.#position++] = value
     return true
   }
 
-  #count(at: number, count: number): void {
+  #writeCount(at: number, count: number): void {
     const bytes = this.bytes
     bytes[at] = count
     bytes[at + 1] = count >>> 8
@@ -101,43 +106,43 @@ export class PayloadWriter {
     bytes[at + 3] = count >>> 24
   }
 
-  #head(kind: number, count: number): boolean {
-    if (!this.#room(5)) return false
-    this.bytes[this.#at] = kind
-    this.#count(this.#at + 1, count)
-    this.#at += 5
+  #writeHeader(kind: number, count: number): boolean {
+    if (!this.#hasRoom(5)) return false
+    this.bytes[this.#position] = kind
+    this.#writeCount(this.#position + 1, count)
+    this.#position += 5
     return true
   }
 
-  #number(value: number): boolean {
-    if ((value | 0) === value && !Object.is(value, -0)) return this.#head(tag.int32, value)
-    return this.#byte(tag.double) && this.#double(value)
+  #writeNumber(value: number): boolean {
+    if ((value | 0) === value && !Object.is(value, -0)) return this.#writeHeader(tag.int32, value)
+    return this.#writeByte(tag.double) && this.#writeDouble(value)
   }
 
-  #double(value: number): boolean {
-    if (!this.#room(8)) return false
-    // One NaN: its sign and payload bits differ between processors.
+  #writeDouble(value: number): boolean {
+    if (!this.#hasRoom(8)) return false
+    // Write a canonical NaN, because its sign and payload bits differ between CPUs.
     const notANumber = Number.isNaN(value)
     double[0] = notANumber ? 0 : value
-    this.bytes.set(doubleBytes, this.#at)
+    this.bytes.set(doubleBytes, this.#position)
     if (notANumber) {
-      this.bytes[this.#at + 6] = 0xf8
-      this.bytes[this.#at + 7] = 0x7f
+      this.bytes[this.#position + 6] = 0xf8
+      this.bytes[this.#position + 7] = 0x7f
     }
-    this.#at += 8
+    this.#position += 8
     return true
   }
 
-  #text(value: string): boolean {
+  #writeText(value: string): boolean {
     const length = value.length
     const bytes = this.bytes
-    const start = this.#at
+    const start = this.#position
     const head = length < 256 ? 2 : 5
-    if (!this.#room(head + length)) return false
+    if (!this.#hasRoom(head + length)) return false
     let at = start + head
     for (let i = 0; i < length; i++) {
       const code = value.charCodeAt(i)
-      if (code > 255) return this.#wide(value, start)
+      if (code > 255) return this.#writeWideText(value, start)
       bytes[at++] = code
     }
     if (head === 2) {
@@ -145,35 +150,38 @@ export class PayloadWriter {
       bytes[start + 1] = length
     } else {
       bytes[start] = tag.text
-      this.#count(start + 1, length)
+      this.#writeCount(start + 1, length)
     }
-    this.#at = at
+    this.#position = at
     return true
   }
 
-  #wide(value: string, start: number): boolean {
-    this.#at = start
-    if (!this.#room(5 + value.length * 2)) return false
-    this.#head(tag.wideText, value.length)
+  #writeWideText(value: string, start: number): boolean {
+    this.#position = start
+    if (!this.#hasRoom(5 + value.length * 2)) return false
+    this.#writeHeader(tag.wideText, value.length)
     for (let i = 0; i < value.length; i++) {
       const code = value.charCodeAt(i)
-      this.bytes[this.#at++] = code & 255
-      this.bytes[this.#at++] = code >>> 8
+      this.bytes[this.#position++] = code & 255
+      this.bytes[this.#position++] = code >>> 8
     }
     return true
   }
 }
 
-/** What {@link readPayload} puts where a value was too deep or too large to keep. */
+/**
+ * The placeholder that {@link readPayload} returns for a value that was too deep or too large to
+ * store.
+ */
 export const cutMark = '… (too large to keep)'
 
-/** Reads back the value that starts at `at`. Throws on bytes no writer made. */
+/** Decodes the value that starts at `at`. Throws on an invalid tag. */
 export function readPayload(bytes: Uint8Array, at: number): unknown {
   const cursor = { at }
   return readValue(bytes, cursor)
 }
 
-/** Reads the values that lie one after another in all of `bytes`. */
+/** Decodes all consecutive values in `bytes`. */
 export function readSeries(bytes: Uint8Array): unknown[] {
   const cursor = { at: 0 }
   const values: unknown[] = []
@@ -204,7 +212,7 @@ function readText(bytes: Uint8Array, cursor: { at: number }, length: number, ste
   return text
 }
 
-const owned = { enumerable: true, writable: true, configurable: true }
+const dataProperty = { enumerable: true, writable: true, configurable: true }
 function readValue(bytes: Uint8Array, cursor: { at: number }): unknown {
   const kind = bytes[cursor.at++]
   switch (kind) {
@@ -238,7 +246,7 @@ function readValue(bytes: Uint8Array, cursor: { at: number }): unknown {
       for (let i = 0; i < count; i++) {
         const key = readValue(bytes, cursor) as string
         const value = readValue(bytes, cursor)
-        if (key === '__proto__') Object.defineProperty(object, key, { ...owned, value })
+        if (key === '__proto__') Object.defineProperty(object, key, { ...dataProperty, value })
         else object[key] = value
       }
       return object
@@ -254,16 +262,18 @@ function readValue(bytes: Uint8Array, cursor: { at: number }): unknown {
   }
 }
 
-/** Where the value that starts at `at` ends, without reading it. Throws on bytes no writer made. */
+/**
+ * Returns the end of the value that starts at `at`, without decoding it. Throws on an invalid tag.
+ */
 export function payloadEnd(bytes: Uint8Array, at: number): number {
   const cursor = { at }
-  // Values still to be passed over; an entry of an object is two.
-  for (let left = 1; left > 0; left--) left += passHead(bytes, cursor)
+  // Count the values that remain to be skipped. An object entry counts as two.
+  for (let remaining = 1; remaining > 0; remaining--) remaining += skipHeader(bytes, cursor)
   return cursor.at
 }
 
-/** Passes over a value but for what it contains; answers how many values those are. */
-function passHead(bytes: Uint8Array, cursor: { at: number }): number {
+/** Skips a value but not its children, and returns the number of children. */
+function skipHeader(bytes: Uint8Array, cursor: { at: number }): number {
   const kind = bytes[cursor.at++]
   switch (kind) {
     case tag.undefined:
@@ -273,16 +283,16 @@ function passHead(bytes: Uint8Array, cursor: { at: number }): number {
     case tag.cut:
       return 0
     case tag.int32:
-      return passBytes(cursor, 4)
+      return skipBytes(cursor, 4)
     case tag.double:
     case tag.date:
-      return passBytes(cursor, 8)
+      return skipBytes(cursor, 8)
     case tag.shortText:
-      return passBytes(cursor, 1 + bytes[cursor.at]!)
+      return skipBytes(cursor, 1 + bytes[cursor.at]!)
     case tag.text:
-      return passBytes(cursor, readCount(bytes, cursor))
+      return skipBytes(cursor, readCount(bytes, cursor))
     case tag.wideText:
-      return passBytes(cursor, readCount(bytes, cursor) * 2)
+      return skipBytes(cursor, readCount(bytes, cursor) * 2)
     case tag.array:
       return readCount(bytes, cursor)
     case tag.object:
@@ -294,7 +304,7 @@ function passHead(bytes: Uint8Array, cursor: { at: number }): number {
   }
 }
 
-function passBytes(cursor: { at: number }, count: number): 0 {
+function skipBytes(cursor: { at: number }, count: number): 0 {
   cursor.at += count
   return 0
 }

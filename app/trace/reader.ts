@@ -1,4 +1,4 @@
-/** Reads a trace row by row, whether it lies in shared memory or arrived in parts. */
+/** Reads the rows of a trace that is in shared memory or arrives in parts. */
 import type { TracePart } from './format.ts'
 import {
   type Chunk,
@@ -16,12 +16,12 @@ import { payloadEnd, readPayload } from './payload.ts'
 const chunkBits = Math.log2(chunkRows)
 const chunkMask = chunkRows - 1
 
-/** Nobody: what lane 0 stands for. */
+/** The placeholder for lane 0. */
 export const nobody: Lane = { name: '', service: '', kind: 'service' }
 
 /**
- * A trace as its readers see it. Rows are numbered from 1 to {@link count}; every accessor takes a
- * row number and costs a few array reads. Times are virtual µs.
+ * Provides random access to a trace. Rows are numbered from 1 to {@link count}, and each accessor
+ * costs a few array reads. Times are in virtual microseconds.
  */
 export class TraceReader {
   readonly chunks: Chunk[] = []
@@ -42,15 +42,15 @@ export class TraceReader {
   kindName(row: number): string {
     return kindNames[this.kind(row)] ?? 'unknown'
   }
-  /** Row that woke this one's code, 0 for none. */
+  /** Returns the row that caused this one, or 0 for none. */
   parent(row: number): number {
     return this.#chunk(row).parent[(row - 1) & chunkMask]!
   }
-  /** Row of the request this is work for, 0 for none. */
+  /** Returns the row of the request that this event belongs to, or 0 for none. */
   request(row: number): number {
     return this.#chunk(row).request[(row - 1) & chunkMask]!
   }
-  /** Index into {@link lanes}. */
+  /** Returns an index into {@link lanes}. */
   instance(row: number): number {
     return this.#chunk(row).instance[(row - 1) & chunkMask]!
   }
@@ -70,31 +70,31 @@ export class TraceReader {
     return this.lanes[index] ?? nobody
   }
   hasPayload(row: number): boolean {
-    const place = this.payloadPlace(row)
-    return place !== 0 && Math.floor((place - 1) / payloadChunkBytes) < this.arena.length
+    const position = this.payloadPlace(row)
+    return position !== 0 && Math.floor((position - 1) / payloadChunkBytes) < this.arena.length
   }
-  /** Place of the payload in {@link arena}, from 1; 0 where there is none. */
+  /** Returns the one-based position of the payload in {@link arena}, or 0 for none. */
   payloadPlace(row: number): number {
     return this.#chunk(row).payload[(row - 1) & chunkMask]!
   }
-  /** Decoded anew each time; undefined where there is none. */
+  /** Decodes the payload on every call. Returns undefined if there is none. */
   payload(row: number): unknown {
-    const place = this.#chunk(row).payload[(row - 1) & chunkMask]!
-    if (place === 0) return undefined
-    const at = place - 1
+    const position = this.#chunk(row).payload[(row - 1) & chunkMask]!
+    if (position === 0) return undefined
+    const at = position - 1
     const bytes = this.arena[Math.floor(at / payloadChunkBytes)]
     return bytes === undefined ? undefined : readPayload(bytes, at % payloadChunkBytes)
   }
 
-  /** How large it is, as links with a bandwidth go by it; 0 where there is none. */
+  /** Returns the encoded payload size that bandwidth limits use, or 0 for none. */
   payloadBytes(row: number): number {
     if (!this.hasPayload(row)) return 0
-    const place = this.payloadPlace(row) - 1
-    const at = place % payloadChunkBytes
-    return payloadEnd(this.arena[Math.floor(place / payloadChunkBytes)]!, at) - at
+    const position = this.payloadPlace(row) - 1
+    const at = position % payloadChunkBytes
+    return payloadEnd(this.arena[Math.floor(position / payloadChunkBytes)]!, at) - at
   }
 
-  /** Last row at or before a virtual time (µs); 0 if the run had not begun. */
+  /** Returns the last row at or before a virtual time, or 0 if there is none. */
   rowAt(timeUs: number): number {
     let low = 0
     let high = this.count
@@ -110,22 +110,22 @@ export class TraceReader {
     return this.chunks[(row - 1) >>> chunkBits]!
   }
 
-  /** Adds a part that came from the lab process. Parts must come in order. */
+  /** Appends a part from the lab process. Parts must arrive in order. */
   append(part: TracePart): void {
     if (part.from !== this.count) {
       throw new Error(`trace: part starts at row ${part.from}, expected ${this.count}`)
     }
     this.names.push(...part.names)
     this.lanes.push(...part.lanes)
-    for (const { at, bytes } of part.payloads) this.#keepPayload(at, bytes)
+    for (const { at, bytes } of part.payloads) this.#storePayload(at, bytes)
     if (part.late !== undefined) {
-      const { row, place } = part.late
-      this.#chunk(row).payload[(row - 1) & chunkMask] = place
+      const { row, place: position } = part.late
+      this.#chunk(row).payload[(row - 1) & chunkMask] = position
     }
-    if (part.rows > 0) this.#keepRows(part)
+    if (part.rows > 0) this.#storeRows(part)
   }
 
-  #keepPayload(at: number, bytes: Uint8Array): void {
+  #storePayload(at: number, bytes: Uint8Array): void {
     const index = Math.floor(at / payloadChunkBytes)
     while (this.arena.length <= index) this.arena.push(new Uint8Array(0))
     const start = at % payloadChunkBytes
@@ -140,7 +140,7 @@ export class TraceReader {
     chunk.set(bytes, start)
   }
 
-  #keepRows(part: TracePart): void {
+  #storeRows(part: TracePart): void {
     const index = part.from >>> chunkBits
     if (this.chunks.length <= index) this.chunks.push(chunkOf(new ArrayBuffer(chunkBytes)))
     const target = this.chunks[index]!
@@ -156,7 +156,7 @@ export class TraceReader {
   }
 }
 
-/** Packs rows `[from, to)` (from 0, within one chunk) of a chunk's columns into new bytes. */
+/** Packs the zero-based rows `[from, to)` of one chunk into a new byte array. */
 export function packRows(chunk: Chunk, from: number, to: number): Uint8Array {
   const first = from & chunkMask
   const rows = to - from
@@ -172,8 +172,9 @@ export function packRows(chunk: Chunk, from: number, to: number): Uint8Array {
 }
 
 /**
- * Up to which row, of those `[from, to)` (from 0), a trace speaks only of names and lanes that are
- * known. Rows lie in shared memory at once; what a new name or lane is called comes by message.
+ * Returns the end of the rows in the zero-based range `[from, to)` that refer only to known names
+ * and lanes. Rows appear in shared memory immediately, but new names and lanes arrive later by
+ * message.
  */
 export function rowsTold(
   chunks: readonly Chunk[],
@@ -181,7 +182,7 @@ export function rowsTold(
   to: number,
   known: { readonly names: number; readonly lanes: number },
 ): number {
-  // Number 0 is nobody and nothing: that needs no telling.
+  // Index 0 means none, so it is always known.
   const names = Math.max(1, known.names)
   const lanes = Math.max(1, known.lanes)
   for (let row = from; row < to; row++) {

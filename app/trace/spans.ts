@@ -1,5 +1,5 @@
 /**
- * One request as a waterfall: what was done for it, where, from when to when, and for whom.
+ * Builds the spans of one request for the waterfall view.
  *
  *   clients  placeOrder  ▐████████████████▌
  *   order      placeOrder  ▐███████████▌
@@ -14,7 +14,6 @@ import { findRequestRow } from './message-endpoints.ts'
 import type { TraceReader } from './reader.ts'
 import { statementRow } from './text/describe-event.ts'
 
-/** What a span is of. */
 export type SpanKind =
   | 'call'
   | 'handler'
@@ -26,36 +25,36 @@ export type SpanKind =
   | 'sleep'
   | 'work'
 
-/** A stretch of work on one lane. Times in virtual µs. */
+/** An interval of work on one lane. Times are in virtual microseconds. */
 export interface Span {
   readonly kind: SpanKind
   readonly row: number
-  /** Row that ended it; 0 when nothing did. */
+  /** The row that ended the span, or 0 if it is unfinished. */
   readonly endRow: number
   readonly fromUs: number
-  /** Null when nothing ended it. */
+  /** Null if the span is unfinished. */
   readonly toUs: number | null
   readonly lane: number
   readonly name: string
   readonly depth: number
-  /** It ended in an error, or died with its instance. */
+  /** True if the span ended with an error or its instance went down. */
   readonly failed: boolean
 }
 
-interface Draft {
+interface SpanNode {
   kind: SpanKind
   row: number
   endRow: number
   lane: number
   failed: boolean
-  above: Draft | null
-  below: Draft[]
+  above: SpanNode | null
+  below: SpanNode[]
 }
 
-/** Spans built of one request; a request with more is cut, and says so. */
+/** The maximum number of spans per request. A larger request is truncated and marked with `cut`. */
 export const mostSpans = 2_000
 
-/** The spans of one request in the order they are drawn, children below what they were done for. */
+/** Returns the spans of one request in display order, with each parent before its children. */
 export function spansOf(
   trace: TraceReader,
   handlers: Handlers,
@@ -67,11 +66,11 @@ export function spansOf(
   for (const row of rows) builder.add(row)
   builder.die(outages)
   const spans: Span[] = []
-  for (const root of builder.roots) draw(trace, root, 0, spans)
+  for (const root of builder.roots) appendSpans(trace, root, 0, spans)
   return { spans, cut: builder.cut }
 }
 
-/** All rows that are work for a request, itself first. */
+/** Returns all rows of a request, starting with the request's own row. */
 export function rowsOfRequest(trace: TraceReader, request: number): number[] {
   const rows: number[] = []
   for (let row = request; row <= trace.count; row++) {
@@ -80,32 +79,32 @@ export function rowsOfRequest(trace: TraceReader, request: number): number[] {
   return rows
 }
 
-/** A span with the row at which the one around it began; 0 for none. */
+/** A span with the start row of its parent in `above`, or 0 for a root. */
 export interface PlacedSpan extends Span {
   readonly above: number
 }
 
-/** The spans of a whole trace, roots in the order they began. */
+/** Returns the spans of a whole trace, with the roots in start order. */
 export function allSpans(trace: TraceReader, handlers: Handlers, outages: Outages): PlacedSpan[] {
   const builder = new SpanBuilder(trace, handlers, Number.POSITIVE_INFINITY)
   for (let row = 1; row <= trace.count; row++) builder.add(row)
   builder.die(outages)
   const spans: PlacedSpan[] = []
-  const place = (draft: Draft, depth: number, above: number) => {
-    spans.push({ ...spanOf(trace, draft, depth), above })
-    for (const below of draft.below) place(below, depth + 1, draft.row)
+  const visit = (node: SpanNode, depth: number, above: number) => {
+    spans.push({ ...toSpan(trace, node, depth), above })
+    for (const child of node.below) visit(child, depth + 1, node.row)
   }
-  for (const root of builder.roots) place(root, 0, 0)
+  for (const root of builder.roots) visit(root, 0, 0)
   return spans
 }
 
-function draw(trace: TraceReader, draft: Draft, depth: number, into: Span[]): void {
-  into.push(spanOf(trace, draft, depth))
-  for (const below of draft.below) draw(trace, below, depth + 1, into)
+function appendSpans(trace: TraceReader, node: SpanNode, depth: number, spans: Span[]): void {
+  spans.push(toSpan(trace, node, depth))
+  for (const child of node.below) appendSpans(trace, child, depth + 1, spans)
 }
 
-function spanOf(trace: TraceReader, draft: Draft, depth: number): Span {
-  const { kind, row, endRow, lane, failed } = draft
+function toSpan(trace: TraceReader, node: SpanNode, depth: number): Span {
+  const { kind, row, endRow, lane, failed } = node
   return {
     kind,
     row,
@@ -113,30 +112,33 @@ function spanOf(trace: TraceReader, draft: Draft, depth: number): Span {
     fromUs: trace.time(row),
     toUs: endRow === 0 ? null : trace.time(endRow),
     lane,
-    // What was done as the context was taken is another's name.
+    // The start row of stored work belongs to another operation, so its name does not apply.
     name: kind === 'stored' ? '' : trace.name(row),
     depth,
     failed,
   }
 }
 
-/** Known by the row at which a handler begins, not by what it answers. */
-const arrivals: ReadonlySet<SpanKind> = new Set(['handler', 'delivery', 'queued', 'stored'])
+/** Span kinds that are not indexed by start row, because another span can start at the same row. */
+const handlerSpanKinds: ReadonlySet<SpanKind> = new Set(['handler', 'delivery', 'queued', 'stored'])
 
 class SpanBuilder {
-  readonly roots: Draft[] = []
+  readonly roots: SpanNode[] = []
   cut = false
   readonly #trace: TraceReader
   readonly #handlers: Handlers
-  readonly #most: number
-  /** By the row each began at. A row may begin a call and, at once, its handler. */
-  readonly #spans = new Map<number, Draft>()
-  readonly #handling = new Map<number, Draft>()
+  readonly #maxSpans: number
+  /**
+   * The spans by start row. Handlers are separate, because one row can start both a call and its
+   * handler.
+   */
+  readonly #spans = new Map<number, SpanNode>()
+  readonly #handling = new Map<number, SpanNode>()
 
-  constructor(trace: TraceReader, handlers: Handlers, most: number) {
+  constructor(trace: TraceReader, handlers: Handlers, maxSpans: number) {
     this.#trace = trace
     this.#handlers = handlers
-    this.#most = most
+    this.#maxSpans = maxSpans
   }
 
   add(row: number): void {
@@ -156,10 +158,10 @@ class SpanBuilder {
         this.#handle('delivery', row, this.#spans.get(trace.parent(parent)) ?? null)
         break
       case EventKind.start:
-        this.#wait(row, parent)
+        this.#addQueueWait(row, parent)
         break
       case EventKind.rejoin:
-        this.#takeUp(row)
+        this.#addStoredWork(row)
         break
       case EventKind.publish:
         this.#begin('publish', row, this.#runningAt(row))
@@ -185,7 +187,7 @@ class SpanBuilder {
       case EventKind.fail:
       case EventKind.ack:
       case EventKind.nack:
-        this.#answer(row)
+        this.#endHandler(row)
         break
       case EventKind.resume:
       case EventKind.reject:
@@ -211,49 +213,49 @@ class SpanBuilder {
     }
   }
 
-  #runningAt(row: number): Draft | null {
+  #runningAt(row: number): SpanNode | null {
     return this.#handling.get(this.#handlers.of(row)) ?? null
   }
 
-  #begin(kind: SpanKind, row: number, above: Draft | null): Draft {
+  #begin(kind: SpanKind, row: number, above: SpanNode | null): SpanNode {
     const lane = this.#trace.instance(row)
-    const draft: Draft = { kind, row, endRow: 0, lane, failed: false, above, below: [] }
-    if (this.#spans.size + this.#handling.size >= this.#most) {
+    const node: SpanNode = { kind, row, endRow: 0, lane, failed: false, above, below: [] }
+    if (this.#spans.size + this.#handling.size >= this.#maxSpans) {
       this.cut = true
-      return draft
+      return node
     }
-    if (!arrivals.has(kind)) this.#spans.set(row, draft)
-    if (above === null) this.roots.push(draft)
-    else above.below.push(draft)
-    return draft
+    if (!handlerSpanKinds.has(kind)) this.#spans.set(row, node)
+    if (above === null) this.roots.push(node)
+    else above.below.push(node)
+    return node
   }
 
-  #handle(kind: 'handler' | 'delivery', row: number, above: Draft | null): void {
-    const draft = this.#begin(kind, row, above)
-    draft.lane = this.#handlers.laneOf(row)
-    this.#handling.set(row, draft)
+  #handle(kind: 'handler' | 'delivery', row: number, above: SpanNode | null): void {
+    const node = this.#begin(kind, row, above)
+    node.lane = this.#handlers.laneOf(row)
+    this.#handling.set(row, node)
   }
 
-  /** The handler had to wait for its turn: from its arrival to here. */
-  #wait(row: number, arrival: number): void {
+  /** Adds a span for the time that a handler was queued. */
+  #addQueueWait(row: number, arrival: number): void {
     const above = this.#handling.get(this.#handlers.of(row))
     if (above === undefined) return
-    const draft = this.#begin('queued', arrival, above)
-    draft.lane = above.lane
-    draft.endRow = row
+    const node = this.#begin('queued', arrival, above)
+    node.lane = above.lane
+    node.endRow = row
   }
 
-  /** Stored work is taken up again: it lay there since whoever stored it was done. */
-  #takeUp(row: number): void {
-    const taken = this.#trace.value(row)
-    const above = this.#runningAt(taken)
-    const draft = this.#begin('stored', above?.endRow || taken, above)
-    draft.lane = above?.lane ?? draft.lane
-    draft.endRow = row
-    this.#handling.set(row, draft)
+  /** Adds a span for stored work, from the end of the handler that stored it until it resumes. */
+  #addStoredWork(row: number): void {
+    const capturedAt = this.#trace.value(row)
+    const above = this.#runningAt(capturedAt)
+    const node = this.#begin('stored', above?.endRow || capturedAt, above)
+    node.lane = above?.lane ?? node.lane
+    node.endRow = row
+    this.#handling.set(row, node)
   }
 
-  #answer(row: number): void {
+  #endHandler(row: number): void {
     const kind = this.#trace.kind(row)
     const failed = kind === EventKind.fail || kind === EventKind.nack
     const handling = this.#handling.get(this.#handlers.of(row))
@@ -261,20 +263,20 @@ class SpanBuilder {
     if (this.#handlers.answersAtOnce(row)) this.#end(handling?.above ?? undefined, row, failed)
   }
 
-  #end(draft: Draft | undefined, row: number, failed: boolean): void {
-    if (draft === undefined || draft.endRow !== 0) return
-    draft.endRow = row
-    draft.failed = failed
+  #end(node: SpanNode | undefined, row: number, failed: boolean): void {
+    if (node === undefined || node.endRow !== 0) return
+    node.endRow = row
+    node.failed = failed
   }
 
-  /** What was going on at an instance when it crashed ended there. */
+  /** Ends the open spans of each instance at its crash. */
   die(outages: Outages): void {
     const crashes = outages.all.filter(({ kind }) => isDown(kind))
     if (crashes.length === 0) return
-    for (const draft of [...this.#spans.values(), ...this.#handling.values()]) {
-      if (draft.endRow !== 0) continue
-      const crash = crashes.find(({ lane, from }) => lane === draft.lane && from > draft.row)
-      if (crash !== undefined) this.#end(draft, crash.from, true)
+    for (const node of [...this.#spans.values(), ...this.#handling.values()]) {
+      if (node.endRow !== 0) continue
+      const crash = crashes.find(({ lane, from }) => lane === node.lane && from > node.row)
+      if (crash !== undefined) this.#end(node, crash.from, true)
     }
   }
 }

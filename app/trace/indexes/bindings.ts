@@ -1,22 +1,22 @@
-/** Exchanges, and what is bound to them: what instances had the broker make. */
+/** Indexes the exchanges and bindings that instances declared. */
 
 import { EventKind } from '../format.ts'
 import type { TraceReader } from '../reader.ts'
 import { type Declared, wanted } from '../text/describe-broker-event.ts'
 
-/** A queue, or an exchange, that gets copies from an exchange. */
+/** A binding from an exchange to a queue or another exchange. */
 export interface BindingSeen {
   readonly exchange: string
   readonly to: string
-  /** What it lets through, in words. */
+  /** A description of the routing filter. */
   readonly by: string
 }
 
-/** The declarations of a trace that is still growing, as they were at their most. */
+/** All exchanges and bindings declared so far in a growing trace. */
 export class Bindings {
   seen = 0
   readonly all: BindingSeen[] = []
-  /** By name: how each exchange chooses. */
+  /** Maps each exchange to its type. */
   readonly types = new Map<string, string>()
   readonly #trace: TraceReader
 
@@ -24,32 +24,34 @@ export class Bindings {
     this.#trace = trace
   }
 
-  /** Looks at rows up to `to`. */
+  /** Indexes the rows up to `to`. */
   extend(to: number): void {
     const trace = this.#trace
     for (let row = this.seen + 1; row <= to; row++) {
-      if (trace.kind(row) === EventKind.declare) this.#look(trace.name(row), trace.payload(row))
+      if (trace.kind(row) === EventKind.declare)
+        this.#indexDeclaration(trace.name(row), trace.payload(row))
     }
     this.seen = Math.max(this.seen, to)
   }
 
-  #look(name: string, payload: unknown): void {
+  #indexDeclaration(name: string, payload: unknown): void {
     const { exchange, bind, by, refused } = payload as Declared
     if (refused !== undefined) return
     if (exchange !== undefined) this.types.set(name, exchange.type)
     if (bind === undefined) return
-    // Of key and headers an exchange looks at one.
-    const looked = this.types.get(bind) === 'headers' ? { headers: by?.headers ?? {} } : by
-    const binding = { exchange: bind, to: name, by: wanted(looked) }
+    // An exchange matches on either the routing key or the headers, but not both.
+    const filter = this.types.get(bind) === 'headers' ? { headers: by?.headers ?? {} } : by
+    const binding = { exchange: bind, to: name, by: wanted(filter) }
     const isKnown = this.all.some(
-      (one) => one.exchange === bind && one.to === name && one.by === binding.by,
+      (existing) =>
+        existing.exchange === bind && existing.to === name && existing.by === binding.by,
     )
     if (!isKnown) this.all.push(binding)
   }
 
-  /** What a queue is bound by, in a few words; '' for one that is not bound. */
+  /** Describes the routing filters of a queue, or returns '' if it has no bindings. */
   of(queue: string): string {
-    const own = this.all.filter(({ to }) => to === queue)
-    return own.map(({ by }) => by.replaceAll("'", '')).join(', ')
+    const bindings = this.all.filter(({ to }) => to === queue)
+    return bindings.map(({ by }) => by.replaceAll("'", '')).join(', ')
   }
 }

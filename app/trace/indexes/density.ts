@@ -1,38 +1,40 @@
-/** How busy each lane is along the run, for the time bar: events counted in bins of even width. */
+/** Counts the events of each lane in equal time bins, for the timeline. */
 import type { TraceReader } from '../reader.ts'
 import { type Folding, type TimeMap, timeMapOf, windowMapOf } from '../time-map.ts'
 
-/** Bins kept; when time runs out of them, pairs are joined and each is twice as wide. */
-const bins = 4_096
+/**
+ * The number of bins. When the run outgrows them, adjacent bins are merged and the width doubles.
+ */
+const binCount = 4_096
 
-/** Events of one lane in each pixel column. */
+/** The number of events of one lane in each pixel column. */
 export interface Strip {
   readonly lane: number
   readonly counts: Float64Array
 }
 
-/** The density of a trace that is still growing. */
+/** The event density of a growing trace. */
 export class Density {
   seen = 0
   binUs = 16
   readonly #trace: TraceReader
-  /** By lane; lane 0 counts all. */
+  /** The bins of each lane. Lane 0 holds the totals. */
   readonly #counts: Uint32Array[] = []
 
   constructor(trace: TraceReader) {
     this.#trace = trace
   }
 
-  /** Looks at rows up to `to`. */
+  /** Indexes the rows up to `to`. */
   extend(to: number): void {
     const trace = this.#trace
     while (this.#counts.length < Math.max(1, trace.lanes.length)) {
-      this.#counts.push(new Uint32Array(bins))
+      this.#counts.push(new Uint32Array(binCount))
     }
     const all = this.#counts[0]!
     for (let row = this.seen + 1; row <= to; row++) {
       const time = trace.time(row)
-      while (time >= this.binUs * bins) this.#widen()
+      while (time >= this.binUs * binCount) this.#widen()
       const bin = Math.floor(time / this.binUs)
       all[bin]!++
       const lane = trace.instance(row)
@@ -44,33 +46,36 @@ export class Density {
   #widen(): void {
     this.binUs *= 2
     for (const counts of this.#counts) {
-      for (let bin = 0; bin < bins / 2; bin++) {
+      for (let bin = 0; bin < binCount / 2; bin++) {
         counts[bin] = counts[bin * 2]! + counts[bin * 2 + 1]!
       }
-      counts.fill(0, bins / 2)
+      counts.fill(0, binCount / 2)
     }
   }
 
-  /** The layout of `endUs` of time that folds what is idle. */
+  /** Returns a time axis from 0 to `endUs` on which idle periods are collapsed. */
   timeMap(endUs: number): TimeMap {
     const all = this.#counts[0]
     return timeMapOf((bin) => (all?.[bin] ?? 0) > 0, this.binUs, Math.max(1, endUs))
   }
 
-  /** The layout of a part of the run, in which long silence is folded to a share of the width. */
+  /**
+   * Returns a time axis for part of the run, on which long idle periods are collapsed to a fraction
+   * of the width.
+   */
   windowMap(fromUs: number, toUs: number, folding: Folding): TimeMap {
     const all = this.#counts[0]
     return windowMapOf((bin) => (all?.[bin] ?? 0) > 0, this.binUs, fromUs, toUs, folding)
   }
 
-  /** Events per column of a bar that is `width` columns wide, for each of the lanes. */
+  /** Returns the events per column for each lane, for a bar that is `width` columns wide. */
   strips(lanes: readonly number[], map: TimeMap, width: number): Strip[] {
     const { binUs } = this
     const columns = Math.max(1, Math.floor(width))
     const strips = lanes.map((lane) => ({ lane, counts: new Float64Array(columns) }))
     const fromUs = map.segments[0]?.fromUs ?? 0
     const endUs = map.segments.at(-1)?.toUs ?? 0
-    const last = Math.min(bins, Math.ceil(endUs / binUs))
+    const last = Math.min(binCount, Math.ceil(endUs / binUs))
     for (let bin = Math.floor(fromUs / binUs); bin < last; bin++) {
       if ((this.#counts[0]?.[bin] ?? 0) === 0) continue
       const from = map.positionOf(bin * binUs) * columns
@@ -84,7 +89,7 @@ export class Density {
   }
 }
 
-/** Adds a bin's events to the columns it covers, by share. */
+/** Distributes a bin's events proportionally over the columns that it covers. */
 function spread(counts: Float64Array, from: number, to: number, count: number): void {
   const last = counts.length - 1
   const first = Math.min(last, Math.floor(from))

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { run } from '../../../tests/engine/harness.ts'
 import { Happenings } from './event-time-metrics.ts'
 
-test('happenings: what was counted for the time at which it happened, and for no other', async () => {
+test('indexes only the counter increments that have an event time', async () => {
   const { trace, sim, logged } = await run({
     services: {
       board: async ({ metric, sleep, log }) => {
@@ -20,16 +20,16 @@ test('happenings: what was counted for the time at which it happened, and for no
     },
     endMs: 20,
   })
-  const happened = new Happenings(trace)
-  happened.extend(trace.count)
-  const told = happened.of('board.votes').map(({ toldUs, atMs, by }) => [toldUs, atMs, by])
-  expect(told).toEqual([
+  const index = new Happenings(trace)
+  index.extend(trace.count)
+  const samples = index.of('board.votes').map(({ toldUs, atMs, by }) => [toldUs, atMs, by])
+  expect(samples).toEqual([
     [0, 3, 2],
     [10_000, 4, 1],
   ])
-  expect(happened.of('board.none')).toEqual([])
-  expect(happened.rows.length).toBe(3)
-  // The counter itself has them all, at the time at which they were told.
+  expect(index.of('board.none')).toEqual([])
+  expect(index.rows.length).toBe(3)
+  // The counter itself includes every increment, at its processing time.
   sim.metrics.advance(20_000)
   expect(sim.metrics.totals(20)['board.votes']!.count).toBe(4)
   expect(logged.join()).toContain(

@@ -1,9 +1,9 @@
-/** What services counted for the time at which it happened, by metric, at any row of a run. */
+/** Indexes the counter increments that services recorded with an event time. */
 import { EventKind } from '../format.ts'
 import type { TraceReader } from '../reader.ts'
 import { Uint32List } from '../uint32-list.ts'
 
-/** One number: told in `row`, at `toldUs`, of what happened at `atMs`. */
+/** An increment of `by` with event time `atMs`, recorded in `row` at processing time `toldUs`. */
 export interface Happening {
   readonly row: number
   readonly toldUs: number
@@ -11,22 +11,22 @@ export interface Happening {
   readonly by: number
 }
 
-/** The numbers of a trace that is still growing. */
+/** The event-time samples of a growing trace. */
 export class Happenings {
   seen = 0
-  /** All rows that told of any. */
+  /** The rows of all samples. */
   readonly rows = new Uint32List()
   readonly #trace: TraceReader
-  /** The same by metric. */
+  /** The sample rows of each metric. */
   readonly #byMetric = new Map<number, Uint32List>()
-  /** By metric, as far as they were read. */
-  readonly #read = new Map<string, Happening[]>()
+  /** The samples of each metric that have been decoded so far. */
+  readonly #decoded = new Map<string, Happening[]>()
 
   constructor(trace: TraceReader) {
     this.#trace = trace
   }
 
-  /** Looks at rows up to `to`. */
+  /** Indexes the rows up to `to`. */
   extend(to: number): void {
     const trace = this.#trace
     for (let row = this.seen + 1; row <= to; row++) {
@@ -40,17 +40,17 @@ export class Happenings {
     this.seen = Math.max(this.seen, to)
   }
 
-  /** All that was told of a metric, in the order in which it was told. */
+  /** Returns all samples of a metric in recording order. */
   of(metric: string): readonly Happening[] {
     const trace = this.#trace
     const rows = this.#byMetric.get(trace.names.indexOf(metric))
-    const read = this.#read.get(metric) ?? []
-    this.#read.set(metric, read)
-    for (let i = read.length; i < (rows?.length ?? 0); i++) {
+    const samples = this.#decoded.get(metric) ?? []
+    this.#decoded.set(metric, samples)
+    for (let i = samples.length; i < (rows?.length ?? 0); i++) {
       const row = rows!.at(i)
       const { atMs } = trace.payload(row) as { atMs: number }
-      read.push({ row, toldUs: trace.time(row), atMs, by: trace.value(row) })
+      samples.push({ row, toldUs: trace.time(row), atMs, by: trace.value(row) })
     }
-    return read
+    return samples
   }
 }

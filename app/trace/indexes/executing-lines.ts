@@ -1,38 +1,38 @@
-/** Which line of each service is being executed (or awaited) at a row of the run. */
+/** Finds the source line that each service is executing or awaiting at a given row. */
 import { EventKind, endsLife } from '../format.ts'
 import type { TraceReader } from '../reader.ts'
 import { firstVersion, programOf } from '../target-names.ts'
 import { Uint32List } from '../uint32-list.ts'
 
-/** A place in a service's source at an instant. */
+/** The current source location of an instance. */
 export interface Executing {
   readonly lane: number
   readonly service: string
-  /** `order.ts`, or `order@v2.ts` where another version runs. */
+  /** For example, `order.ts`, or `order@v2.ts` for another version. */
   readonly file: string
   readonly line: number
-  /** The row that says so. */
+  /** The row that recorded this location. */
   readonly row: number
-  /** The row is the one asked about, not an earlier one. */
+  /** True if the location comes from the queried row rather than an earlier one. */
   readonly now: boolean
 }
 
-/** The executing lines of a trace that is still growing. */
+/** The executing lines of a growing trace. */
 export class ExecutingLines {
   seen = 0
   readonly #trace: TraceReader
-  /** By lane: rows that name a line, ascending. */
+  /** For each lane, the rows that have a source line, in ascending order. */
   readonly #located: Uint32List[] = []
-  /** By lane: crashes, after which no line is executing until the next one is named. */
+  /** For each lane, the rows at which it crashed or stopped. */
   readonly #crashes: Uint32List[] = []
-  /** By lane: when the platform began to start it. */
+  /** For each lane, the rows at which the platform launched it. */
   readonly #launched: Uint32List[] = []
 
   constructor(trace: TraceReader) {
     this.#trace = trace
   }
 
-  /** Looks at rows up to `to`. */
+  /** Indexes the rows up to `to`. */
   extend(to: number): void {
     const trace = this.#trace
     while (this.#located.length < trace.lanes.length) {
@@ -49,7 +49,7 @@ export class ExecutingLines {
     this.seen = Math.max(this.seen, to)
   }
 
-  /** Which version of its service an instance runs, or is started with. */
+  /** Returns the service version that an instance is running or starting at a row. */
   versionAt(lane: number, row: number): string {
     const launch = this.#launched[lane]?.lastUpTo(row) ?? 0
     if (launch === 0) return firstVersion
@@ -58,8 +58,8 @@ export class ExecutingLines {
   }
 
   /**
-   * Where an instance is: the last line it named, up to the row; null before it named one. A
-   * crashed instance stays at the line it died at until it lives again.
+   * Returns the last source location of an instance at or before a row, or null if there is none. A
+   * crashed instance stays at the line of the crash until it runs again.
    */
   at(lane: number, row: number): Executing | null {
     const trace = this.#trace
@@ -67,27 +67,27 @@ export class ExecutingLines {
     if (located === 0) return null
     const { service } = trace.lane(lane)
     const crash = this.#crashes[lane]?.lastUpTo(row) ?? 0
-    const said = crash > located ? crash : located
+    const sourceRow = crash > located ? crash : located
     return {
       lane,
       service,
       file: `${programOf(service, this.versionAt(lane, row))}.ts`,
-      // A crash bound to a call names the line it died at; one bound to time names none.
-      line: trace.line(said) || trace.line(located),
-      row: said,
-      now: said === row,
+      // A crash that is bound to a call has a line, but a timed crash does not.
+      line: trace.line(sourceRow) || trace.line(located),
+      row: sourceRow,
+      now: sourceRow === row,
     }
   }
 
   /**
-   * Where a service's file is, of whichever instance that runs it spoke last; of the one the row
-   * belongs to, if it is one of them.
+   * Returns the current location in a file. It prefers the row's own instance, and otherwise uses
+   * the most recently active instance that runs the file.
    */
   ofFile(file: string, row: number): Executing | null {
     const trace = this.#trace
     if (row > 0 && row <= trace.count) {
-      const own = this.at(trace.instance(row), row)
-      if (own?.file === file) return own
+      const current = this.at(trace.instance(row), row)
+      if (current?.file === file) return current
     }
     const service = file.replace(/(@.*)?\.ts$/, '')
     let latest: Executing | null = null

@@ -1,6 +1,7 @@
 /**
- * Whose code a row is: the arrival (call, delivery, timer, stored work taken up again) whose
- * handler was running. Right through awaits, since an answer belongs to the handler that asked:
+ * Maps each row to the handler that produced it. A handler is identified by its arrival row: a
+ * call, a delivery, a timer, or resumed stored work. The mapping continues across awaits, because a
+ * response belongs to the handler that made the request:
  *
  *   1 receive ─ 2 send ┐                       ┌ 5 resume ─ 6 query    handler of 2, 5, 6: 1
  *                      └ 3 receive ─ 4 reply ──┘                       handler of 4: 3
@@ -11,26 +12,31 @@ import { findRequestRow, isBefallen } from '../message-endpoints.ts'
 import type { TraceReader } from '../reader.ts'
 import { Uint32List } from '../uint32-list.ts'
 
-const roots = new Set<number>([
+const arrivalKinds = new Set<number>([
   EventKind.arrive,
   EventKind.receive,
   EventKind.deliver,
   EventKind.fire,
   EventKind.rejoin,
 ])
-const answers = new Set<number>([EventKind.reply, EventKind.fail, EventKind.ack, EventKind.nack])
+const responseKinds = new Set<number>([
+  EventKind.reply,
+  EventKind.fail,
+  EventKind.ack,
+  EventKind.nack,
+])
 
-/** One number for a request at a lane. */
-const placeOf = (request: number, lane: number) => request * 2 ** 20 + lane
+/** Combines a request and a lane into one map key. */
+const getHandlerKey = (request: number, lane: number) => request * 2 ** 20 + lane
 
-/** The handlers of a trace that is still growing. */
+/** The handlers of a growing trace. */
 export class Handlers {
   readonly #trace: TraceReader
-  /** By row - 1. */
+  /** The handler of each row, indexed by row - 1. */
   readonly #handlers = new Uint32List()
-  /** Calls not answered yet → where they arrived. */
+  /** Maps each unanswered call to its receive row. */
   readonly #received = new Map<number, number>()
-  /** By request and lane, the handler that is not over; null until somebody needs it. */
+  /** The active handler for each request and lane. It is built on first use. */
   #open: Map<number, number> | null = null
 
   constructor(trace: TraceReader) {
@@ -41,20 +47,22 @@ export class Handlers {
     return this.#handlers.length
   }
 
-  /** Looks at rows up to `to`. */
+  /** Indexes the rows up to `to`. */
   extend(to: number): void {
     for (let row = this.seen + 1; row <= to; row++) {
       this.#handlers.push(this.#find(row))
-      if (this.#open !== null) this.#follow(this.#open, row)
+      if (this.#open !== null) this.#trackActive(this.#open, row)
     }
   }
 
-  /** The arrival a row's code runs for; the row itself if it is one; 0 for code of nobody's. */
+  /**
+   * Returns the arrival row of a row's handler, or 0 if it has none. An arrival row returns itself.
+   */
   of(row: number): number {
     return row === 0 ? 0 : this.#handlers.at(row - 1)
   }
 
-  /** The lane a handler runs on. */
+  /** Returns the lane on which a handler runs. */
   laneOf(handler: number): number {
     const trace = this.#trace
     return trace.kind(handler) === EventKind.arrive ? trace.peer(handler) : trace.instance(handler)
@@ -64,76 +72,84 @@ export class Handlers {
     const trace = this.#trace
     const kind = trace.kind(row)
     if (kind === EventKind.receive) this.#receive(trace.parent(row), row)
-    if (roots.has(kind)) return row
-    // A load has no handler: what comes back to it ends there.
+    if (arrivalKinds.has(kind)) return row
+    // A load has no handler, so the chain ends with its response.
     if (trace.lane(trace.instance(row)).kind === 'load') return 0
     const call = findRequestRow(trace, row)
     if (kind === EventKind.ack || kind === EventKind.nack) return call
-    if (kind === EventKind.reply || kind === EventKind.fail) return this.#answering(row, call)
+    if (kind === EventKind.reply || kind === EventKind.fail) return this.#findResponder(row, call)
     const before = this.of(call !== 0 && kind !== EventKind.start ? call : trace.parent(row))
-    const handler = this.#outside(row, before)
-    // What befalls an instance is of no request, whoever caused it.
-    const isItsOwn = kind >= EventKind.ready || this.#requestOf(handler) === trace.request(row)
-    return isItsOwn ? handler : this.#waiting(row, handler)
+    const handler = this.#leaveStoredWork(row, before)
+    // Lifecycle and fault events belong to no request, regardless of what caused them.
+    const isSameRequest =
+      kind >= EventKind.ready || this.#getRequest(handler) === trace.request(row)
+    return isSameRequest ? handler : this.#findAwaitingHandler(row, handler)
   }
 
-  #requestOf(handler: number): number {
+  #getRequest(handler: number): number {
     if (handler === 0) return 0
     return this.#trace.kind(handler) === EventKind.arrive ? handler : this.#trace.request(handler)
   }
 
   /**
-   * Code that waited for a promise goes on behind a row of whoever settled that. The request it is
-   * work for tells its handler.
+   * Code that awaits a promise resumes after a row of the handler that settled it, so its own
+   * handler is found through its request.
    */
-  #waiting(row: number, settler: number): number {
+  #findAwaitingHandler(row: number, settler: number): number {
     const trace = this.#trace
     const request = trace.request(row)
     if (request === 0) return 0
     if (this.#open === null) {
       this.#open = new Map()
-      for (let at = 1; at < row; at++) this.#follow(this.#open, at)
+      for (let earlier = 1; earlier < row; earlier++) this.#trackActive(this.#open, earlier)
     }
-    return this.#open.get(placeOf(request, trace.instance(row))) ?? settler
+    return this.#open.get(getHandlerKey(request, trace.instance(row))) ?? settler
   }
 
-  /** A timer takes no handler's place: it has its request from the one that set it. */
-  #follow(open: Map<number, number>, row: number): void {
+  /**
+   * Tracks the active handlers. A timer inherits the request of the handler that set it, but does
+   * not replace that handler.
+   */
+  #trackActive(open: Map<number, number>, row: number): void {
     const kind = this.#trace.kind(row)
     const handler = this.of(row)
-    if (handler === 0 || (handler !== row && !answers.has(kind))) return
-    const place = placeOf(this.#requestOf(handler), this.laneOf(handler))
+    if (handler === 0 || (handler !== row && !responseKinds.has(kind))) return
+    const key = getHandlerKey(this.#getRequest(handler), this.laneOf(handler))
     if (handler !== row) {
-      if (open.get(place) === handler) open.delete(place)
-    } else if (kind !== EventKind.fire || !open.has(place)) open.set(place, row)
+      if (open.get(key) === handler) open.delete(key)
+    } else if (kind !== EventKind.fire || !open.has(key)) open.set(key, row)
   }
 
-  /** Work that was taken up again ends where its code goes back to what it did before. */
-  #outside(row: number, handler: number): number {
+  /** Resumed stored work ends when its code returns to the previous request. */
+  #leaveStoredWork(row: number, handler: number): number {
     const trace = this.#trace
     if (handler === 0 || trace.kind(handler) !== EventKind.rejoin) return handler
     if (trace.request(handler) === trace.request(row)) return handler
-    return this.#outside(row, this.of(trace.parent(handler)))
+    return this.#leaveStoredWork(row, this.of(trace.parent(handler)))
   }
 
-  /** Of two copies of a call, the first to come is the one whose answer counts. */
+  /** If a call is duplicated, the response to the first copy is the one that counts. */
   #receive(call: number, row: number): void {
     if (!this.#received.has(call)) this.#received.set(call, row)
   }
 
-  /** The handler whose answer a row is: the call's own, whatever woke its code last. */
-  #answering(row: number, call: number): number {
+  /**
+   * Returns the handler that a response belongs to. This is the call's handler, regardless of what
+   * resumed it last.
+   */
+  #findResponder(row: number, call: number): number {
     const trace = this.#trace
     if (call !== 0 && trace.kind(call) === EventKind.arrive) return call
     const received = this.#received.get(call)
     this.#received.delete(call)
-    // A second copy of a call is answered after the first: only its code tells.
+    // The response to a duplicate follows the first response, so only its parent identifies the
+    // handler.
     return received ?? this.of(trace.parent(row))
   }
 
   /**
-   * An answer to a load that is called at the door is there at once, unless something befalls it:
-   * no row tells of its arrival.
+   * Returns whether a response reaches its load immediately, without an arrival row. This applies
+   * to `arrive` calls unless a fault affects the response.
    */
   answersAtOnce(row: number): boolean {
     const trace = this.#trace

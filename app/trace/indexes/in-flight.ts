@@ -1,6 +1,6 @@
 /**
- * What is under way at a row: messages on each link, calls waiting and being worked on at each
- * instance, messages waiting at the broker. Kept as intervals, so that any row costs a search:
+ * Tracks the work in progress at each row: messages on each link, queued and active calls at each
+ * instance, and messages at the broker. The index stores intervals, so a lookup is a binary search:
  *
  *   rows      send ──────── receive ───── first row of its code ───── reply ──── resume
  *   interval  └─ in flight ─┘     └─ waiting ─┘└────── working ───────┘└ in flight ┘
@@ -12,7 +12,10 @@ import type { TraceReader } from '../reader.ts'
 import type { Handlers } from './handlers.ts'
 import { Flights, type Tally, tallyOf } from './interval-counts.ts'
 
-/** One message on its way. Rows; `landed` is 0 if it never does, `lost` if it never arrives. */
+/**
+ * A message in flight. `left` is its send row. `landed` is the row at which it arrives or is lost,
+ * or 0 if there is none.
+ */
 export interface Flight {
   readonly from: number
   readonly to: number
@@ -20,20 +23,20 @@ export interface Flight {
   readonly landed: number
 }
 
-/** Messages on their way from one lane to another. */
+/** The number of messages in flight from one lane to another. */
 export interface Flow {
   readonly from: number
   readonly to: number
   readonly count: number
 }
 
-/** How an instance is loaded. */
+/** The numbers of queued and active handlers at an instance. */
 export interface Load {
   readonly waiting: number
   readonly working: number
 }
 
-/** Messages waiting at the broker under a topic's or queue's name. */
+/** The number of messages waiting at the broker for a topic or queue. */
 export interface Backlog {
   readonly name: string
   readonly count: number
@@ -41,7 +44,7 @@ export interface Backlog {
 
 const pairBase = 65_536
 
-/** What is under way in a trace that is still growing. */
+/** The work in progress in a growing trace. */
 export class Queues {
   seen = 0
   readonly #trace: TraceReader
@@ -50,28 +53,32 @@ export class Queues {
   readonly #waiting = new Map<number, Tally>()
   readonly #working = new Map<number, Tally>()
   readonly #backlogs = new Map<string, Tally>()
-  /** Where an open message has left → its link and its place among that link's flights. */
-  readonly #underWay = new Map<number, { flights: Flights; index: number }>()
-  /** Arrivals whose handler has not begun, and those whose handler has not ended. */
+  /** Maps the send row of each message in flight to its link and its index on that link. */
+  readonly #inFlight = new Map<number, { flights: Flights; index: number }>()
+  /**
+   * The arrivals whose handler has not started. `#begun` holds the handlers that have not finished.
+   */
   readonly #arrived = new Set<number>()
   readonly #begun = new Set<number>()
-  /** Calls whose callers gave up, and arrivals of second copies: their answers go nowhere. */
-  readonly #ended = new Set<number>()
-  readonly #twins = new Set<number>()
+  /**
+   * The calls that timed out. Their responses are discarded, as are those of the duplicates below.
+   */
+  readonly #timedOut = new Set<number>()
+  readonly #duplicates = new Set<number>()
 
-  /** `handlers` must have seen the rows that {@link extend} is given. */
+  /** `handlers` must already cover the rows that are passed to {@link extend}. */
   constructor(trace: TraceReader, handlers: Handlers) {
     this.#trace = trace
     this.#handlers = handlers
   }
 
-  /** Looks at rows up to `to`. */
+  /** Indexes the rows up to `to`. */
   extend(to: number): void {
-    for (let row = this.seen + 1; row <= to; row++) this.#look(row)
+    for (let row = this.seen + 1; row <= to; row++) this.#indexRow(row)
     this.seen = Math.max(this.seen, to)
   }
 
-  /** Links with messages on their way at a row. */
+  /** Returns the links that have messages in flight at a row. */
   flowsAt(row: number): Flow[] {
     const flows: Flow[] = []
     for (const [link, tally] of this.#flows) {
@@ -81,12 +88,12 @@ export class Queues {
     return flows
   }
 
-  /** The messages on their way at a row, the latest of each link first; at most `most` a link. */
-  flightsAt(row: number, most = 12): Flight[] {
+  /** Returns up to `maxPerLink` messages in flight on each link at a row, newest first. */
+  flightsAt(row: number, maxPerLink = 12): Flight[] {
     const found: Flight[] = []
     for (const [link, flights] of this.#flows) {
       const [from, to] = [Math.floor(link / pairBase), link % pairBase]
-      let left = Math.min(most, flights.countAt(row))
+      let left = Math.min(maxPerLink, flights.countAt(row))
       for (let index = flights.opened.countUpTo(row) - 1; left > 0 && index >= 0; index--) {
         const landed = flights.landings.at(index)
         if (landed !== 0 && landed <= row) continue
@@ -97,7 +104,7 @@ export class Queues {
     return found
   }
 
-  /** All links a message has ever left on, by lane numbers. */
+  /** All links that have carried a message, as pairs of lane numbers. */
   get links(): { from: number; to: number }[] {
     return [...this.#flows.keys()].map((link) => ({
       from: Math.floor(link / pairBase),
@@ -105,7 +112,7 @@ export class Queues {
     }))
   }
 
-  /** Calls and deliveries at an instance. */
+  /** Returns the queued and active calls and deliveries of an instance. */
   loadAt(lane: number, row: number): Load {
     return {
       waiting: this.#waiting.get(lane)?.countAt(row) ?? 0,
@@ -113,7 +120,7 @@ export class Queues {
     }
   }
 
-  /** Topics and queues whose messages nobody has taken yet. */
+  /** Returns the topics and queues that have undelivered messages. */
   backlogsAt(row: number): Backlog[] {
     const backlogs: Backlog[] = []
     for (const [name, tally] of this.#backlogs) {
@@ -123,26 +130,26 @@ export class Queues {
     return backlogs
   }
 
-  #look(row: number): void {
+  #indexRow(row: number): void {
     const trace = this.#trace
     const kind = trace.kind(row)
     if (this.#arrived.size > 0) this.#begin(row)
     switch (kind) {
       case EventKind.send:
       case EventKind.publish:
-        this.#leave(row)
+        this.#depart(row)
         break
       case EventKind.reply:
       case EventKind.fail:
         this.#finish(row)
-        this.#leave(row)
+        this.#depart(row)
         break
       case EventKind.ack:
       case EventKind.nack:
         this.#finish(row)
         break
       case EventKind.reject:
-        this.#give(row)
+        this.#handleRejection(row)
         break
       case EventKind.resume:
       case EventKind.drop:
@@ -157,14 +164,14 @@ export class Queues {
         this.#store(trace.name(row), row, trace.value(row))
         break
       case EventKind.arrive:
-        this.#pass(row)
+        this.#registerLink(row)
         this.#arrive(row)
         break
       case EventKind.deliver:
-        this.#take(row)
+        this.#handleDelivery(row)
         break
       case EventKind.route:
-        // A log keeps its records: `partitions.ts` knows who has read them.
+        // A log retains its records, and `partitions.ts` tracks their consumers.
         if (!trace.name(row).endsWith(']')) this.#store(trace.name(row), row, 1)
         break
       case EventKind.requeue:
@@ -175,13 +182,13 @@ export class Queues {
         break
       case EventKind.crash:
       case EventKind.stop:
-        this.#lose(this.#arrived, this.#waiting, row)
-        this.#lose(this.#begun, this.#working, row)
+        this.#closeOnCrash(this.#arrived, this.#waiting, row)
+        this.#closeOnCrash(this.#begun, this.#working, row)
         break
     }
   }
 
-  /** The first row of an arrival's own code shows that its handler has begun. */
+  /** The first row that a handler produces shows that it has started. */
   #begin(row: number): void {
     const handler = this.#handlers.of(row)
     if (handler === row || !this.#arrived.delete(handler)) return
@@ -197,12 +204,12 @@ export class Queues {
     tallyOf(this.#working, this.#handlers.laneOf(handler)).closed.push(row)
   }
 
-  #leave(row: number): void {
+  #depart(row: number): void {
     const { from, to } = endsOf(this.#trace, row)
-    // An answer to a load at the door has no way to go: nothing will tell of its arrival.
-    if (to === 0 || this.#isUnheard(row)) return
+    // A response without an arrival row must not be counted as in flight.
+    if (to === 0 || this.#hasNoArrival(row)) return
     const flights = this.#link(from, to)
-    this.#underWay.set(row, { flights, index: flights.opened.length })
+    this.#inFlight.set(row, { flights, index: flights.opened.length })
     flights.opened.push(row)
     flights.landings.push(0)
   }
@@ -216,35 +223,37 @@ export class Queues {
     return flights
   }
 
-  /** Nobody waits for the answer any more, or it is there at once: nothing tells of its arrival. */
-  #isUnheard(row: number): boolean {
+  /**
+   * Returns whether a response has no arrival row, because it is discarded or arrives immediately.
+   */
+  #hasNoArrival(row: number): boolean {
     const kind = this.#trace.kind(row)
     if (kind !== EventKind.reply && kind !== EventKind.fail) return false
     const call = findRequestRow(this.#trace, row)
-    const twin = this.#twins.delete(this.#handlers.of(row))
-    return twin || this.#ended.delete(call) || this.#handlers.answersAtOnce(row)
+    const isDuplicate = this.#duplicates.delete(this.#handlers.of(row))
+    return isDuplicate || this.#timedOut.delete(call) || this.#handlers.answersAtOnce(row)
   }
 
-  /** A message that leaves and arrives in one row: the link is known, nothing is on its way. */
-  #pass(row: number): void {
+  /** Registers the link of a message that is sent and received in the same row. */
+  #registerLink(row: number): void {
     const { from, to } = endsOf(this.#trace, row)
     this.#link(from, to)
   }
 
-  /** Where a message arrives or is lost. A copy of it may have come before. */
+  /** Records that a message arrived or was lost. A duplicate may have arrived earlier. */
   #land(row: number, departure = departureOf(this.#trace, row)): void {
-    const flight = this.#underWay.get(departure)
+    const flight = this.#inFlight.get(departure)
     if (flight === undefined) {
-      if (this.#trace.kind(row) === EventKind.receive) this.#twins.add(row)
+      if (this.#trace.kind(row) === EventKind.receive) this.#duplicates.add(row)
       return
     }
-    this.#underWay.delete(departure)
+    this.#inFlight.delete(departure)
     flight.flights.closed.push(row)
     flight.flights.landings.set(flight.index, row)
   }
 
-  /** The caller learns that its call failed, perhaps while an answer is still being worked out. */
-  #give(row: number): void {
+  /** Handles a failed call. The callee may still be processing it. */
+  #handleRejection(row: number): void {
     const departure = departureOf(this.#trace, row)
     if (departure !== 0) {
       this.#land(row, departure)
@@ -253,7 +262,7 @@ export class Queues {
     const call = findRequestRow(this.#trace, row)
     const code = rejectCode(this.#trace, row)
     if (code === 'refused') this.#land(row, call)
-    else if (code === 'timeout') this.#ended.add(call)
+    else if (code === 'timeout') this.#timedOut.add(call)
   }
 
   #arrive(row: number): void {
@@ -266,15 +275,15 @@ export class Queues {
     for (let copy = 0; copy < copies; copy++) tally.opened.push(row)
   }
 
-  #take(row: number): void {
+  #handleDelivery(row: number): void {
     const trace = this.#trace
-    this.#pass(row)
+    this.#registerLink(row)
     tallyOf(this.#backlogs, trace.name(row)).closed.push(row)
     this.#begun.add(row)
     tallyOf(this.#working, trace.instance(row)).opened.push(row)
   }
 
-  #lose(open: Set<number>, tallies: Map<number, Tally>, row: number): void {
+  #closeOnCrash(open: Set<number>, tallies: Map<number, Tally>, row: number): void {
     const lane = this.#trace.instance(row)
     for (const handler of open) {
       if (this.#handlers.laneOf(handler) !== lane) continue

@@ -12,13 +12,13 @@ import { Queues } from './in-flight.ts'
 import { LaneOrder, servicesOf } from './lane-order.ts'
 import { Outages } from './outages.ts'
 
-function handlersOf(trace: TraceReader): Handlers {
+function indexHandlers(trace: TraceReader): Handlers {
   const handlers = new Handlers(trace)
   handlers.extend(trace.count)
   return handlers
 }
 
-test('handlers: code after an answer belongs to the handler that asked', () => {
+test('attributes the code after a response to the handler that made the call', () => {
   const trace = drawn(`
     load shop
     1  shop   arrive  →order placeOrder
@@ -33,15 +33,16 @@ test('handlers: code after an answer belongs to the handler that asked', () => {
     9  order  fire    <0
     9  order  log     <10 'a timer of its own'
   `)
-  const handlers = handlersOf(trace)
+  const handlers = indexHandlers(trace)
   expect([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11].map((row) => handlers.of(row))).toEqual([
     1, 1, 3, 3, 3, 3, 3, 1, 1, 10, 10,
   ])
   expect(handlers.laneOf(1)).toBe(trace.instance(2))
 })
 
-test('handlers: a call lost in a crash comes back to the handler that made it', () => {
-  // The crash happens under row 5, which is another request's: only the call itself tells.
+test('attributes a call that is lost in a crash to the handler that made it', () => {
+  // The crash follows row 5, which belongs to another request, so only the call row identifies the
+  // handler.
   const trace = drawn(`
     1  a  receive  →x  one #1
     2  a  send     →b  two <1 #1
@@ -52,18 +53,18 @@ test('handlers: a call lost in a crash comes back to the handler that made it', 
     7  a  reject   →b  two <5 #1 =2 {"code":"lost","message":"connection lost"}
     8  a  log      <7 #1 'what now'
   `)
-  const handlers = handlersOf(trace)
+  const handlers = indexHandlers(trace)
   expect(handlers.of(7)).toBe(1)
   expect(handlers.of(8)).toBe(1)
 })
 
-function queuesOf(trace: TraceReader): Queues {
-  const queues = new Queues(trace, handlersOf(trace))
+function indexInFlight(trace: TraceReader): Queues {
+  const queues = new Queues(trace, indexHandlers(trace))
   queues.extend(trace.count)
   return queues
 }
 
-test('queues: one call on its way, waiting, worked on, on its way back', () => {
+test('tracks a call while it is in flight, queued, active, and returning', () => {
   //  1 send ─── 2 receive ─── 3 start ─── 4 work ─ 5 worked ─── 6 reply ─── 7 resume
   const trace = drawn(`
     load shop
@@ -75,7 +76,7 @@ test('queues: one call on its way, waiting, worked on, on its way back', () => {
     6  order  reply    →shop  placeOrder <5 #1 =1
     7  shop   resume   →order placeOrder <6 #1 =1
   `)
-  const queues = queuesOf(trace)
+  const queues = indexInFlight(trace)
   const shop = 1
   const order = 2
   const at = (row: number) => {
@@ -96,7 +97,7 @@ test('queues: one call on its way, waiting, worked on, on its way back', () => {
   ])
 })
 
-test('queues: what a crash takes with it, what a broker keeps', () => {
+test("clears active work at a crash and keeps the broker's backlog", () => {
   const trace = drawn(`
     broker broker
     1  order   publish  →broker order.created
@@ -107,7 +108,7 @@ test('queues: what a crash takes with it, what a broker keeps', () => {
     6  email   deliver  →broker order.created <2 =1
     7  email   ack      →broker order.created <6 =6
   `)
-  const queues = queuesOf(trace)
+  const queues = indexInFlight(trace)
   const backlog = [1, 2, 3, 4, 5, 6, 7].map((row) => queues.backlogsAt(row)[0]?.count ?? 0)
   expect(backlog).toEqual([0, 2, 1, 1, 2, 1, 1])
   const [stock, email] = [3, 4]
@@ -117,7 +118,7 @@ test('queues: what a crash takes with it, what a broker keeps', () => {
   expect(queues.loadAt(email, 7).working).toBe(0)
 })
 
-test('queues: refused, dropped, answered too late: nothing stays on its way for ever', () => {
+test('leaves nothing in flight after refused, dropped, and timed-out calls', () => {
   const trace = drawn(`
     load shop
     1  shop  send    →a one
@@ -135,7 +136,7 @@ test('queues: refused, dropped, answered too late: nothing stays on its way for 
     9  a     reply   →shop one <11 #9 =9
     9  shop  resume  →a one <12 #9 =9
   `)
-  const queues = queuesOf(trace)
+  const queues = indexInFlight(trace)
   expect(queues.flowsAt(1)).toHaveLength(1)
   expect(queues.flowsAt(3)).toHaveLength(1)
   expect(queues.flowsAt(12)).toHaveLength(1)
@@ -147,7 +148,7 @@ test('queues: refused, dropped, answered too late: nothing stays on its way for 
   ])
 })
 
-test('lanes: a broker nobody uses has no column; services have the order of the lab', () => {
+test("hides an unused broker and lists services in the lab's order", () => {
   const trace = drawn(`
     load shop · service email · service order · broker broker
     1  shop  arrive  →order placeOrder
@@ -158,7 +159,7 @@ test('lanes: a broker nobody uses has no column; services have the order of the 
   expect(servicesOf(trace)).toEqual(['email', 'order'])
 })
 
-test('lanes: loads first, then as messages reach them, replicas together', () => {
+test('orders lanes with loads first, then by first message, with replicas together', () => {
   const trace = drawn(`
     load shop · service email · service stock#1 · service order · service stock#2 · broker broker
     0  email    ready
@@ -179,7 +180,7 @@ test('lanes: loads first, then as messages reach them, replicas together', () =>
   ])
 })
 
-test('outages: from crash up to restart; a partition has two sides', () => {
+test('tracks a crash until its restart and a partition until it heals', () => {
   const trace = drawn(`
     1  order  crash      'at 1'
     2  stock  pause
@@ -199,7 +200,7 @@ test('outages: from crash up to restart; a partition has two sides', () => {
   expect(outages.within(5, 6).map(({ from }) => from)).toEqual([2, 6])
 })
 
-test('executing: the line each instance named last; a crash happens at the line before it', () => {
+test('reports the last line of each instance, including after a crash', () => {
   const trace = drawn(`
     1  order#1  query  commit :12
     2  order#2  query  commit :14
@@ -218,7 +219,7 @@ test('executing: the line each instance named last; a crash happens at the line 
   expect(lines.at(3, 2)).toBeNull()
 })
 
-test('density: events by lane and column; bins widen as time runs on', () => {
+test('counts events by lane and column as the bins widen', () => {
   const writer = drawnBy('service a · service b')
   for (let i = 0; i < 1_000; i++)
     writer.row('log', { timeUs: i * 1_000, lane: i < 500 ? 'a' : 'b' })
@@ -227,18 +228,18 @@ test('density: events by lane and column; bins widen as time runs on', () => {
   density.extend(trace.count)
   const map = density.timeMap(1_000_000)
   const [a, b] = density.strips([1, 2], map, 10)
-  // A bin is 256 µs wide by now and may reach over into the next column: a percent of 100.
+  // Bins are now 256 µs wide and can overlap the next column, so allow an error of 1%.
   for (const [column, count] of a!.counts.entries()) {
     expect(Math.abs(count - (column < 5 ? 100 : 0))).toBeLessThanOrEqual(1)
   }
   const total = (counts: Float64Array) => counts.reduce((sum, count) => sum + count, 0)
   expect([total(a!.counts), total(b!.counts)].map(Math.round)).toEqual([500, 500])
-  const slow = new Density(trace)
-  for (let row = 1; row <= trace.count; row++) slow.extend(row)
-  expect(slow.strips([1], map, 50)).toEqual(density.strips([1], map, 50))
+  const incremental = new Density(trace)
+  for (let row = 1; row <= trace.count; row++) incremental.extend(row)
+  expect(incremental.strips([1], map, 50)).toEqual(density.strips([1], map, 50))
 })
 
-test('time map: idle stretches are folded, and every instant has its place', () => {
+test('collapses idle periods and maps every time to a position', () => {
   //  0 ▐███ 100        (idle)        900 ▐███ 1000
   const map = timeMapOf((bin) => bin < 10 || bin >= 90, 10, 1_000)
   expect(map.segments.map(({ fromUs, toUs, folded }) => [fromUs, toUs, folded])).toEqual([
@@ -257,7 +258,7 @@ test('time map: idle stretches are folded, and every instant has its place', () 
   expect(timeMapOf(() => true, 10, 500).segments).toHaveLength(1)
 })
 
-test('spans: one request over two services and the broker', () => {
+test('builds the spans of a request across two services and the broker', () => {
   const trace = drawn(`
     load clients · broker broker
     0   clients  arrive   →order  placeOrder {"id":"o-1"}
@@ -277,7 +278,7 @@ test('spans: one request over two services and the broker', () => {
   `)
   const outages = new Outages(trace)
   outages.extend(trace.count)
-  const { spans } = spansOf(trace, handlersOf(trace), outages, 1)
+  const { spans } = spansOf(trace, indexHandlers(trace), outages, 1)
   const lines = spans.map(
     ({ kind, name, lane, fromUs, toUs, depth }) =>
       `${'  '.repeat(depth)}${trace.lane(lane).name} ${kind} ${name} ${fromUs}–${toUs}`,
@@ -292,7 +293,7 @@ clients call placeOrder 0–9
 `)
 })
 
-test('spans: stored work goes on where it is taken up; the critical path leads back to it', () => {
+test('follows the critical path through stored work', () => {
   const trace = drawn(`
     load clients · broker broker
     0   clients  arrive   →order  placeOrder {"id":"o-1"}
@@ -313,8 +314,8 @@ test('spans: stored work goes on where it is taken up; the critical path leads b
     65  stock    worked   <15 #1
     65  stock    ack      →broker order.created <16 #1 =14
   `)
-  const handlers = handlersOf(trace)
-  // The relay's next statement is its own again.
+  const handlers = indexHandlers(trace)
+  // The relay's next statement belongs to its timer again.
   expect([10, 12, 13].map((row) => handlers.of(row))).toEqual([9, 9, 8])
   const { spans } = spansOf(trace, handlers, new Outages(trace), 1)
   const path = criticalPath(trace, spans)
@@ -335,7 +336,7 @@ call placeOrder 0–5 []
 `)
 })
 
-test('spans: what a crash cut off ends there, failed; a queued call shows its wait', () => {
+test('fails the spans that a crash interrupts and shows the wait of a queued call', () => {
   const trace = drawn(`
     load clients
     0   clients  send     →order placeOrder
@@ -347,7 +348,7 @@ test('spans: what a crash cut off ends there, failed; a queued call shows its wa
   `)
   const outages = new Outages(trace)
   outages.extend(trace.count)
-  const { spans } = spansOf(trace, handlersOf(trace), outages, 1)
+  const { spans } = spansOf(trace, indexHandlers(trace), outages, 1)
   expect(spans.map(({ kind, fromUs, toUs, failed }) => [kind, fromUs, toUs, failed])).toEqual([
     ['call', 0, 22, true],
     ['handler', 2, 20, true],
@@ -356,7 +357,7 @@ test('spans: what a crash cut off ends there, failed; a queued call shows its wa
   ])
 })
 
-test('causes: from the row back to what began it all', () => {
+test('finds the causal chain of a row', () => {
   const trace = drawn(`
     1  a  send  →b one
     2  b  receive →a one <1

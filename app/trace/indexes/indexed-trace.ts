@@ -1,4 +1,4 @@
-/** Everything panes ask about a run, kept up to date while its trace grows, a slice at a time. */
+/** Maintains all indexes that the UI queries, and updates them in slices as the trace grows. */
 
 import { TraceReader } from '../reader.ts'
 import { Bindings } from './bindings.ts'
@@ -14,8 +14,8 @@ import { type StepFilter, Steps } from './sequence-steps.ts'
 import { StateValues } from './state-history.ts'
 import { Traffics } from './traffic.ts'
 
-/** Rows looked at between two glances at the clock: well under a millisecond. */
-const slice = 1_024
+/** The number of rows to index between deadline checks. A slice takes well under a millisecond. */
+const rowsPerSlice = 1_024
 
 /** A trace and its indexes. */
 export class IndexedTrace {
@@ -31,11 +31,11 @@ export class IndexedTrace {
   readonly happened: Happenings
   readonly partitions: Partitions
   readonly bindings: Bindings
-  /** The steps the reader chose to see. */
+  /** The sequence diagram steps that match the user's filter. */
   steps: Steps
-  /** Rows that every index has seen: what panes may show. */
+  /** The number of rows that every index covers, and that the UI can therefore show. */
   rows = 0
-  /** Rows after this one are not looked at, as if they had not come yet. */
+  /** Rows after this one are ignored, as if they had not arrived yet. */
   until: number
 
   constructor(trace = new TraceReader(), until = Number.POSITIVE_INFINITY) {
@@ -55,35 +55,36 @@ export class IndexedTrace {
     this.steps = new Steps(trace, this.handlers)
   }
 
-  /** Rows there are to look at. */
+  /** The number of rows that are available for indexing. */
   get #count(): number {
     return Math.min(this.trace.count, this.until)
   }
 
-  /** Chooses which steps are seen; they are found again by {@link fold}. */
+  /** Replaces the step filter. {@link indexRows} then rebuilds the steps. */
   choose(filter: StepFilter): void {
     this.steps = new Steps(this.trace, this.handlers, filter)
   }
 
-  /** Rows have come, or steps are to be found again. */
+  /** True if there are new rows to index or steps to rebuild. */
   get behind(): boolean {
     return this.rows < this.#count || this.steps.seen < this.rows
   }
 
   /**
-   * Takes in rows until `late` says to stop; one slice at least. True when there is nothing left.
+   * Indexes at least one slice, and continues until `shouldYield` returns true. Returns true if no
+   * work remains.
    */
-  fold(late: () => boolean): boolean {
+  fold(shouldYield: () => boolean): boolean {
     while (this.behind) {
-      if (this.rows < this.#count) this.#foldRows()
-      else this.steps.extend(Math.min(this.rows, this.steps.seen + slice * 4))
-      if (late()) return !this.behind
+      if (this.rows < this.#count) this.#indexSlice()
+      else this.steps.extend(Math.min(this.rows, this.steps.seen + rowsPerSlice * 4))
+      if (shouldYield()) return !this.behind
     }
     return true
   }
 
-  #foldRows(): void {
-    const to = Math.min(this.#count, this.rows + slice)
+  #indexSlice(): void {
+    const to = Math.min(this.#count, this.rows + rowsPerSlice)
     this.handlers.extend(to)
     this.outages.extend(to)
     this.lanes.extend(to)
@@ -95,7 +96,7 @@ export class IndexedTrace {
     this.happened.extend(to)
     this.partitions.extend(to)
     this.bindings.extend(to)
-    // New steps are only those of the slice: a filter that is still catching up does so by itself.
+    // Steps for a new filter catch up separately, so extend them here only if they are current.
     if (this.steps.seen === this.rows) this.steps.extend(to)
     this.rows = to
   }

@@ -1,7 +1,7 @@
-/** Counting how many of something are under way at a row, by where each began and ended. */
+/** Counts the intervals that are open at a row, from their start and end rows. */
 import { Uint32List } from '../uint32-list.ts'
 
-/** Intervals of one kind at one place; `[opened, closed)` of each holds while it is counted. */
+/** A set of half-open row intervals, `[opened, closed)`. */
 export class Tally {
   readonly opened = new Uint32List()
   readonly closed = new Uint32List()
@@ -11,18 +11,21 @@ export class Tally {
   }
 }
 
-/** Messages of one link, and where each landed. */
+/** The messages of one link, with the row at which each arrived. */
 export class Flights extends Tally {
-  /** By place in {@link opened}: the row where it arrived or was lost; 0 while it is on its way. */
+  /**
+   * For each entry of {@link opened}, the row at which the message arrived or was lost, or 0 while
+   * it is in flight.
+   */
   readonly landings = new Uint32List()
 }
 
-/** The tally of a place, made when first used. */
-export function tallyOf<Key>(tallies: Map<Key, Tally>, key: Key): Tally {
-  let tally = tallies.get(key)
-  if (tally === undefined) {
-    tally = new Tally()
-    tallies.set(key, tally)
+/** Returns the counter for a key, and creates it on first use. */
+export function tallyOf<Key>(counters: Map<Key, Tally>, key: Key): Tally {
+  let counter = counters.get(key)
+  if (counter === undefined) {
+    counter = new Tally()
+    counters.set(key, counter)
   }
-  return tally
+  return counter
 }

@@ -1,71 +1,74 @@
-/** In which order lanes stand side by side: loads first, then as messages first reach them. */
+/** Orders lanes for display: loads first, and then by the first message that involves each lane. */
 import { EventKind } from '../format.ts'
 import type { TraceReader } from '../reader.ts'
 
-/** The lanes of a trace that is still growing. */
+/** The lane order of a growing trace. */
 export class LaneOrder {
   seen = 0
   readonly #trace: TraceReader
-  readonly #met: number[] = []
-  /** By lane: its first row. */
+  readonly #activeLanes: number[] = []
+  /** The first row of each lane. */
   readonly #first: number[] = []
   readonly #known = new Set<number>()
   #order: readonly number[] = []
   #orderedLanes = 0
-  #orderedMet = 0
+  #orderedActive = 0
 
   constructor(trace: TraceReader) {
     this.#trace = trace
   }
 
-  /** Looks at rows up to `to`. */
+  /** Indexes the rows up to `to`. */
   extend(to: number): void {
     const trace = this.#trace
     for (let row = this.seen + 1; row <= to; row++) {
       const lane = trace.instance(row)
       this.#first[lane] ??= row
       if (trace.kind(row) >= EventKind.query) continue
-      this.#meet(lane)
-      this.#meet(trace.peer(row))
+      this.#markActive(lane)
+      this.#markActive(trace.peer(row))
     }
     this.seen = Math.max(this.seen, to)
   }
 
-  #meet(lane: number): void {
+  #markActive(lane: number): void {
     if (lane === 0 || this.#known.has(lane)) return
     this.#known.add(lane)
-    this.#met.push(lane)
+    this.#activeLanes.push(lane)
   }
 
-  /** A lane's first row, 0 before it has one: when a replica that came late joined. */
+  /** Returns a lane's first row, or 0 if it has none yet. This shows when a replica was added. */
   firstRow(lane: number): number {
     return this.#first[lane] ?? 0
   }
 
-  /** Lane numbers from left to right. Replicas stand together; who was never met comes last. */
+  /**
+   * The lane numbers from left to right. Replicas are adjacent, and lanes without messages come
+   * last.
+   */
   get order(): readonly number[] {
     const { lanes } = this.#trace
-    if (this.#orderedLanes === lanes.length && this.#orderedMet === this.#met.length) {
+    if (this.#orderedLanes === lanes.length && this.#orderedActive === this.#activeLanes.length) {
       return this.#order
     }
     const groups = new Map<string, number[]>()
-    const groupOf = (lane: number) => {
+    const getGroup = (lane: number) => {
       const { service, kind } = lanes[lane]!
       const key = `${kind === 'load' ? 0 : 1} ${service}`
       if (!groups.has(key)) groups.set(key, [])
       return groups.get(key)!
     }
-    for (const lane of this.#met) groupOf(lane)
-    for (let lane = 1; lane < lanes.length; lane++) groupOf(lane).push(lane)
-    // A stable sort: loads before all others, groups else as they were met.
+    for (const lane of this.#activeLanes) getGroup(lane)
+    for (let lane = 1; lane < lanes.length; lane++) getGroup(lane).push(lane)
+    // The sort is stable, so loads move to the front and other groups keep their order.
     const sorted = [...groups].sort(([a], [b]) => Number(a[0]) - Number(b[0]))
     this.#order = sorted.flatMap(([, members]) => members)
     this.#orderedLanes = lanes.length
-    this.#orderedMet = this.#met.length
+    this.#orderedActive = this.#activeLanes.length
     return this.#order
   }
 
-  /** Those worth a column: all but a load or a broker that nothing ever went to or came from. */
+  /** The lanes that get a column. Loads and brokers without messages are omitted. */
   get shown(): readonly number[] {
     return this.order.filter(
       (lane) => this.#known.has(lane) || /service|database/.test(this.#trace.lane(lane).kind),
@@ -73,7 +76,7 @@ export class LaneOrder {
   }
 }
 
-/** Services of a trace in the lab's order, which decides their colours. */
+/** Returns the services of a trace in the lab's order, which determines their colors. */
 export function servicesOf(trace: TraceReader): string[] {
   const names = trace.lanes.filter(({ kind, service }) => kind === 'service' && service !== '')
   return [...new Set(names.map(({ service }) => service))]

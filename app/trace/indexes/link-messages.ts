@@ -1,4 +1,7 @@
-/** Which message of which link an event sent, received or lost: what a fault is bound to. */
+/**
+ * Maps an event to the link message that it sent, received, or lost, so that a fault can target
+ * that message.
+ */
 
 import { EventKind } from '../format.ts'
 import { fates } from '../message-endpoints.ts'
@@ -6,27 +9,27 @@ import type { TraceReader } from '../reader.ts'
 import { matchesTarget } from '../target-names.ts'
 
 /**
- * Numbers a message takes in a log: the row it was sent by, its lanes (from × 2¹⁶ + to), its number
- * on its link, how many rows there were when it was sent, and 1 for a broker's confirmation.
+ * The number of fields per message in the log: the sending row, the lanes (from × 2¹⁶ + to), the
+ * message's number on its link, the row count at send time, and 1 for a broker confirmation.
  */
 export const messageFields = 5
 
-/** A message as a fault names it. */
+/** A message as a fault identifies it. */
 export interface LinkMessage {
-  /** Lane names. */
+  /** The name of the sending lane. */
   readonly from: string
   readonly to: string
-  /** From 1, counted over all messages from the one to the other. */
+  /** The one-based position among all messages from `from` to `to`. */
   readonly nth: number
 }
 
-/** A message of a run. */
+/** A message that was sent in a run. */
 export interface SentMessage extends LinkMessage {
-  /** Rows there were when it was sent: until there no fault about it changes anything. */
+  /** The row count at send time. A fault on this message cannot affect those rows. */
   readonly after: number
 }
 
-const departures = new Set<number>([
+const departureKinds = new Set<number>([
   EventKind.send,
   EventKind.arrive,
   EventKind.reply,
@@ -35,7 +38,7 @@ const departures = new Set<number>([
   EventKind.ack,
   EventKind.nack,
 ])
-const arrivals = new Set<number>([
+const arrivalKinds = new Set<number>([
   EventKind.receive,
   EventKind.resume,
   EventKind.reject,
@@ -44,22 +47,22 @@ const arrivals = new Set<number>([
   EventKind.deliver,
 ])
 
-/** The messages of a finished run. */
+/** The link messages of a finished run. */
 export class Messages {
   readonly #trace: TraceReader
   readonly #log: Uint32Array
-  /** Place of the first message each row sent; they lie in a chain, later ones after it. */
+  /** The log offset of the first message that each row sent. `#next` links the later ones. */
   readonly #first = new Map<number, number>()
   readonly #next = new Map<number, number>()
   #isIndexed = false
 
-  /** `log` as the engine wrote it; empty where the host keeps none. */
+  /** `log` is the engine's message log. It is empty if the host does not record one. */
   constructor(trace: TraceReader, log: Uint8Array) {
     this.#trace = trace
     this.#log = new Uint32Array(log.slice().buffer)
   }
 
-  /** Made when first asked for: most runs are only looked at. */
+  /** Builds the index on first use, because most runs never need it. */
   #index(): void {
     if (this.#isIndexed) return
     this.#isIndexed = true
@@ -74,26 +77,27 @@ export class Messages {
   }
 
   /**
-   * The message that a row sent, received, lost, doubled or delayed; null where there was none: no
-   * message, one within a process, or a run whose messages are not known.
+   * Returns the message that a row sent, received, lost, duplicated, or delayed. Returns null if
+   * the row has no message, the message stayed within a process, or the run has no message log.
    */
   at(row: number): SentMessage | null {
     const trace = this.#trace
     if (row < 1 || row > trace.count) return null
     this.#index()
     const kind = trace.kind(row)
-    const own = trace.instance(row)
+    const instance = trace.instance(row)
     const peer = trace.peer(row)
     const parent = trace.parent(row)
-    if (departures.has(kind)) return this.#find(row, own, peer, Number.POSITIVE_INFINITY, false)
-    if (fates.has(kind)) return this.#find(parent, own, peer, row, null)
-    if (!arrivals.has(kind) || parent === 0) return null
-    return this.#find(parent, peer, own, row, kind === EventKind.confirm)
+    if (departureKinds.has(kind))
+      return this.#find(row, instance, peer, Number.POSITIVE_INFINITY, false)
+    if (fates.has(kind)) return this.#find(parent, instance, peer, row, null)
+    if (!arrivalKinds.has(kind) || parent === 0) return null
+    return this.#find(parent, peer, instance, row, kind === EventKind.confirm)
   }
 
   /**
-   * Of the messages a row sent over a link the last that was under way before `before`: a message
-   * that is delivered again is sent again by the same row.
+   * Returns the last message that a row sent over a link before the row `before`. There can be
+   * several, because a redelivery is attributed to the same row.
    */
   #find(
     span: number,
@@ -116,17 +120,17 @@ export class Messages {
     return { ...ends, nth: log[found + 2]!, after: log[found + 3]! }
   }
 
-  /** Messages of a link as a fault names it, with the rows that tell of them. */
+  /** Returns the messages on a link, named as in a fault, with their rows. */
   onLink(from: string, to: string): { nth: number; row: number }[] {
     const log = this.#log
     const trace = this.#trace
-    const means = (name: string) => trace.lanes.map((lane) => matchesTarget(name, lane))
-    const [sends, receives] = [means(from), means(to)]
+    const matchLanes = (name: string) => trace.lanes.map((lane) => matchesTarget(name, lane))
+    const [sends, receives] = [matchLanes(from), matchLanes(to)]
     const found: { nth: number; row: number }[] = []
     for (let at = 0; at < log.length; at += messageFields) {
       const pair = log[at + 1]!
       if (!sends[pair >>> 16] || !receives[pair & 0xffff]) continue
-      // The row in which it was sent, or the last there was then.
+      // Use the sending row, or the last row at send time if that is later.
       found.push({ nth: log[at + 2]!, row: Math.max(log[at]!, log[at + 3]!) })
     }
     return found

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { drawn } from '../../../tests/fixtures/trace.ts'
 import { Outages } from './outages.ts'
 
-test('outages: a crash ends a pause, whose end nobody tells any more', () => {
+test('ends a pause at a crash, without an unpause event', () => {
   const trace = drawn(`
     100 order pause
     200 stock pause
@@ -12,8 +12,8 @@ test('outages: a crash ends a pause, whose end nobody tells any more', () => {
   `)
   const outages = new Outages(trace)
   outages.extend(trace.count)
-  const told = outages.all.map(({ kind, lane, from, to }) => {
+  const summaries = outages.all.map(({ kind, lane, from, to }) => {
     return `${trace.lane(lane).name} ${kind} ${from}–${to}`
   })
-  expect(told).toEqual(['order pause 1–3', 'stock pause 2–5', 'order crash 3–4'])
+  expect(summaries).toEqual(['order pause 1–3', 'stock pause 2–5', 'order crash 3–4'])
 })

@@ -1,24 +1,25 @@
-/** When an instance was down, frozen or slow, and which links were cut: spans of trace rows. */
+/**
+ * Indexes the row ranges in which an instance was down, paused, or slow, or a link was partitioned.
+ */
 import { EventKind } from '../format.ts'
 import type { TraceReader } from '../reader.ts'
 
 /**
- * What was wrong, or how an instance stood: the platform starts it, it finishes what it has, it is
- * gone.
+ * A fault, or a lifecycle state in which an instance is starting, draining, or stopped (`gone`).
  */
 export type OutageKind = 'crash' | 'pause' | 'slow' | 'partition' | 'starting' | 'draining' | 'gone'
 
-/** From `from` up to, not including, `to`; a `to` of Infinity has not ended. */
+/** An outage over the rows `[from, to)`. `to` is Infinity if it has not ended. */
 export interface Outage {
   readonly kind: OutageKind
   readonly lane: number
-  /** Of a partition, its other side; else 0. */
+  /** The other side of a partition. Otherwise, 0. */
   readonly peer: number
   readonly from: number
   to: number
 }
 
-const begins = new Map<number, OutageKind>([
+const startedByKind = new Map<number, OutageKind>([
   [EventKind.crash, 'crash'],
   [EventKind.pause, 'pause'],
   [EventKind.slow, 'slow'],
@@ -27,8 +28,8 @@ const begins = new Map<number, OutageKind>([
   [EventKind.drain, 'draining'],
   [EventKind.stop, 'gone'],
 ])
-/** A new process is not frozen, and who dies finishes nothing. */
-const ends = new Map<number, readonly OutageKind[]>([
+/** The outages that each event ends. For example, a crash ends both a pause and a drain. */
+const endedByKind = new Map<number, readonly OutageKind[]>([
   [EventKind.restart, ['crash', 'gone', 'starting']],
   [EventKind.launch, ['gone', 'crash']],
   [EventKind.unpause, ['pause']],
@@ -37,13 +38,13 @@ const ends = new Map<number, readonly OutageKind[]>([
   [EventKind.crash, ['pause', 'draining']],
   [EventKind.stop, ['pause', 'slow', 'draining', 'starting', 'crash']],
 ])
-/** Asked of the platform: it is about the other one. */
-const isAsked = (kind: number) => kind === EventKind.launch || kind === EventKind.drain
+/** A platform request affects the row's peer rather than its instance. */
+const isPlatformRequest = (kind: number) => kind === EventKind.launch || kind === EventKind.drain
 
-/** Is an instance down because of this? */
+/** Returns whether an outage of this kind means that the instance is down. */
 export const isDown = (kind: OutageKind): boolean => kind === 'crash' || kind === 'gone'
 
-/** The outages of a trace that is still growing, in order of their beginnings. */
+/** The outages of a growing trace, in start order. */
 export class Outages {
   readonly all: Outage[] = []
   seen = 0
@@ -54,32 +55,37 @@ export class Outages {
     this.#trace = trace
   }
 
-  /** Looks at rows up to `to`. */
+  /** Indexes the rows up to `to`. */
   extend(to: number): void {
     const trace = this.#trace
     for (let row = this.seen + 1; row <= to; row++) {
       const code = trace.kind(row)
       if (code < EventKind.ready) continue
-      for (const kind of ends.get(code) ?? []) this.#end(kind, row)
-      const kind = begins.get(code)
+      for (const kind of endedByKind.get(code) ?? []) this.#end(kind, row)
+      const kind = startedByKind.get(code)
       if (kind !== undefined) this.#begin(kind, row)
     }
     this.seen = Math.max(this.seen, to)
   }
 
   #begin(kind: OutageKind, row: number): void {
-    const outage: Outage = { kind, ...this.#whose(row), from: row, to: Number.POSITIVE_INFINITY }
+    const outage: Outage = {
+      kind,
+      ...this.#getAffectedLanes(row),
+      from: row,
+      to: Number.POSITIVE_INFINITY,
+    }
     this.all.push(outage)
     this.#open.push(outage)
   }
 
-  #whose(row: number): { lane: number; peer: number } {
+  #getAffectedLanes(row: number): { lane: number; peer: number } {
     const [lane, peer] = [this.#trace.instance(row), this.#trace.peer(row)]
-    return isAsked(this.#trace.kind(row)) ? { lane: peer, peer: 0 } : { lane, peer }
+    return isPlatformRequest(this.#trace.kind(row)) ? { lane: peer, peer: 0 } : { lane, peer }
   }
 
   #end(kind: OutageKind, row: number): void {
-    const { lane, peer } = this.#whose(row)
+    const { lane, peer } = this.#getAffectedLanes(row)
     const at = this.#open.findIndex(
       (outage) => outage.kind === kind && outage.lane === lane && outage.peer === peer,
     )
@@ -88,12 +94,12 @@ export class Outages {
     this.#open.splice(at, 1)
   }
 
-  /** Those in force at any of the rows `from` to `to`. */
+  /** Returns the outages that are active at any row from `from` to `to`. */
   within(from: number, to: number): Outage[] {
     return this.all.filter((outage) => outage.from <= to && outage.to > from)
   }
 
-  /** Those in force at a row. */
+  /** Returns the outages that are active at a row. */
   at(row: number): Outage[] {
     return this.within(row, row)
   }

@@ -5,7 +5,7 @@ import { IndexedTrace } from './indexed-trace.ts'
 
 const writing = { shape: 'constant' as const, to: 'bank', method: 'move', rate: 100 }
 
-test('partitions: how far a log goes and how far it is read, at any row', async () => {
+test('reports the offsets of a log and its consumer groups at any row', async () => {
   const { trace } = await run({
     topics: [{ name: 'moves', partitions: 2, retentionUs: 60_000 }],
     services: {
@@ -16,22 +16,23 @@ test('partitions: how far a log goes and how far it is read, at any row', async 
     faults: [pause('reader#2').from(25).until(200)],
     endMs: 100,
   })
-  const readings = new IndexedTrace(trace)
-  readings.fold(() => false)
-  const { partitions } = readings
+  const indexed = new IndexedTrace(trace)
+  indexed.fold(() => false)
+  const { partitions } = indexed
   expect(partitions.countOf('moves')).toBe(2)
   expect(partitions.countOf('jobs')).toBe(0)
-  const told = (row: number) =>
+  const describe = (row: number) =>
     partitions.at('moves', row).map(({ first, end, readers }) => {
-      const own = readers.map(({ group, next }) => `${group} at ${next}`)
-      return `${first} to ${end}, ${own}`
+      const offsets = readers.map(({ group, next }) => `${group} at ${next}`)
+      return `${first} to ${end}, ${offsets}`
     })
-  // Records 1, 3 and 5 lie in the first partition; the second is not read from 25 ms on.
-  expect(told(3)).toEqual(['0 to 0, reader at 0', '0 to 0, reader at 0'])
-  expect(told(trace.count)).toEqual(['2 to 3, reader at 3', '2 to 3, reader at 1'])
+  // Records 1, 3, and 5 are in the first partition. The second partition is not consumed after 25
+  // ms.
+  expect(describe(3)).toEqual(['0 to 0, reader at 0', '0 to 0, reader at 0'])
+  expect(describe(trace.count)).toEqual(['2 to 3, reader at 3', '2 to 3, reader at 1'])
 })
 
-test('bindings: which exchange a queue is bound to, and by what', async () => {
+test('reports the exchange and routing keys that a queue is bound to', async () => {
   const { trace } = await run({
     services: {
       shop: async ({ exchange, queue, bind }) => {
@@ -43,9 +44,9 @@ test('bindings: which exchange a queue is bound to, and by what', async () => {
       },
     },
   })
-  const readings = new IndexedTrace(trace)
-  readings.fold(() => false)
-  expect(readings.bindings.types.get('events')).toBe('topic')
-  expect(readings.bindings.of('invoices')).toBe('order.created, order.paid')
-  expect(readings.bindings.all.map(({ exchange }) => exchange)).toEqual(['events', 'events'])
+  const indexed = new IndexedTrace(trace)
+  indexed.fold(() => false)
+  expect(indexed.bindings.types.get('events')).toBe('topic')
+  expect(indexed.bindings.of('invoices')).toBe('order.created, order.paid')
+  expect(indexed.bindings.all.map(({ exchange }) => exchange)).toEqual(['events', 'events'])
 })

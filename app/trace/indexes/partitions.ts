@@ -1,10 +1,10 @@
-/** Topics that are logs: how far each partition goes, and how far each group has read it. */
+/** Indexes the offsets of log partitions and their consumer groups. */
 import { EventKind } from '../format.ts'
 import type { TraceReader } from '../reader.ts'
 import { Uint32List } from '../uint32-list.ts'
 
-/** A place in a partition that moves, as the rows of a trace tell it. */
-class Position {
+/** The history of one offset in a partition. */
+class OffsetHistory {
   readonly #rows = new Uint32List()
   readonly #offsets = new Uint32List()
 
@@ -13,19 +13,19 @@ class Position {
     this.#offsets.push(offset)
   }
 
-  /** Undefined before it is known. */
+  /** Returns the offset at a row, or undefined if it is not known yet. */
   at(row: number): number | undefined {
     const known = this.#rows.countUpTo(row)
     return known === 0 ? undefined : this.#offsets.at(known - 1)
   }
 }
 
-/** A group in a partition: the next record it will have done with. */
+/** The next offset that a consumer group will process in a partition. */
 export interface ReaderAt {
   readonly group: string
   readonly next: number
 }
-/** One partition: its records are those from `first` up to, not including, `end`. */
+/** A partition that holds the offsets `[first, end)`. */
 export interface PartitionAt {
   readonly number: number
   readonly first: number
@@ -33,19 +33,19 @@ export interface PartitionAt {
   readonly readers: readonly ReaderAt[]
 }
 
-/** `payments[2]`, `payments/ledger[2]`. */
-const place = /^(.*?)(?:\/(.*))?\[(\d+)\]$/
+/** Matches names such as `payments[2]` and `payments/ledger[2]`. */
+const partitionName = /^(.*?)(?:\/(.*))?\[(\d+)\]$/
 
 interface Partition {
-  readonly first: Position
-  readonly end: Position
-  readonly readers: Map<string, Position>
+  readonly first: OffsetHistory
+  readonly end: OffsetHistory
+  readonly readers: Map<string, OffsetHistory>
 }
 
-/** The logs of a trace that is still growing. */
+/** The log partitions of a growing trace. */
 export class Partitions {
   seen = 0
-  /** Grows with each partition that is first heard of. */
+  /** The number of partitions seen so far. */
   count = 0
   readonly #trace: TraceReader
   readonly #topics = new Map<string, Partition[]>()
@@ -54,27 +54,27 @@ export class Partitions {
     this.#trace = trace
   }
 
-  /** Looks at rows up to `to`. */
+  /** Indexes the rows up to `to`. */
   extend(to: number): void {
     const trace = this.#trace
     for (let row = this.seen + 1; row <= to; row++) {
       const kind = trace.kind(row)
       if (kind === EventKind.route || kind === EventKind.offset || kind === EventKind.assign)
-        this.#look(row)
+        this.#indexRow(row)
     }
     this.seen = Math.max(this.seen, to)
   }
 
-  #look(row: number): void {
+  #indexRow(row: number): void {
     const trace = this.#trace
-    const [, topic, group, number] = place.exec(trace.name(row)) ?? []
+    const [, topic, group, number] = partitionName.exec(trace.name(row)) ?? []
     if (topic === undefined) return
     const { first, end, readers } = this.#partition(topic, Number(number))
     const value = trace.value(row)
     if (trace.kind(row) === EventKind.route) end.move(row, value + 1)
     else if (group === undefined) first.move(row, value)
     else {
-      const reader = readers.get(group) ?? new Position()
+      const reader = readers.get(group) ?? new OffsetHistory()
       readers.set(group, reader)
       reader.move(row, value)
     }
@@ -84,18 +84,18 @@ export class Partitions {
     const partitions = this.#topics.get(topic) ?? []
     this.#topics.set(topic, partitions)
     while (partitions.length <= number) {
-      partitions.push({ first: new Position(), end: new Position(), readers: new Map() })
+      partitions.push({ first: new OffsetHistory(), end: new OffsetHistory(), readers: new Map() })
       this.count++
     }
     return partitions[number]!
   }
 
-  /** Partitions of a topic; 0 for one that is no log. */
+  /** Returns the number of partitions of a topic, or 0 if the topic is not a log. */
   countOf(topic: string): number {
     return this.#topics.get(topic)?.length ?? 0
   }
 
-  /** A topic's partitions when `row` has happened. */
+  /** Returns the state of a topic's partitions after `row`. */
   at(topic: string, row: number): PartitionAt[] {
     return (this.#topics.get(topic) ?? []).map(({ first, end, readers }, number) => ({
       number,

@@ -6,7 +6,7 @@ import { Shape, type StepFilter, StepFilterFlag, Steps, usualShow } from './sequ
 
 const shapeNames = Object.keys(Shape)
 
-function stepsOf(trace: TraceReader, filter?: StepFilter): Steps {
+function indexSteps(trace: TraceReader, filter?: StepFilter): Steps {
   const handlers = new Handlers(trace)
   handlers.extend(trace.count)
   const steps = new Steps(trace, handlers, filter)
@@ -14,8 +14,11 @@ function stepsOf(trace: TraceReader, filter?: StepFilter): Steps {
   return steps
 }
 
-/** One line a step: `3 message 1–2` (index, shape, first–last row), with `~n` for its other end. */
-function listed(steps: Steps): string[] {
+/**
+ * Formats each step as its shape and row range, such as `message 1–2`, with `~n` for its partner
+ * step.
+ */
+function formatSteps(steps: Steps): string[] {
   return Array.from({ length: steps.count }, (_, index) => {
     const { shape, first, row, departure, partner } = steps.at(index)
     const from = departure !== 0 && departure !== first ? ` of ${departure}` : ''
@@ -23,7 +26,7 @@ function listed(steps: Steps): string[] {
   })
 }
 
-test('steps: a call, its statement and its answer are three steps', () => {
+test('shows a call, its statement, and its response as three steps', () => {
   //  1 ── 2     3 ─ 4 ─ 5     6 ── 7
   //  message    statement     message
   const trace = drawn(`
@@ -36,29 +39,37 @@ test('steps: a call, its statement and its answer are three steps', () => {
     40  order  reply    →shop placeOrder <5 #1 =1 {"accepted":"o-1"}
     50  shop   resume   →order placeOrder <6 #1 =1
   `)
-  expect(listed(stepsOf(trace))).toEqual(['message 1–2', 'statement 4–4 of 3', 'message 6–7'])
+  expect(formatSteps(indexSteps(trace))).toEqual([
+    'message 1–2',
+    'statement 4–4 of 3',
+    'message 6–7',
+  ])
 })
 
-test('steps: something between leaving and arriving makes two steps of a message', () => {
+test('splits a message into two steps if an event occurs while it is in flight', () => {
   const trace = drawn(`
     10  a  send     →b  hello
     15  c  log      'meanwhile'
     20  b  receive  →a  hello <1
   `)
-  expect(listed(stepsOf(trace))).toEqual(['leaves 1–1 ~2', 'mark 2–2', 'arrives 3–3 of 1 ~0'])
+  expect(formatSteps(indexSteps(trace))).toEqual([
+    'leaves 1–1 ~2',
+    'mark 2–2',
+    'arrives 3–3 of 1 ~0',
+  ])
 })
 
-test('steps: what is hidden does not part a message', () => {
+test('does not split a message for a hidden event', () => {
   const trace = drawn(`
     10  a  send     →b  hello
     15  c  log      'meanwhile'
     20  b  receive  →a  hello <1
   `)
   const filter = { show: StepFilterFlag.messages, request: 0 }
-  expect(listed(stepsOf(trace, filter))).toEqual(['message 1–3'])
+  expect(formatSteps(indexSteps(trace, filter))).toEqual(['message 1–3'])
 })
 
-test('steps: lost on its way, refused at a dead door, given up by its caller', () => {
+test('shows dropped, refused, and timed-out calls', () => {
   const trace = drawn(`
     load shop
     10  a     send    →b  hello
@@ -70,7 +81,7 @@ test('steps: lost on its way, refused at a dead door, given up by its caller', (
     90  shop  reject  →b  placeOrder <5 #5 =5 {"code":"timeout","message":"no answer"}
     95  b     reply   →shop placeOrder <6 #5 =5
   `)
-  expect(listed(stepsOf(trace))).toEqual([
+  expect(formatSteps(indexSteps(trace))).toEqual([
     'lost 1–2',
     'lost 3–4',
     'message 5–6',
@@ -79,16 +90,16 @@ test('steps: lost on its way, refused at a dead door, given up by its caller', (
   ])
 })
 
-test('steps: an answer to a load at the door is complete at once', () => {
+test('shows a response to a direct call from a load as one complete step', () => {
   const trace = drawn(`
     load shop
     10  shop   arrive  →order placeOrder =1 {"id":"o-1"}
     12  order  reply   →shop  placeOrder <1 #1 =1
   `)
-  expect(listed(stepsOf(trace))).toEqual(['message 1–1', 'message 2–2'])
+  expect(formatSteps(indexSteps(trace))).toEqual(['message 1–1', 'message 2–2'])
 })
 
-test('steps: publish, accept, deliver, a handler that throws, delivery again', () => {
+test('shows a publish, a failed delivery, and a redelivery', () => {
   const trace = drawn(`
     broker broker
     10  order   publish  →broker order.created #0
@@ -100,7 +111,7 @@ test('steps: publish, accept, deliver, a handler that throws, delivery again', (
     33  stock   deliver  →broker order.created <2 =2
     34  stock   ack      →broker order.created <7 =7
   `)
-  expect(listed(stepsOf(trace))).toEqual([
+  expect(formatSteps(indexSteps(trace))).toEqual([
     'message 1–2',
     'message 4–4',
     'mark 5–5',
@@ -109,7 +120,7 @@ test('steps: publish, accept, deliver, a handler that throws, delivery again', (
   ])
 })
 
-test('steps: one request, with the faults that befell others', () => {
+test('keeps all faults visible when filtering by request', () => {
   const trace = drawn(`
     load shop
     10  shop   arrive  →order placeOrder
@@ -118,11 +129,11 @@ test('steps: one request, with the faults that befell others', () => {
     13  order  log     <2 #2 'two'
     14  order  crash   'at 14 ms'
   `)
-  const steps = stepsOf(trace, { show: usualShow, request: 2 })
-  expect(listed(steps)).toEqual(['message 2–2', 'mark 4–4', 'mark 5–5'])
+  const steps = indexSteps(trace, { show: usualShow, request: 2 })
+  expect(formatSteps(steps)).toEqual(['message 2–2', 'mark 4–4', 'mark 5–5'])
 })
 
-test('steps: the cursor inside a step goes to its end first, then to the next', () => {
+test('moves a cursor inside a step to the end of that step before the next', () => {
   const trace = drawn(`
     10  a  send     →b  hello
     20  b  receive  →a  hello <1
@@ -130,7 +141,7 @@ test('steps: the cursor inside a step goes to its end first, then to the next', 
     30  b  execute  commit <3
     31  b  rows     <4
   `)
-  const steps = stepsOf(trace)
+  const steps = indexSteps(trace)
   expect([1, 2, 3, 4, 5].map((row) => steps.indexAt(row))).toEqual([0, 0, 0, 1, 1])
   expect(steps.neighbour(1, 1)).toBe(2)
   expect(steps.neighbour(2, 1)).toBe(4)
@@ -140,7 +151,7 @@ test('steps: the cursor inside a step goes to its end first, then to the next', 
   expect(steps.neighbour(2, -1)).toBe(0)
 })
 
-test('steps: a trace that arrives row by row gives the steps of one that arrives at once', () => {
+test('produces the same steps for incremental and batch indexing', () => {
   const text = `
     10  a  send     →b  hello
     15  c  log      'meanwhile'
@@ -151,7 +162,7 @@ test('steps: a trace that arrives row by row gives the steps of one that arrives
   const trace = drawn(text)
   const handlers = new Handlers(trace)
   handlers.extend(trace.count)
-  const slow = new Steps(trace, handlers)
-  for (let row = 1; row <= trace.count; row++) slow.extend(row)
-  expect(listed(slow)).toEqual(listed(stepsOf(trace)))
+  const incremental = new Steps(trace, handlers)
+  for (let row = 1; row <= trace.count; row++) incremental.extend(row)
+  expect(formatSteps(incremental)).toEqual(formatSteps(indexSteps(trace)))
 })

@@ -1,6 +1,6 @@
 /**
- * What the sequence pane draws: the visible steps of a run, one line each. A message that arrives
- * before anything else visible happens is one step; otherwise its leaving and its arriving are two.
+ * Converts rows to the steps of the sequence diagram, one per line. A message is one step if it
+ * arrives before any other visible event. Otherwise, its departure and arrival are separate steps.
  *
  *   rows   send ─ receive ─ query ─ execute ─ rows ─ reply ─ resume
  *   steps  └─ message ──┘   └──── statement ──────┘  └─ message ──┘
@@ -14,21 +14,20 @@ import type { Handlers } from './handlers.ts'
 
 /** How a step is drawn. */
 export const Shape = {
-  /** Left and arrived with nothing visible between. */
+  /** A message with no visible event between its departure and arrival. */
   message: 1,
-  /** Left; where it arrives (if it does) is another step. */
+  /** A departure. The arrival, if any, is a separate step. */
   leaves: 2,
-  /** Arrives; where it left is another step, or not in the trace. */
+  /** An arrival. The departure is a separate step or is not in the trace. */
   arrives: 3,
   lost: 4,
   statement: 5,
-  /** Something on one lane: a crash, a log line, a handler that begins. */
+  /** An event on one lane, such as a crash, a log line, or the start of a handler. */
   mark: 6,
 } as const
-/** One of them. */
 export type ShapeCode = (typeof Shape)[keyof typeof Shape]
 
-/** What a reader may show or hide, as bits of a mask. */
+/** The event categories that the user can show or hide, as bit flags. */
 export const StepFilterFlag = {
   messages: 1,
   statements: 2,
@@ -38,33 +37,33 @@ export const StepFilterFlag = {
   faults: 32,
 } as const
 
-/** What is shown unless the reader chooses otherwise. */
+/** The categories that are shown by default. */
 export const usualShow =
   StepFilterFlag.messages | StepFilterFlag.statements | StepFilterFlag.logs | StepFilterFlag.faults
 
-const showOfKind: readonly number[] = (() => {
-  const shows = new Array<number>(kindNames.length).fill(0)
-  const all = (show: number, kinds: readonly number[]) => {
-    for (const kind of kinds) shows[kind] = show
+const flagByKind: readonly number[] = (() => {
+  const flags = new Array<number>(kindNames.length).fill(0)
+  const assign = (show: number, kinds: readonly number[]) => {
+    for (const kind of kinds) flags[kind] = show
   }
   const { send, arrive, receive, start, reply, fail, resume, reject } = EventKind
-  all(StepFilterFlag.messages, [send, arrive, receive, start, reply, fail, resume, reject])
-  all(StepFilterFlag.messages, [
+  assign(StepFilterFlag.messages, [send, arrive, receive, start, reply, fail, resume, reject])
+  assign(StepFilterFlag.messages, [
     EventKind.publish,
     EventKind.accept,
     EventKind.deliver,
     EventKind.nack,
   ])
-  all(StepFilterFlag.messages, [
+  assign(StepFilterFlag.messages, [
     EventKind.requeue,
     EventKind.deadLetter,
     EventKind.route,
     EventKind.assign,
   ])
-  all(StepFilterFlag.statements, [EventKind.execute, EventKind.refuse])
-  all(StepFilterFlag.logs, [EventKind.log])
-  all(StepFilterFlag.state, [EventKind.state, EventKind.count])
-  all(StepFilterFlag.time, [
+  assign(StepFilterFlag.statements, [EventKind.execute, EventKind.refuse])
+  assign(StepFilterFlag.logs, [EventKind.log])
+  assign(StepFilterFlag.state, [EventKind.state, EventKind.count])
+  assign(StepFilterFlag.time, [
     EventKind.sleep,
     EventKind.wake,
     EventKind.work,
@@ -72,15 +71,15 @@ const showOfKind: readonly number[] = (() => {
     EventKind.fire,
     EventKind.ready,
   ])
-  all(StepFilterFlag.time, [EventKind.rejoin, EventKind.offset, EventKind.declare])
-  all(StepFilterFlag.faults, [
+  assign(StepFilterFlag.time, [EventKind.rejoin, EventKind.offset, EventKind.declare])
+  assign(StepFilterFlag.faults, [
     EventKind.crash,
     EventKind.restart,
     EventKind.drop,
     EventKind.duplicate,
     EventKind.delay,
   ])
-  all(StepFilterFlag.faults, [
+  assign(StepFilterFlag.faults, [
     EventKind.partition,
     EventKind.heal,
     EventKind.pause,
@@ -88,52 +87,62 @@ const showOfKind: readonly number[] = (() => {
     EventKind.slow,
     EventKind.unslow,
   ])
-  all(StepFilterFlag.faults, [EventKind.launch, EventKind.drain, EventKind.stop, EventKind.obeyed])
-  all(StepFilterFlag.faults, [
+  assign(StepFilterFlag.faults, [
+    EventKind.launch,
+    EventKind.drain,
+    EventKind.stop,
+    EventKind.obeyed,
+  ])
+  assign(StepFilterFlag.faults, [
     EventKind.uncaught,
     EventKind.limit,
     EventKind.disconnect,
     EventKind.connect,
   ])
-  return shows
+  return flags
 })()
 
-const leaves = new Set<number>([EventKind.send, EventKind.reply, EventKind.fail, EventKind.publish])
-const arrives = new Set<number>([
+const departureKinds = new Set<number>([
+  EventKind.send,
+  EventKind.reply,
+  EventKind.fail,
+  EventKind.publish,
+])
+const arrivalKinds = new Set<number>([
   EventKind.receive,
   EventKind.resume,
   EventKind.reject,
   EventKind.accept,
 ])
-/** One row tells of both ends. */
-const whole = new Set<number>([EventKind.arrive, EventKind.deliver])
+/** Event kinds that represent both ends of a message in one row. */
+const singleRowKinds = new Set<number>([EventKind.arrive, EventKind.deliver])
 
-/** One visible step. Rows are trace rows. */
+/** A visible step of the sequence diagram. */
 export interface Step {
   readonly index: number
   readonly shape: ShapeCode
-  /** Where it is complete: the arrival, the execution, the mark. Where a click seeks to. */
+  /** The row that completes the step. Clicking the step seeks to this row. */
   readonly row: number
-  /** Where it began: the departure or the query; the same row where there is no other. */
+  /** The row that starts the step. It equals `row` for a single-row step. */
   readonly first: number
-  /** The row where the message left, also when that is another step; 0 for none. */
+  /** The row that sent the message or query, even if that is a separate step. 0 for none. */
   readonly departure: number
-  /** The step with the message's other end; -1 for none. */
+  /** The index of the step at the other end of the message, or -1 for none. */
   readonly partner: number
 }
 
-/** What to show: everything of the kinds in `show`, of one request or (0) of all. */
+/** Selects the categories in `show`, for one request or for all requests if `request` is 0. */
 export interface StepFilter {
   readonly show: number
   readonly request: number
 }
 
-const everything: StepFilter = { show: usualShow, request: 0 }
+const defaultFilter: StepFilter = { show: usualShow, request: 0 }
 
-/** The steps of a trace that is still growing. */
+/** The sequence diagram steps of a growing trace. */
 export class Steps {
   readonly filter: StepFilter
-  /** Rows looked at so far. */
+  /** The number of rows indexed so far. */
   seen = 0
   readonly #trace: TraceReader
   readonly #handlers: Handlers
@@ -141,11 +150,11 @@ export class Steps {
   readonly #firsts = new Uint32List()
   readonly #departures = new Uint32List()
   readonly #shapes = new Uint32List()
-  /** Step number + 1. */
+  /** The partner's index plus 1, or 0 for none. */
   readonly #partners = new Uint32List()
 
-  /** `handlers` must have seen the rows that {@link extend} is given. */
-  constructor(trace: TraceReader, handlers: Handlers, filter: StepFilter = everything) {
+  /** `handlers` must already cover the rows that are passed to {@link extend}. */
+  constructor(trace: TraceReader, handlers: Handlers, filter: StepFilter = defaultFilter) {
     this.#trace = trace
     this.#handlers = handlers
     this.filter = filter
@@ -155,9 +164,9 @@ export class Steps {
     return this.#rows.length
   }
 
-  /** Looks at rows up to `to`. */
+  /** Indexes the rows up to `to`. */
   extend(to: number): void {
-    for (let row = this.seen + 1; row <= to; row++) this.#look(row)
+    for (let row = this.seen + 1; row <= to; row++) this.#indexRow(row)
     this.seen = Math.max(this.seen, to)
   }
 
@@ -172,16 +181,16 @@ export class Steps {
     }
   }
 
-  /** The step a cursor on `row` stands at: the last that has begun; -1 before the first. */
+  /** Returns the index of the last step that starts at or before `row`, or -1 if there is none. */
   indexAt(row: number): number {
     return this.#firsts.countUpTo(row) - 1
   }
 
-  /** The step after (or before) the one a cursor stands at, as the row to seek to; 0 for none. */
+  /** Returns the row of the next or previous step, or 0 if there is none. */
   neighbour(row: number, direction: 1 | -1): number {
     const index = this.indexAt(row)
     if (direction === 1) {
-      // In the middle of a step its own end comes first.
+      // From inside a step, move to the end of that step first.
       if (index >= 0 && this.#rows.at(index) > row) return this.#rows.at(index)
       return index + 1 < this.count ? this.#rows.at(index + 1) : 0
     }
@@ -189,13 +198,13 @@ export class Steps {
     return index > 0 ? this.#rows.at(index - 1) : 0
   }
 
-  #look(row: number): void {
+  #indexRow(row: number): void {
     const trace = this.#trace
     const kind = trace.kind(row)
-    const show = showOfKind[kind] ?? 0
+    const show = flagByKind[kind] ?? 0
     if ((show & this.filter.show) === 0) return
     const { request } = this.filter
-    // Faults stay: what befell the request is often not of it.
+    // Faults stay visible, because a fault that affects a request often does not belong to it.
     if (
       request !== 0 &&
       show !== StepFilterFlag.faults &&
@@ -204,11 +213,11 @@ export class Steps {
     ) {
       return
     }
-    if (leaves.has(kind)) this.#departure(row)
-    else if (arrives.has(kind)) this.#arrival(kind, row)
-    else if (whole.has(kind)) this.#add(Shape.message, row, row, 0)
-    else if (kind === EventKind.drop) this.#loss(row)
-    else if (kind === EventKind.execute || kind === EventKind.refuse) this.#statement(kind, row)
+    if (departureKinds.has(kind)) this.#addDeparture(row)
+    else if (arrivalKinds.has(kind)) this.#addArrival(kind, row)
+    else if (singleRowKinds.has(kind)) this.#add(Shape.message, row, row, 0)
+    else if (kind === EventKind.drop) this.#addLoss(row)
+    else if (kind === EventKind.execute || kind === EventKind.refuse) this.#addStatement(kind, row)
     else this.#add(Shape.mark, row, row, 0)
   }
 
@@ -220,31 +229,36 @@ export class Steps {
     this.#partners.push(0)
   }
 
-  #departure(row: number): void {
+  #addDeparture(row: number): void {
     const shape = this.#handlers.answersAtOnce(row) ? Shape.message : Shape.leaves
     this.#add(shape, row, row, row)
   }
 
-  #arrival(kind: number, row: number): void {
+  #addArrival(kind: number, row: number): void {
     const departure = departureOf(this.#trace, row)
-    if (kind === EventKind.reject && departure === 0) this.#rejection(row)
-    else if (!this.#joins(Shape.message, row, departure)) this.#part(Shape.arrives, row, departure)
+    if (kind === EventKind.reject && departure === 0) this.#addRejection(row)
+    else if (!this.#tryMerge(Shape.message, row, departure))
+      this.#addSeparate(Shape.arrives, row, departure)
   }
 
-  /** Nobody answered: the call never got there, or the caller no longer waits for it. */
-  #rejection(row: number): void {
+  /**
+   * Handles a call without a response, which was either never received or abandoned by its caller.
+   */
+  #addRejection(row: number): void {
     const call = rejectCode(this.#trace, row) === 'refused' ? findRequestRow(this.#trace, row) : 0
     if (call === 0) this.#add(Shape.mark, row, row, 0)
-    else if (!this.#joins(Shape.lost, row, call)) this.#part(Shape.lost, row, call)
+    else if (!this.#tryMerge(Shape.lost, row, call)) this.#addSeparate(Shape.lost, row, call)
   }
 
-  #loss(row: number): void {
+  #addLoss(row: number): void {
     const departure = departureOf(this.#trace, row)
-    if (!this.#joins(Shape.lost, row, departure)) this.#part(Shape.lost, row, departure)
+    if (!this.#tryMerge(Shape.lost, row, departure)) this.#addSeparate(Shape.lost, row, departure)
   }
 
-  /** Makes one step of a departure that is still the last step and what became of it. */
-  #joins(shape: ShapeCode, row: number, departure: number): boolean {
+  /**
+   * Merges an outcome into its departure if that is still the last step. Returns true on success.
+   */
+  #tryMerge(shape: ShapeCode, row: number, departure: number): boolean {
     const last = this.count - 1
     if (last < 0 || departure === 0 || this.#rows.at(last) !== departure) return false
     if (this.#shapes.at(last) !== Shape.leaves) return false
@@ -253,7 +267,7 @@ export class Steps {
     return true
   }
 
-  #part(shape: ShapeCode, row: number, departure: number): void {
+  #addSeparate(shape: ShapeCode, row: number, departure: number): void {
     this.#add(shape, row, row, departure)
     if (departure === 0) return
     const partner = this.#rows.countUpTo(departure) - 1
@@ -262,13 +276,13 @@ export class Steps {
     this.#partners.set(this.count - 1, partner + 1)
   }
 
-  #statement(kind: number, row: number): void {
+  #addStatement(kind: number, row: number): void {
     const trace = this.#trace
     const parent = trace.parent(row)
-    const asked = parent !== 0 && trace.kind(parent) === EventKind.query ? parent : 0
-    // An error that the database gave is told where it gave it.
-    if (kind === EventKind.refuse && asked === 0) return
-    if ((asked === 0 ? trace.name(row) : trace.name(asked)) === 'begin') return
-    this.#add(Shape.statement, row, row, asked)
+    const queryRow = parent !== 0 && trace.kind(parent) === EventKind.query ? parent : 0
+    // An error from the database is already shown at its `execute` row.
+    if (kind === EventKind.refuse && queryRow === 0) return
+    if ((queryRow === 0 ? trace.name(row) : trace.name(queryRow)) === 'begin') return
+    this.#add(Shape.statement, row, row, queryRow)
   }
 }

@@ -3,7 +3,7 @@ import { run } from '../../../tests/engine/harness.ts'
 import { crash } from '../../../tests/engine/lab-words.ts'
 import { StateValues } from './state-history.ts'
 
-test('state: what is deleted, or lost in a crash, is shown no longer', async () => {
+test('omits state values that were deleted or lost in a crash', async () => {
   const { trace } = await run({
     services: {
       web: async ({ state, sleep }) => {

@@ -1,62 +1,65 @@
-/** What services told of their `state`, at any row of a run. */
+/** Indexes the `state` values of each instance at any row of a run. */
 import { EventKind, endsLife } from '../format.ts'
 import type { TraceReader } from '../reader.ts'
 import { Uint32List } from '../uint32-list.ts'
 
-/** A value as it was last set. */
+/** The most recent value of a state entry. */
 export interface StateValue {
-  /** Its path in `state`. */
+  /** The path in `state`. */
   readonly name: string
   readonly value: unknown
-  /** The row that set it. */
+  /** The row that set the value. */
   readonly row: number
 }
 
-/** The values of a trace that is still growing. */
+/** The state history of a growing trace. */
 export class StateValues {
   seen = 0
   readonly #trace: TraceReader
-  /** By lane and name: the rows that set it, in the order in which names first came. */
-  readonly #set: Map<number, Uint32List>[] = []
-  /** By lane: crashes, which take all values with them. */
+  /** For each lane and name, the rows that set the value. Names are in order of first use. */
+  readonly #writes: Map<number, Uint32List>[] = []
+  /** For each lane, the crashes and stops, which clear all values. */
   readonly #crashes: Uint32List[] = []
 
   constructor(trace: TraceReader) {
     this.#trace = trace
   }
 
-  /** Looks at rows up to `to`. */
+  /** Indexes the rows up to `to`. */
   extend(to: number): void {
     const trace = this.#trace
-    while (this.#set.length < trace.lanes.length) {
-      this.#set.push(new Map())
+    while (this.#writes.length < trace.lanes.length) {
+      this.#writes.push(new Map())
       this.#crashes.push(new Uint32List())
     }
     for (let row = this.seen + 1; row <= to; row++) {
       const kind = trace.kind(row)
       if (endsLife(kind)) this.#crashes[trace.instance(row)]!.push(row)
-      else if (kind === EventKind.state) this.#keep(row)
+      else if (kind === EventKind.state) this.#addWrite(row)
     }
     this.seen = Math.max(this.seen, to)
   }
 
-  #keep(row: number): void {
-    const rows = this.#set[this.#trace.instance(row)]!
+  #addWrite(row: number): void {
+    const rows = this.#writes[this.#trace.instance(row)]!
     const name = this.#trace.nameIndex(row)
     const all = rows.get(name) ?? new Uint32List()
     all.push(row)
     rows.set(name, all)
   }
 
-  /** How many values an instance ever told. */
+  /** Returns the number of distinct names that an instance has set. */
   countOf(lane: number): number {
-    return this.#set[lane]?.size ?? 0
+    return this.#writes[lane]?.size ?? 0
   }
 
-  /** Every value an instance told under each name, the first told first; undefined: deleted. */
+  /**
+   * Returns every value that an instance set for each name, oldest first. Undefined marks a
+   * deletion.
+   */
   histories(lane: number): { name: string; told: { row: number; value: unknown }[] }[] {
     const trace = this.#trace
-    return [...(this.#set[lane] ?? [])].map(([name, rows]) => ({
+    return [...(this.#writes[lane] ?? [])].map(([name, rows]) => ({
       name: trace.names[name] ?? '',
       told: Array.from({ length: rows.length }, (_, i) => {
         const row = rows.at(i)
@@ -65,23 +68,23 @@ export class StateValues {
     }))
   }
 
-  /** Crashes of an instance: each takes its values. */
+  /** Returns the rows at which an instance crashed or stopped and lost its state. */
   crashesOf(lane: number): number[] {
     const crashes = this.#crashes[lane]
     return Array.from({ length: crashes?.length ?? 0 }, (_, i) => crashes!.at(i))
   }
 
-  /** An instance's values when `row` has happened, the first told first; at most `most`. */
-  at(lane: number, row: number, most: number): StateValue[] {
+  /** Returns up to `limit` values of an instance after `row`, in order of first use. */
+  at(lane: number, row: number, limit: number): StateValue[] {
     const trace = this.#trace
-    const born = this.#crashes[lane]?.lastUpTo(row) ?? 0
+    const lastCrash = this.#crashes[lane]?.lastUpTo(row) ?? 0
     const values: StateValue[] = []
-    for (const [name, rows] of this.#set[lane] ?? []) {
-      if (values.length === most) break
+    for (const [name, rows] of this.#writes[lane] ?? []) {
+      if (values.length === limit) break
       const last = rows.lastUpTo(row)
-      if (last <= born) continue
+      if (last <= lastCrash) continue
       const value = trace.payload(last)
-      // One that was deleted is told as none.
+      // A deleted value is recorded as undefined.
       if (value !== undefined) values.push({ name: trace.names[name] ?? '', value, row: last })
     }
     return values

@@ -23,20 +23,20 @@ const change = (
   after,
 })
 
-function made(shapes: TableShape[], changes: RowChange[]): TableHistory {
+function createHistory(shapes: TableShape[], changes: RowChange[]): TableHistory {
   const rows = new TableHistory(shapes, changes)
   while (rows.left > 0) rows.extend(100)
   return rows
 }
 
-/** The rows there are, as `o-1 pending`. */
-function shown(rows: TableHistory, event: number): string[] {
+/** Formats the rows that exist at an event, such as `o-1 pending`. */
+function formatRows(rows: TableHistory, event: number): string[] {
   const [table] = rows.seek(event)
   return table!.slots.filter((cells) => cells !== null).map((cells) => cells.join(' '))
 }
 
-test('rows at: insert, update and delete, wound forwards and back', () => {
-  const rows = made(
+test('applies inserts, updates, and deletes when seeking forward and backward', () => {
+  const rows = createHistory(
     [orders],
     [
       change(4, null, ['o-2', 'pending']),
@@ -45,19 +45,24 @@ test('rows at: insert, update and delete, wound forwards and back', () => {
       change(9, null, ['o-3', 'pending']),
     ],
   )
-  const story = [
+  const expectations = [
     [3, ['o-1 pending']],
     [4, ['o-1 pending', 'o-2 pending']],
     [8, ['o-1 paid', 'o-2 pending']],
     [9, ['o-2 pending', 'o-3 pending']],
   ] as const
-  for (const [event, expected] of [...story, ...[...story].reverse(), story[3], story[0]]) {
-    expect(shown(rows, event)).toEqual(expected)
+  for (const [event, expected] of [
+    ...expectations,
+    ...[...expectations].reverse(),
+    expectations[3],
+    expectations[0],
+  ]) {
+    expect(formatRows(rows, event)).toEqual(expected)
   }
 })
 
-test('rows at: what changed at the instant, with what it was before', () => {
-  const rows = made(
+test('reports the most recent changes with their previous values', () => {
+  const rows = createHistory(
     [orders],
     [
       change(6, ['o-1', 'pending'], ['o-1', 'paid']),
@@ -75,9 +80,9 @@ test('rows at: what changed at the instant, with what it was before', () => {
   ])
 })
 
-test('rows at: a key that changes keeps its row; equal rows without a key are told apart', () => {
+test("keeps a row's slot when its key changes and distinguishes equal rows without a key", () => {
   const log: TableShape = { service: 'order', table: 'log', columns: ['line'], key: [], rows: [] }
-  const rows = made(
+  const rows = createHistory(
     [orders, log],
     [
       change(2, ['o-1', 'pending'], ['o-9', 'pending']),
@@ -86,16 +91,16 @@ test('rows at: a key that changes keeps its row; equal rows without a key are to
       change(5, ['same'], null, 'log'),
     ],
   )
-  expect(shown(rows, 2)).toEqual(['o-9 pending'])
+  expect(formatRows(rows, 2)).toEqual(['o-9 pending'])
   expect(rows.seek(4)[1]!.slots).toEqual([['same'], ['same']])
   expect(rows.seek(5)[1]!.slots).toEqual([null, ['same']])
   expect(rows.seek(5)[1]!.count).toBe(1)
 })
 
-test('rows at: far jumps give what stepping gives (6,000 changes, 400 rows)', () => {
-  // A small generator of its own: the same changes every time, no two alike.
+test('gives the same result for long seeks as for stepping (6,000 changes, 400 rows)', () => {
+  // A fixed-seed generator produces the same distinct changes on every run.
   let state = 7
-  const below = (limit: number) => {
+  const randomBelow = (limit: number) => {
     state = (state * 1_103_515_245 + 12_345) % 2_147_483_648
     return state % limit
   }
@@ -103,15 +108,15 @@ test('rows at: far jumps give what stepping gives (6,000 changes, 400 rows)', ()
   const changes: RowChange[] = []
   const expected = new Map<number, string>()
   for (let event = 1; event <= 6_000; event++) {
-    const id = `o-${below(400)}`
+    const id = `o-${randomBelow(400)}`
     const before = current.get(id) ?? null
-    const after = before !== null && below(3) === 0 ? null : [id, `s${event}`]
+    const after = before !== null && randomBelow(3) === 0 ? null : [id, `s${event}`]
     changes.push(change(event, before, after))
     if (after === null) current.delete(id)
     else current.set(id, after)
     if (event % 500 === 0) expected.set(event, [...current.values()].map(String).sort().join('|'))
   }
-  const rows = made([orders], changes)
+  const rows = createHistory([orders], changes)
   const at = (event: number) =>
     rows
       .seek(event)[0]!

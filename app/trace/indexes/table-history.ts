@@ -1,38 +1,37 @@
 /**
- * The tables at any row of a run: the first rows and every change, wound forwards and back. A row
- * of a table keeps one slot for life, in order of insertion, so that winding never reorders:
+ * Reconstructs the tables at any trace row by applying or undoing changes to their initial rows.
+ * Each table row keeps one slot, assigned in insertion order, so seeking never reorders rows:
  *
  *   slots     0      1      2
  *   start     o-1    –      –
  *   event 4   o-1    o-2    –        insert
  *   event 9   –      o-2    –        delete
  *
- * A far jump starts from the nearest checkpoint, a step from where the last one ended.
+ * A long seek starts from the nearest checkpoint, and a short one from the current position.
  */
 import type { RowChange, TableShape } from '../format.ts'
 
-/** Cells of one row as Postgres prints them, null for SQL null. */
+/** The cells of one row in PostgreSQL's text format. Null is SQL NULL. */
 export type Cells = readonly (string | null)[]
 
-/** A table as it is at an instant. */
+/** A table at one point in a run. */
 export interface TableAt {
   readonly service: string
   readonly table: string
   readonly columns: readonly string[]
-  /** Rows there are, but for those of a long table that are not held. */
+  /** The number of rows, excluding those omitted from a large table. */
   readonly count: number
-  /** Rows that are not held: there were so many when the run began. */
+  /** The number of initial rows that were omitted because the table is large. */
   readonly more: number
   /**
-   * By slot; null where there is no row (yet, or any more). Valid until the next {@link
-   * RowsAt.seek}.
+   * The rows by slot, with null for an empty slot. Valid until the next {@link TableHistory.seek}.
    */
   readonly slots: readonly (Cells | null)[]
-  /** What changed last, if anything had: slot → what it was before (null: it was not there). */
+  /** Maps each slot in the most recent change to its previous cells, or to null for an insert. */
   readonly changed: ReadonlyMap<number, Cells | null>
-  /** Trace row of that change, 0 for none. */
+  /** The trace row of the most recent change, or 0 for none. */
   readonly changedAt: number
-  /** Trace row that last wrote a slot; 0 if none did, or too long ago to look for. */
+  /** Returns the trace row that last wrote a slot, or 0 if there is no recent write. */
   readonly writtenAt: (slot: number) => number
 }
 
@@ -43,27 +42,31 @@ interface Change {
   readonly after: Cells | null
 }
 
-/** Changes between two checkpoints, at least; never less than the table has slots. */
+/**
+ * The minimum number of changes between checkpoints. The spacing is also at least the slot count.
+ */
 const checkpointSpacing = 2_048
-/** How many changes are looked through for a row's last one. */
-const farthestWrite = 256
+/** The number of changes to search for a slot's last write. */
+const maxWriteLookback = 256
 
 class Table {
   readonly shape: TableShape
   readonly changes: Change[] = []
   readonly #checkpoints: { at: number; count: number; slots: (Cells | null)[] }[] = []
-  /** Live rows by identity → slots, oldest first; only while changes are added. */
+  /**
+   * Maps the identity of each live row to its slots, oldest first. Used only while adding changes.
+   */
   readonly #live = new Map<string, number[]>()
   #slotCount = 0
-  /** Position: changes before it are applied. */
-  #at = 0
+  /** The number of changes that are currently applied. */
+  #position = 0
   #slots: (Cells | null)[] = []
   #count = 0
 
   constructor(shape: TableShape) {
     this.shape = shape
     for (const cells of shape.rows) {
-      this.#enter(cells, this.#slotCount)
+      this.#addLiveRow(cells, this.#slotCount)
       this.#slots.push(cells)
       this.#slotCount++
     }
@@ -75,13 +78,13 @@ class Table {
     const { key } = this.shape
     return JSON.stringify(key.length === 0 ? cells : key.map((column) => cells[column]))
   }
-  #enter(cells: Cells, slot: number): void {
+  #addLiveRow(cells: Cells, slot: number): void {
     const identity = this.#identity(cells)
     const slots = this.#live.get(identity)
     if (slots === undefined) this.#live.set(identity, [slot])
     else slots.push(slot)
   }
-  #leave(cells: Cells): number {
+  #removeLiveRow(cells: Cells): number {
     const identity = this.#identity(cells)
     const slots = this.#live.get(identity)
     if (slots === undefined) return -1
@@ -90,22 +93,22 @@ class Table {
     return slot
   }
 
-  /** Changes must come in order. One whose row is not there is taken as an insert. */
+  /** Changes must be added in order. A change to an unknown row is treated as an insert. */
   add(change: RowChange): void {
     const { event, before, after } = change
-    let slot = before === null ? -1 : this.#leave(before)
+    let slot = before === null ? -1 : this.#removeLiveRow(before)
     const known = slot >= 0
     if (!known) slot = this.#slotCount++
-    if (after !== null) this.#enter(after, slot)
+    if (after !== null) this.#addLiveRow(after, slot)
     this.changes.push({ event, slot, before: known ? before : null, after })
   }
 
   /** Applies all changes up to a trace row. */
   seek(row: number): TableAt {
     const to = this.#countUpTo(row)
-    this.#rewind(to)
-    while (this.#at < to) this.#apply(1)
-    while (this.#at > to) this.#apply(-1)
+    this.#restoreCheckpoint(to)
+    while (this.#position < to) this.#apply(1)
+    while (this.#position > to) this.#apply(-1)
     const { service, table, columns, more = 0 } = this.shape
     const last = to === 0 ? 0 : this.changes[to - 1]!.event
     return {
@@ -122,7 +125,7 @@ class Table {
   }
 
   #writtenAt(slot: number, to: number): number {
-    for (let at = to - 1; at >= Math.max(0, to - farthestWrite); at--) {
+    for (let at = to - 1; at >= Math.max(0, to - maxWriteLookback); at--) {
       if (this.changes[at]!.slot === slot) return this.changes[at]!.event
     }
     return 0
@@ -130,7 +133,7 @@ class Table {
 
   #changedBy(event: number, to: number): Map<number, Cells | null> {
     const changed = new Map<number, Cells | null>()
-    // From the last to the first: of a row changed twice, what it was at first counts.
+    // Iterate backward, so that a row that changed twice reports its original value.
     for (let at = to - 1; at >= 0 && this.changes[at]!.event === event; at--) {
       changed.set(this.changes[at]!.slot, this.changes[at]!.before)
     }
@@ -150,40 +153,45 @@ class Table {
 
   #apply(direction: 1 | -1): void {
     const forward = direction === 1
-    const change = this.changes[forward ? this.#at : this.#at - 1]!
+    const change = this.changes[forward ? this.#position : this.#position - 1]!
     const cells = forward ? change.after : change.before
     if ((this.#slots[change.slot] ?? null) === null && cells !== null) this.#count++
     if ((this.#slots[change.slot] ?? null) !== null && cells === null) this.#count--
     while (this.#slots.length <= change.slot) this.#slots.push(null)
     this.#slots[change.slot] = cells
-    this.#at += direction
-    if (forward) this.#keep()
+    this.#position += direction
+    if (forward) this.#saveCheckpoint()
   }
 
-  /** Leaves checkpoints behind on the way forwards, as far apart as copying one costs. */
-  #keep(): void {
+  /**
+   * Saves checkpoints while seeking forward. The spacing amortizes the cost of copying the slots.
+   */
+  #saveCheckpoint(): void {
     const last = this.#checkpoints.at(-1)!
-    if (this.#at - last.at < Math.max(checkpointSpacing, this.#slots.length)) return
-    this.#checkpoints.push({ at: this.#at, count: this.#count, slots: this.#slots.slice() })
+    if (this.#position - last.at < Math.max(checkpointSpacing, this.#slots.length)) return
+    this.#checkpoints.push({ at: this.#position, count: this.#count, slots: this.#slots.slice() })
   }
 
-  /** Takes the checkpoint before `to` when that is nearer than where the table stands. */
-  #rewind(to: number): void {
+  /**
+   * Restores the last checkpoint before `to` if that is cheaper than seeking from the current
+   * position.
+   */
+  #restoreCheckpoint(to: number): void {
     let nearest = this.#checkpoints[0]!
     for (const checkpoint of this.#checkpoints) {
       if (checkpoint.at > to) break
       nearest = checkpoint
     }
-    // Copying a checkpoint costs about as much as applying a change for every eight slots.
+    // Copying eight slots costs about as much as applying one change.
     const fromCheckpoint = to - nearest.at + nearest.slots.length / 8
-    if (fromCheckpoint >= Math.abs(to - this.#at)) return
-    this.#at = nearest.at
+    if (fromCheckpoint >= Math.abs(to - this.#position)) return
+    this.#position = nearest.at
     this.#count = nearest.count
     this.#slots = nearest.slots.slice()
   }
 }
 
-/** All tables of a run. */
+/** The history of all tables in a run. */
 export class TableHistory {
   readonly #tables = new Map<string, Table>()
   readonly #pending: readonly RowChange[]
@@ -191,30 +199,30 @@ export class TableHistory {
 
   constructor(shapes: readonly TableShape[], changes: readonly RowChange[]) {
     for (const shape of shapes)
-      this.#tables.set(keyOf(shape.service, shape.table), new Table(shape))
+      this.#tables.set(getTableKey(shape.service, shape.table), new Table(shape))
     this.#pending = changes
   }
 
-  /** Changes still to be taken in. */
+  /** The number of changes that have not been indexed. */
   get left(): number {
     return this.#pending.length - this.#added
   }
 
-  /** Takes in up to `most` more changes; to be repeated until nothing is {@link left}. */
-  extend(most: number): void {
-    const to = Math.min(this.#pending.length, this.#added + most)
+  /** Indexes up to `limit` more changes. Call this until {@link remaining} is 0. */
+  extend(limit: number): void {
+    const to = Math.min(this.#pending.length, this.#added + limit)
     for (; this.#added < to; this.#added++) {
       const change = this.#pending[this.#added]!
-      this.#tables.get(keyOf(change.service, change.table))?.add(change)
+      this.#tables.get(getTableKey(change.service, change.table))?.add(change)
     }
   }
 
-  /** The tables as they are when a trace row has happened. */
+  /** Returns the tables as they are after a trace row. */
   seek(row: number): TableAt[] {
     return [...this.#tables.values()].map((table) => table.seek(row))
   }
 }
 
-function keyOf(service: string, table: string): string {
+function getTableKey(service: string, table: string): string {
   return `${service} ${table}`
 }

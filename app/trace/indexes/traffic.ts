@@ -1,39 +1,42 @@
-/** Who sends whom anything in a run: what a map of its system is drawn from. */
+/** Indexes which lanes send messages to which, for drawing the system map. */
 
 import { EventKind } from '../format.ts'
 import { endsOf } from '../message-endpoints.ts'
 import type { TraceReader } from '../reader.ts'
 
-/** Something that was sent at least once. Of the lane numbers 0 is the broker's topic or queue. */
+/** A route that carried at least one message. Lane 0 represents a topic or queue of the broker. */
 export interface Traffic {
   readonly from: number
   readonly to: number
-  /** The topic or queue of an event or message; of a call its first method. */
+  /** The topic or queue of a message, or the first method that was called. */
   readonly name: string
-  /** Other methods were called as well. */
+  /** True if other methods were also called. */
   hasOthers: boolean
   count: number
 }
 
-/** A name has two bytes in the trace, and so has a lane. */
-const room = 65_536
+/** Names and lanes are 16-bit indexes in the trace. */
+const keyBase = 65_536
 const secondUs = 1_000_000
-/** A rate of less time would be one of chance. */
-const leastUs = 100_000
+/** A rate over a shorter window would be too noisy. */
+const minWindowUs = 100_000
 
-/** The traffic of a trace that is still growing, in the order of first messages. */
+/** The traffic of a growing trace, in order of first message. */
 export class Traffics {
   seen = 0
   readonly #trace: TraceReader
-  readonly #found = new Map<number, Traffic>()
-  /** By load: the rows where it sent something. */
+  readonly #routes = new Map<number, Traffic>()
+  /** For each load, the rows at which it sent a request. */
   readonly #sent = new Map<number, number[]>()
 
   constructor(trace: TraceReader) {
     this.#trace = trace
   }
 
-  /** Requests a load sends a second, counted in the one before a row; 0 once it has ended. */
+  /**
+   * Returns a load's requests per second over the second before a row. The rate falls to 0 after
+   * the load ends.
+   */
   rateAt(lane: number, row: number): number {
     const sent = this.#sent.get(lane)
     if (sent === undefined || row === 0) return 0
@@ -48,35 +51,34 @@ export class Traffics {
       }
       return low
     }
-    const passedUs = Math.min(secondUs, nowUs - trace.time(sent[0]!))
-    if (passedUs < leastUs) return 0
-    return Math.round(((countAt(nowUs) - countAt(nowUs - passedUs)) * secondUs) / passedUs)
+    const windowUs = Math.min(secondUs, nowUs - trace.time(sent[0]!))
+    if (windowUs < minWindowUs) return 0
+    return Math.round(((countAt(nowUs) - countAt(nowUs - windowUs)) * secondUs) / windowUs)
   }
 
-  /** All there is. */
   get all(): Traffic[] {
-    return [...this.#found.values()]
+    return [...this.#routes.values()]
   }
-  /** Grows when two meet for the first time. */
+  /** The number of distinct routes. */
   get count(): number {
-    return this.#found.size
+    return this.#routes.size
   }
 
-  /** Looks at rows up to `to`. */
+  /** Indexes the rows up to `to`. */
   extend(to: number): void {
     const trace = this.#trace
     for (let row = this.seen + 1; row <= to; row++) {
       const kind = trace.kind(row)
       if (kind === EventKind.send || kind === EventKind.arrive) {
         const { from, to } = endsOf(trace, row)
-        this.#add(from * room + to, row, from, to)
+        this.#add(from * keyBase + to, row, from, to)
         if (trace.lane(from).kind === 'load') this.#request(from, row)
       } else if (kind === EventKind.publish) {
         const from = trace.instance(row)
-        this.#add(room * room + from * room + trace.nameIndex(row), row, from, 0)
+        this.#add(keyBase * keyBase + from * keyBase + trace.nameIndex(row), row, from, 0)
       } else if (kind === EventKind.deliver) {
         const { to } = endsOf(trace, row)
-        this.#add(2 * room * room + to * room + trace.nameIndex(row), row, 0, to)
+        this.#add(2 * keyBase * keyBase + to * keyBase + trace.nameIndex(row), row, 0, to)
       }
     }
     this.seen = Math.max(this.seen, to)
@@ -89,10 +91,10 @@ export class Traffics {
   }
 
   #add(key: number, row: number, from: number, to: number): void {
-    const known = this.#found.get(key)
+    const known = this.#routes.get(key)
     if (known === undefined) {
       const name = this.#trace.name(row)
-      this.#found.set(key, { from, to, name, hasOthers: false, count: 1 })
+      this.#routes.set(key, { from, to, name, hasOthers: false, count: 1 })
       return
     }
     known.count++
