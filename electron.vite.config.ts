@@ -1,13 +1,16 @@
-/** Builds main (for Electron, for Node, and a step of the build), the preload and the window. */
+/**
+ * Builds the main entry points (Electron, Node, and a build step), the preload script, and the
+ * renderer.
+ */
 import path from 'node:path'
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'electron-vite'
 import type { Plugin, Rolldown } from 'vite'
 
-const at = (file: string) => path.resolve(import.meta.dirname, file)
+const fromRoot = (file: string) => path.resolve(import.meta.dirname, file)
 
-/** The page is painted without a second request: its styles are in it. */
-const wholePage: Plugin = {
+/** Inlines the style sheets, so that the first paint needs no second request. */
+const inlineStyles: Plugin = {
   name: 'whole-page',
   transformIndexHtml: {
     order: 'post',
@@ -18,7 +21,9 @@ const wholePage: Plugin = {
   },
 }
 
-/** Takes a style sheet out of the build; answers its text, with addresses from the page on. */
+/**
+ * Removes a style sheet from the bundle and returns its text, with URLs made relative to the page.
+ */
 function takeStyles(bundle: Rolldown.OutputBundle, file: string): string {
   const { source } = bundle[file] as Rolldown.OutputAsset
   delete bundle[file]
@@ -32,13 +37,13 @@ export default defineConfig({
   main: {
     publicDir: false,
     build: {
-      outDir: at('out/main'),
+      outDir: fromRoot('out/main'),
       target: 'node20',
       rolldownOptions: {
         input: {
-          electron: at('main/electron/electron.ts'),
-          node: at('main/web/node.ts'),
-          describe: at('main/labs/describe-labs.ts'),
+          electron: fromRoot('main/electron/electron.ts'),
+          node: fromRoot('main/web/node.ts'),
+          describe: fromRoot('main/labs/describe-labs.ts'),
         },
       },
     },
@@ -46,32 +51,32 @@ export default defineConfig({
   preload: {
     publicDir: false,
     build: {
-      outDir: at('out/preload'),
+      outDir: fromRoot('out/preload'),
       externalizeDeps: false,
       rolldownOptions: {
-        input: { preload: at('main/electron/preload.ts') },
-        // A sandboxed page's preload is CommonJS.
+        input: { preload: fromRoot('main/electron/preload.ts') },
+        // The preload script of a sandboxed page must be CommonJS.
         output: { format: 'cjs', entryFileNames: '[name].cjs' },
       },
     },
   },
   renderer: {
-    root: at('renderer'),
-    // Relative, so that assets and workers inherit the token in the page's path.
+    root: fromRoot('renderer'),
+    // The base is relative so that assets and workers inherit the token in the page's path.
     base: './',
     publicDir: false,
-    plugins: [react(), wholePage],
+    plugins: [react(), inlineStyles],
     worker: { format: 'es' },
     build: {
-      outDir: at('out/renderer'),
+      outDir: fromRoot('out/renderer'),
       minify: true,
       license: { fileName: 'licences.md' },
-      // An inlined font would be a data: URL, which the content security policy refuses.
+      // An inlined font would be a data: URL, which the content security policy blocks.
       assetsInlineLimit: 0,
       chunkSizeWarningLimit: 10_000,
       rolldownOptions: {
-        input: at('renderer/index.html'),
-        // All that the window begins with is one file: a browser asks for six at a time.
+        input: fromRoot('renderer/index.html'),
+        // Bundle all startup code in one file, because a browser makes only six requests at a time.
         output: { codeSplitting: { groups: [{ name: 'window', tags: ['$initial'] }] } },
       },
     },

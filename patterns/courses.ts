@@ -1,41 +1,40 @@
 /**
- * The courses whose notes the labs are written from: what each is, and which lab covers which of
- * its sections. A lab that is not written yet may be named; what is missing is a list, not a lie.
+ * Lists the source courses and maps their sections to labs. An outline can name a lab that does not
+ * exist yet, which records a gap in coverage.
  */
 import { outlines } from './outlines.ts'
 
-/** A heading of a course's notes, and the labs that hold its facts. */
+/** A heading in a course's notes, and the labs that cover it. */
 export interface Section {
   readonly heading: string
-  /** 1 for a chapter, 2 for a section of it, … */
+  /** 1 for a chapter, 2 for a section, and so on. */
   readonly level: number
-  /** Lab ids; a section without its own has those of the section it lies in. */
+  /** The lab IDs. A section that lists none inherits those of its parent. */
   readonly labs: readonly string[]
 }
 
-/** A course of the five. */
 export interface Course {
-  /** What a note's `sources` name it by. */
+  /** The ID that a lesson's `sources` refer to. */
   readonly id: string
   readonly title: string
-  /** Undefined where the notes name nobody. */
+  /** Undefined if the course notes do not name an author. */
   readonly author: string | undefined
   readonly link: string | undefined
   readonly outline: readonly Section[]
 }
 
 /**
- * Reads an outline: a line a heading, two spaces deeper for each level, lab ids behind ` > `.
- * Throws on a line that skips a level or has no lab to inherit.
+ * Parses an outline with one heading per line, two spaces of indentation per level, and lab IDs
+ * after ` > `. Throws if a line skips a level or has no labs to inherit.
  */
 export function outlineOf(text: string): readonly Section[] {
   const sections: Section[] = []
   const inherited: (readonly string[])[] = []
   for (const line of text.split('\n')) {
     if (line.trim() === '') continue
-    const [, indent = '', heading = '', own] = /^( *)(.*?)(?: > ([a-z, -]+))?$/.exec(line) ?? []
+    const [, indent = '', heading = '', labList] = /^( *)(.*?)(?: > ([a-z, -]+))?$/.exec(line) ?? []
     const level = indent.length / 2 + 1
-    const labs = own?.split(', ') ?? inherited[level - 2]
+    const labs = labList?.split(', ') ?? inherited[level - 2]
     if (!labs) throw new Error(`outline: "${heading}" names no lab and lies in no section`)
     if (!Number.isInteger(level) || level > inherited.length + 1)
       throw new Error(`outline: "${heading}" is indented by ${indent.length} spaces`)
@@ -45,7 +44,7 @@ export function outlineOf(text: string): readonly Section[] {
   return sections
 }
 
-/** The five courses, in the order of their numbers in the notes. */
+/** The five source courses, in the order of the course notes. */
 export const courses: readonly Course[] = [
   {
     id: 'cloud-patterns',

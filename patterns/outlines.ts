@@ -1,6 +1,6 @@
 /**
- * Headings of the courses' notes, and behind ` > ` the labs that cover them. Headings that recur in
- * every pattern of a course (objective, overview, summary, …) belong to the pattern's own line.
+ * The headings of the source courses, each followed by ` > ` and the labs that cover it. Headings
+ * that recur in every pattern, such as objective, overview, and summary, are omitted.
  */
 
 const cloudPatterns = `
@@ -264,9 +264,7 @@ Other patterns > materialized-view, sidecar, ambassador, backends-for-frontends
   Backends for Frontends (BFF) Pattern > backends-for-frontends
 `
 
-/**
- * Outlines as text: two spaces a level; a line without ` > ` has the labs of the one it lies in.
- */
+/** Each level is indented by two spaces. A line without ` > ` inherits the labs of its parent. */
 export const outlines = {
   cloudPatterns,
   databasePatterns,

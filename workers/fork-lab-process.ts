@@ -1,4 +1,7 @@
-/** Lab processes made with Node's fork, and real time: the supervisor's ports outside Electron. */
+/**
+ * Implements the supervisor's process and clock interfaces with Node's `fork`, for use outside
+ * Electron.
+ */
 import { type ChildProcess, fork } from 'node:child_process'
 import os from 'node:os'
 import path from 'node:path'
@@ -7,37 +10,39 @@ import { machineWord } from '../app/supervisor/machine-info.ts'
 import type { Clock, Exit, LabProcess } from '../app/supervisor/ports.ts'
 import { labProcessFlags } from '../app/supervisor/v8-flags.ts'
 
-/** Characters of stderr kept to tell why a process died. */
+/** The number of stderr characters that are retained to explain a process failure. */
 export const saidLength = 4_096
 
-/** Those alive: they must not outlive us, also when we leave by `process.exit`. */
+/**
+ * The running children. They must be killed when this process exits, even through `process.exit`.
+ */
 const children = new Set<ChildProcess>()
 process.once('exit', () => {
   for (const child of children) child.kill('SIGKILL')
 })
 
 /**
- * A maker of lab processes from the built `lab.process.js`. They get an empty environment and no
- * input; what they print is kept, not shown. Warm ones start a Postgres before they are asked.
+ * Returns a function that forks the built `lab.process.js`. A child has an empty environment and no
+ * stdin, and its stderr is captured. A warm process starts PostgreSQL before its first command.
  */
-export function nodeFork(program: string, temper: 'warm' | 'cold' = 'warm'): () => LabProcess {
+export function nodeFork(program: string, startMode: 'warm' | 'cold' = 'warm'): () => LabProcess {
   return () => {
     const machine = machineWord(process.env, path.delimiter, os.tmpdir())
-    const child = fork(program, temper === 'cold' ? ['--cold', machine] : [machine], {
+    const child = fork(program, startMode === 'cold' ? ['--cold', machine] : [machine], {
       serialization: 'advanced',
       execArgv: [...labProcessFlags],
       env: {},
       stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
     })
-    let said = ''
+    let stderrTail = ''
     child.stderr!.setEncoding('utf8')
     child.stderr!.on('data', (text: string) => {
-      said = (said + text).slice(-saidLength)
+      stderrTail = (stderrTail + text).slice(-saidLength)
     })
     children.add(child)
     return {
       send(command) {
-        // A process that has just died takes no command; its exit is reported by itself.
+        // A process that has just exited cannot receive commands. Its exit is reported separately.
         if (child.connected) child.send(command, () => {})
       },
       onReport(listener) {
@@ -51,8 +56,8 @@ export function nodeFork(program: string, temper: 'warm' | 'cold' = 'warm'): () 
           children.delete(child)
           listener(exit)
         }
-        // `close` comes after the last report and the last of stderr, `exit` may come before them.
-        child.once('close', (code, signal) => report({ code, signal, said }))
+        // Unlike `exit`, `close` fires after the last report and the end of stderr.
+        child.once('close', (code, signal) => report({ code, signal, said: stderrTail }))
         child.once('error', (error) => report({ code: null, signal: null, said: error.message }))
       },
       kill() {
@@ -62,7 +67,7 @@ export function nodeFork(program: string, temper: 'warm' | 'cold' = 'warm'): () 
   }
 }
 
-/** Real time from Node's monotonic clock. */
+/** A supervisor clock backed by Node's monotonic clock. */
 export const realClock: Clock = {
   now: () => performance.now(),
   after(ms, task) {

@@ -1,7 +1,7 @@
 /**
- * The process a run lives in. Its main thread evaluates nothing: it passes commands to the
- * simulation thread, forwards the trace out of shared memory and tells that it is alive, also
- * while that thread hangs.
+ * The process that executes runs. Its main thread evaluates no lab code. It passes commands to the
+ * simulation thread, forwards the trace from shared memory, and sends heartbeats even if that
+ * thread hangs.
  */
 import { fileURLToPath } from 'node:url'
 import { Worker } from 'node:worker_threads'
@@ -13,7 +13,7 @@ import { Forwarder } from './simulation/trace-forwarder.ts'
 import { SqlDesk } from './sql/query-service.ts'
 import { SharedForwarder } from './threads/forwarder.ts'
 
-/** Local time and language of the machine must not reach a run. */
+/** The machine's time zone must not affect a run. */
 process.env.TZ = 'UTC'
 requireNoCodeGeneration()
 
@@ -23,11 +23,11 @@ interface ParentPort {
   postMessage(message: unknown): void
   on(event: 'message', listener: (event: { data: unknown }) => void): void
 }
-/** Electron's utility processes talk through a port, Node's forks through the process. */
-const electron = (process as unknown as { parentPort?: ParentPort }).parentPort
+/** Electron utility processes communicate through a port, and Node forks through `process`. */
+const electronPort = (process as unknown as { parentPort?: ParentPort }).parentPort
 
 function send(report: Report): void {
-  if (electron !== undefined) electron.postMessage(report)
+  if (electronPort !== undefined) electronPort.postMessage(report)
   else process.send?.(report)
 }
 
@@ -38,31 +38,33 @@ const files: ThreadData = {
     program: new URL('./server.worker.js', import.meta.url).href,
     machine: machineIn(process.argv),
   },
-  // A process started for one command only is not warmed up for what it may never be asked.
+  // A process that is started for a single command skips the warm-up, which it might not need.
   isWarm: !process.argv.includes('--cold'),
 }
 const forwarder = new Forwarder(send)
-const desk = new SqlDesk(new URL('./sql.worker.js', import.meta.url), files.image)
-/** Of a run on threads, while there is one. */
-let shared: SharedForwarder | null = null
+const sqlService = new SqlDesk(new URL('./sql.worker.js', import.meta.url), files.image)
+/** The forwarder of the current run on real threads, if there is one. */
+let sharedForwarder: SharedForwarder | null = null
 const worker = new Worker(new URL('./simulation.worker.js', import.meta.url), {
   workerData: files,
-  // The young grow only where many survive: large runs then copy their open calls half as often.
+  // The young generation grows only if many objects survive. This limit halves how often large runs
+  // copy their open calls.
   resourceLimits: { maxOldGenerationSizeMb: 4_096, maxYoungGenerationSizeMb: 96 },
   env: { TZ: 'UTC' },
 })
 
 worker.on('message', (message: ThreadMessage) => {
-  if (message.type === 'seal') desk.keep({ ...message, trace: forwarder.sealed() })
-  else if (message.type === 'share') shared = new SharedForwarder(send, message.run, message.memory)
-  else if (message.type === 'lane' && shared !== null) shared.joined(message.lane)
+  if (message.type === 'seal') sqlService.keep({ ...message, trace: forwarder.sealed() })
+  else if (message.type === 'share')
+    sharedForwarder = new SharedForwarder(send, message.run, message.memory)
+  else if (message.type === 'lane' && sharedForwarder !== null) sharedForwarder.joined(message.lane)
   else if (message.type !== 'report') forwarder.hear(message)
   else {
-    if (message.report.type === 'done') (shared ?? forwarder).flush(true)
+    if (message.report.type === 'done') (sharedForwarder ?? forwarder).flush(true)
     send(message.report)
     if (!/^(done|sweep-done|judged)$/.test(message.report.type)) return
     forwarder.end()
-    shared = null
+    sharedForwarder = null
   }
 })
 worker.on('error', (error) => {
@@ -71,29 +73,30 @@ worker.on('error', (error) => {
 })
 worker.on('exit', (code) => process.exit(code === 0 ? 71 : code))
 
-// Ctrl-C in a terminal reaches the whole group; whoever started us decides what becomes of us.
+// Ctrl-C in a terminal signals the whole process group. The parent decides when this process ends.
 process.on('SIGINT', () => {})
 
-const beat = setInterval(() => {
-  const following = shared ?? forwarder
-  following.flush()
+const heartbeat = setInterval(() => {
+  const activeForwarder = sharedForwarder ?? forwarder
+  activeForwarder.flush()
   const memoryMb = process.memoryUsage.rss() / (1 << 20)
-  desk.look(memoryMb)
+  sqlService.look(memoryMb)
   const { user, system } = process.cpuUsage()
   const cpuMs = (user + system) / 1000
-  send({ type: 'alive', memoryMb, cpuMs, at: following.position() })
+  send({ type: 'alive', memoryMb, cpuMs, at: activeForwarder.position() })
 }, heartbeatMs)
-beat.unref()
+heartbeat.unref()
 
-function obey(command: Command): void {
+function handleCommand(command: Command): void {
   if (command.type !== 'query') worker.postMessage(command)
   else {
     const { run, of, question } = command
-    void desk.ask(of, question).then((answer) => send({ type: 'answered', run, answer }))
+    void sqlService.ask(of, question).then((answer) => send({ type: 'answered', run, answer }))
   }
 }
-if (electron !== undefined) electron.on('message', ({ data }) => obey(data as Command))
+if (electronPort !== undefined)
+  electronPort.on('message', ({ data }) => handleCommand(data as Command))
 else {
-  process.on('message', (command) => obey(command as Command))
+  process.on('message', (command) => handleCommand(command as Command))
   process.on('disconnect', () => process.exit(0))
 }

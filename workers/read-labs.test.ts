@@ -24,7 +24,7 @@ after: [${after}]
 ---
 Text.
 `
-const sound = (id: string, text: string) => ({
+const validLab = (id: string, text: string) => ({
   [`${id}/note.md`]: text,
   [`${id}/lab.ts`]: '',
   [`${id}/checks.ts`]: '',
@@ -33,11 +33,11 @@ const sound = (id: string, text: string) => ({
   [`${id}/services/a.ts`]: '// a\r\n',
 })
 
-test('patterns: labs in reading order, chapters, glossary; templates and dot files left out', () => {
+test('reads labs in order with chapters and the glossary, and skips templates and dot files', () => {
   write({
-    ...sound('b-first', note('First', 'Data')),
-    ...sound('a-second', note('Second', 'Data', 'b-first')),
-    ...sound('_template', 'not looked at'),
+    ...validLab('b-first', note('First', 'Data')),
+    ...validLab('a-second', note('Second', 'Data', 'b-first')),
+    ...validLab('_template', 'not looked at'),
     'b-first/.DS_Store': '',
     'glossary.md': '## Term\nMeaning.\n',
     'README.md': 'not a lab',
@@ -52,12 +52,16 @@ test('patterns: labs in reading order, chapters, glossary; templates and dot fil
   ])
   expect(chapters).toEqual([{ title: 'Data', labs: ['b-first', 'a-second'] }])
   expect(glossary).toEqual([{ term: 'Term', meaning: 'Meaning.' }])
-  // One kind of line end, or the same lab would have two fingerprints.
+  // Line endings are normalized. Otherwise, the same lab could have two fingerprints.
   expect(readLabFiles(folder, 'b-first').files['services/a.ts']).toBe('// a\n')
 })
 
-test('patterns: every fault of every lab is a sentence that names it', () => {
-  write({ ...sound('one', note('One', 'Dato')), ...sound('two', 'no head'), 'glossary.md': '##' })
+test('reports every problem of every lab with its location', () => {
+  write({
+    ...validLab('one', note('One', 'Dato')),
+    ...validLab('two', 'no head'),
+    'glossary.md': '##',
+  })
   rmSync(path.join(folder, 'one/cards.md'))
   expect(readPatterns(folder)).toEqual({
     ok: false,

@@ -1,4 +1,4 @@
-/** Reads the labs' folders from the disk. */
+/** Reads lab folders from disk. */
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { textOfFile } from '../app/formats/decode-text.ts'
@@ -11,7 +11,7 @@ import type { Parsed } from '../app/lab/parse-result.ts'
 import { type Chapter, chaptersOf, readingOrder } from '../app/lab/reading-order.ts'
 import type { LabFiles } from '../app/protocol/run.ts'
 
-/** A lab as it lies on the disk, its texts taken apart. */
+/** A lab's files, with its lesson and cards parsed. */
 export interface PatternLab extends LabFiles {
   readonly note: Note
   readonly cards: readonly Card[]
@@ -24,7 +24,7 @@ export interface Patterns {
   readonly glossary: readonly Term[]
 }
 
-/** Ids of the labs in a folder: its subfolders, but for those that begin with `_` or `.`. */
+/** Returns the IDs of the labs in a folder. Subfolders that start with `_` or `.` are skipped. */
 export function labIds(folder: string): readonly string[] {
   return readdirSync(folder, { withFileTypes: true })
     .filter((entry) => entry.isDirectory() && /^[a-z0-9]/.test(entry.name))
@@ -32,17 +32,17 @@ export function labIds(folder: string): readonly string[] {
     .sort()
 }
 
-/** The files of one lab, none of them looked into. */
+/** Reads the files of one lab without parsing them. */
 export function readLabFiles(folder: string, id: string): LabFiles {
   return { id, files: oneForEach(readFolder(path.join(folder, id))) }
 }
 
-/** Every file below a folder: relative path with `/` → text, by path. */
+/** Reads every file below a folder. The keys are sorted relative paths with `/` separators. */
 export function readFolder(folder: string): Readonly<Record<string, string>> {
   const found: [string, string][] = []
   for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true })) {
     const file = path.join(entry.parentPath, entry.name)
-    // A dot file is an editor's or the system's.
+    // Dot files belong to an editor or the operating system.
     if (entry.name.startsWith('.') || !statSync(file).isFile()) continue
     const name = path.relative(folder, file).split(path.sep).join('/')
     const text = decodeFile(file)
@@ -52,20 +52,20 @@ export function readFolder(folder: string): Readonly<Record<string, string>> {
   return Object.fromEntries(found)
 }
 
-/** Reads and checks all labs; every fault of every lab is a sentence that names it. */
+/** Reads and validates all labs, and reports every problem with its lab's name. */
 export function readPatterns(folder: string): Parsed<Patterns> {
   const problems: string[] = []
   const labs: PatternLab[] = []
   for (const id of labIds(folder)) {
     const { files } = readLabFiles(folder, id)
-    const wrong = folderProblems(files)
-    problems.push(...wrong.map((problem) => `${id}: ${problem}`))
-    const note = read(`${id}/note.md`, files['note.md'], parseNote, problems)
-    const cards = read(`${id}/cards.md`, files['cards.md'], parseCards, problems)
+    const layoutProblems = folderProblems(files)
+    problems.push(...layoutProblems.map((problem) => `${id}: ${problem}`))
+    const note = parseFile(`${id}/note.md`, files['note.md'], parseNote, problems)
+    const cards = parseFile(`${id}/cards.md`, files['cards.md'], parseCards, problems)
     if (note !== null && cards !== null) labs.push({ id, files, note, cards })
   }
   const text = readText(path.join(folder, 'glossary.md'))
-  const glossary = text === null ? [] : read('glossary.md', text, parseGlossary, problems)
+  const glossary = text === null ? [] : parseFile('glossary.md', text, parseGlossary, problems)
   const ordered = readingOrder(
     labs.map((lab) => ({ id: lab.id, chapter: lab.note.chapter, after: lab.note.after, lab })),
   )
@@ -75,13 +75,13 @@ export function readPatterns(folder: string): Parsed<Patterns> {
   return { ok: true, value: { labs: ordered.value.map(({ lab }) => lab), chapters, glossary } }
 }
 
-function read<T>(
+function parseFile<T>(
   name: string,
   text: string | undefined,
   parse: (text: string) => Parsed<T>,
   problems: string[],
 ): T | null {
-  // A missing file is told of once, with the folder's faults.
+  // A missing file is already reported with the folder's problems.
   if (text === undefined) return null
   const result = parse(text)
   if (result.ok) return result.value

@@ -1,6 +1,6 @@
 /**
- * The thread that talks to a real PostgreSQL server: the simulation's own must not await, so it
- * sleeps until this one has an answer.
+ * The thread that communicates with a real PostgreSQL server. The simulation thread must not await,
+ * so it blocks until this thread responds.
  */
 import { type MessagePort, workerData } from 'node:worker_threads'
 import type { Tenants } from './postgres/server/accounts.ts'
@@ -8,26 +8,25 @@ import { launch, type Place, type Server } from './postgres/server/launch.ts'
 import { Cluster } from './postgres/server/lockstep-connections.ts'
 import { Signal } from './postgres/server/signal.ts'
 
-/** What the thread is started with. */
 export interface ServerData {
   readonly place: Place
-  /** A signal: there is an answer. */
+  /** The signal that a response is ready. */
   readonly answered: Int32Array
   readonly port: MessagePort
 }
 
-/** What can be asked: a function of this object, with plain data. */
-export type Asked = typeof asked
+/** The operations that this thread offers. Their arguments and results are plain data. */
+export type Asked = typeof operations
 
 const { place, answered, port } = workerData as ServerData
 const signal = new Signal(answered)
 let server: Server | null = null
 let cluster: Cluster | null = null
 
-const asked = {
-  /** A server whose database is empty, in place of the one there was. */
+const operations = {
+  /** Replaces the current server with one that has an empty database. */
   async start(tenants: Tenants): Promise<void> {
-    await asked.stop()
+    await operations.stop()
     server = await launch(place)
     cluster = await Cluster.open(server.address, tenants)
   },
@@ -38,22 +37,22 @@ const asked = {
     server = null
   },
   connect: (user: string) => cluster!.connect(user),
-  step: (...sent: Parameters<Cluster['step']>) => cluster!.step(...sent),
+  step: (...args: Parameters<Cluster['step']>) => cluster!.step(...args),
   cancel: (line: number) => cluster!.cancel(line),
   blockersOf: (line: number) => cluster!.blockersOf(line),
   rest: () => cluster!.rest(),
   reseed: async (seed: number) => cluster!.reseed(seed),
 }
 
-function tell(answer: { readonly value?: unknown; readonly error?: string }): void {
-  port.postMessage(answer)
+function respond(response: { readonly value?: unknown; readonly error?: string }): void {
+  port.postMessage(response)
   signal.set()
 }
 
-port.on('message', ([name, ...words]: [keyof Asked, ...unknown[]]) => {
-  const act = asked[name] as (...words: unknown[]) => Promise<unknown>
-  act(...words).then(
-    (value) => tell({ value }),
-    (error: Error) => tell({ error: error.message }),
+port.on('message', ([name, ...args]: [keyof Asked, ...unknown[]]) => {
+  const operation = operations[name] as (...args: unknown[]) => Promise<unknown>
+  operation(...args).then(
+    (value) => respond({ value }),
+    (error: Error) => respond({ error: error.message }),
   )
 })

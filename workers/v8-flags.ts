@@ -1,16 +1,20 @@
-/** How V8 compiles the WebAssembly of a process: Postgres, and what strips types. */
+/** Configures how V8 compiles WebAssembly modules, namely PostgreSQL and the type stripper. */
 import { setFlagsFromString } from 'node:v8'
 
 /**
- * So much of a function runs before it is compiled a second time, for speed. V8 counts in bytes of
- * code passed, so that a huge `switch` like Postgres' parser seems hot after a few statements and
- * takes longer to compile than a whole run does. What is hot in earnest still gets there.
- * Sooner would make a long sweep a tenth faster, and cost more than that in its first 1,000 runs.
+ * The execution budget after which V8 recompiles a function with optimizations. V8 counts bytes of
+ * code, so with the default budget, a huge `switch` such as the PostgreSQL parser looks hot after a
+ * few statements and takes longer to compile than a whole run. Code that is really hot still
+ * reaches this budget. A lower value would make long sweeps 10% faster, but would cost more than
+ * that in the first 1,000 runs.
  */
-const optimizedAfter = 1_000_000_000
+const tieringBudget = 1_000_000_000
 
-/** Has nothing checked or compiled before it is needed. Call it before a module is compiled. */
+/**
+ * Defers WebAssembly validation and optimization until they are needed. Call this before compiling
+ * a module.
+ */
 export function compileSparingly(): void {
-  setFlagsFromString(`--wasm-tiering-budget=${optimizedAfter}`)
+  setFlagsFromString(`--wasm-tiering-budget=${tieringBudget}`)
   setFlagsFromString('--wasm-lazy-validation')
 }

@@ -77,13 +77,13 @@ test('compares the messages, statements, and failures of two runs', () => {
     Calls timed out                  1 | 1 | = |
     Calls refused, lost or failed    0 | 1 | +1 |
     Handlers that threw              1 | 1 | = |
-    Handlers that threw order        1 | 0 | −1 | −100 %
+    Handlers that threw order        1 | 0 | −1 | −100%
     Handlers that threw stock        0 | 1 | +1 |
     Crashes                          0 | 1 | +1 |
     Ended shop.place                 1 | 1 | = |
     Failed shop.place                1 | 1 | = |
     Throughput shop.place 1/s        1 | 1 | = |
-    P50 shop.place ms                3 | 4.5 | +1.5 | +50 %
+    P50 shop.place ms                3 | 4.5 | +1.5 | +50%
     P95 shop.place ms                9 | 9 | = |
     P99 shop.place ms                12 | 12 | = |
     Events                           5 | 18 | +13 | × 3.6
@@ -113,11 +113,11 @@ test('counts a call as a retry only after a failure in the same handler', () => 
 test.each([
   [0, 0, '=', ''],
   [0, 4, '+4', ''],
-  [4, 0, '−4', '−100 %'],
+  [4, 0, '−4', '−100%'],
   [4, 8, '+4', '× 2'],
-  [1_000, 1_001, '+1', '+0.1 %'],
+  [1_000, 1_001, '+1', '+0.1%'],
   [12.34, 12.31, '=', ''],
-  [3.1, 4.2, '+1.1', '+35 %'],
+  [3.1, 4.2, '+1.1', '+35%'],
   [null, 4, '', ''],
 ])('formats the change from %s to %s as %s, %s', (a, b, difference, share) => {
   const line = { group: 'Run', label: '', unit: '', of: '', a, b } as const

@@ -1,41 +1,41 @@
 /**
- * A run's own tables as SQL sees them, written once: Postgres' definitions, the views of an
- * instant, the reference beside the query box and the one in the authors' guide come from here.
+ * Defines the SQL tables that describe a run. The PostgreSQL definitions, the point-in-time views,
+ * and the references in the query pane and the authors' guide are all generated from this file.
  */
 
-/** A column; `type` is Postgres' name for it. */
+/** A column. `type` is its PostgreSQL type, and `says` is its description. */
 export interface RunColumn {
   readonly name: string
   readonly type: 'integer' | 'numeric' | 'double precision' | 'text' | 'boolean' | 'jsonb'
   readonly says: string
   /**
-   * It is known once the event in this column has happened. At an instant before, it is null, or
-   * `meanwhile`.
+   * The column that holds the event at which this value becomes known. Before that event, the value
+   * is `meanwhile`, or null by default.
    */
   readonly since?: string
   readonly meanwhile?: string
 }
 
-/** A table. One without an `event` column is of the whole run. */
+/** A table. A table without an `event` column describes the whole run. */
 export interface RunTable {
   readonly name: string
   readonly says: string
   readonly columns: readonly RunColumn[]
 }
 
-type Row = readonly [name: string, type: RunColumn['type'], says: string]
+type ColumnSpec = readonly [name: string, type: RunColumn['type'], says: string]
 
-const plain = (rows: readonly Row[]): RunColumn[] =>
+const defineColumns = (rows: readonly ColumnSpec[]): RunColumn[] =>
   rows.map(([name, type, says]) => ({ name, type, says }))
-const since = (event: string, rows: readonly Row[]): RunColumn[] =>
-  plain(rows).map((column) => ({ ...column, since: event }))
+const defineLateColumns = (event: string, rows: readonly ColumnSpec[]): RunColumn[] =>
+  defineColumns(rows).map((column) => ({ ...column, since: event }))
 
-/** The tables. All times are virtual ms; `event` is the row of the trace. */
+/** The tables of a run. Times are in virtual milliseconds, and `event` is a trace row. */
 export const runTables: readonly RunTable[] = [
   {
     name: 'events',
     says: 'Every row of the trace.',
-    columns: plain([
+    columns: defineColumns([
       ['event', 'integer', 'its number, from 1'],
       ['at_ms', 'numeric', 'when'],
       ['kind', 'text', 'send, receive, deliver, execute, crash, log, …'],
@@ -54,7 +54,7 @@ export const runTables: readonly RunTable[] = [
     name: 'messages',
     says: 'Whatever was sent from one to another: calls and their answers, events and deliveries.',
     columns: [
-      ...plain([
+      ...defineColumns([
         ['event', 'integer', 'where it left'],
         ['sent_ms', 'numeric', 'when'],
         ['kind', 'text', 'call, reply, error, publish, delivery'],
@@ -71,7 +71,7 @@ export const runTables: readonly RunTable[] = [
         says: 'where it arrived or was lost',
         since: 'end_event',
       },
-      ...since('end_event', [
+      ...defineLateColumns('end_event', [
         ['received_ms', 'numeric', 'when it arrived; null if it did not'],
         ['lost', 'boolean', 'it was lost on its way'],
       ]),
@@ -81,7 +81,7 @@ export const runTables: readonly RunTable[] = [
     name: 'calls',
     says: "One row a call, the load's requests included.",
     columns: [
-      ...plain([
+      ...defineColumns([
         ['event', 'integer', 'the call'],
         ['sent_ms', 'numeric', 'when'],
         ['caller', 'text', 'instance or load'],
@@ -100,7 +100,7 @@ export const runTables: readonly RunTable[] = [
         since: 'end_event',
         meanwhile: "'pending'",
       },
-      ...since('end_event', [
+      ...defineLateColumns('end_event', [
         ['end_ms', 'numeric', 'when'],
         ['latency_ms', 'numeric', 'from call to end'],
         ['result', 'jsonb', 'what it answered'],
@@ -112,7 +112,7 @@ export const runTables: readonly RunTable[] = [
     name: 'spans',
     says: 'Stretches of work as the Trace pane draws them.',
     columns: [
-      ...plain([
+      ...defineColumns([
         ['event', 'integer', 'where it began'],
         ['from_ms', 'numeric', 'when'],
         [
@@ -127,7 +127,7 @@ export const runTables: readonly RunTable[] = [
         ['request', 'integer', 'the event of the request it is work for'],
       ]),
       { name: 'end_event', type: 'integer', says: 'where it ended', since: 'end_event' },
-      ...since('end_event', [
+      ...defineLateColumns('end_event', [
         ['to_ms', 'numeric', 'when'],
         ['duration_ms', 'numeric', 'from its beginning to its end'],
         ['failed', 'boolean', 'it ended in an error, or died with its instance'],
@@ -137,7 +137,7 @@ export const runTables: readonly RunTable[] = [
   {
     name: 'checks',
     says: 'What the checks said of the whole run.',
-    columns: plain([
+    columns: defineColumns([
       ['name', 'text', ''],
       ['kind', 'text', 'always, eventually, sometimes'],
       ['held', 'boolean', 'of a sometimes: it was seen'],
@@ -150,7 +150,7 @@ export const runTables: readonly RunTable[] = [
   {
     name: 'metrics',
     says: 'Totals of every metric over the whole run; latencies in ms.',
-    columns: plain([
+    columns: defineColumns([
       ['name', 'text', 'order.placeOrder, clients.placeOrder, …'],
       ['count', 'integer', 'samples'],
       ['rate', 'double precision', 'per virtual second'],
@@ -165,17 +165,17 @@ export const runTables: readonly RunTable[] = [
   },
 ]
 
-/** Tables of the whole run: at an instant they are what they are at the end. */
+/** The tables that always show the final result, regardless of the selected point in time. */
 export const wholeRunTables: readonly string[] = ['checks', 'metrics']
 
-/** A name as it must be written in SQL: in quotes where it is a reserved word. */
+/** Quotes an SQL identifier if it is a reserved word or contains special characters. */
 export function sqlName(name: string): string {
   return /^[a-z_][a-z0-9_]*$/.test(name) && !reserved.has(name)
     ? name
     : `"${name.replaceAll('"', '""')}"`
 }
 
-/** Reserved words of PostgreSQL that one might take for a service or a table. */
+/** The PostgreSQL reserved words that could plausibly be the name of a service or table. */
 const reserved = new Set(
   `all analyse analyze and any array as asc both case cast check collate column constraint create
   default desc distinct do else end except false fetch for foreign from grant group having in

@@ -1,34 +1,34 @@
-/** Whom a name means that stands in a lab, a fault or a link. */
+/** Resolves the target names that labs, faults, and links use. */
 import type { Lane } from './format.ts'
 
-/** The program a service is deployed with; its file names no version. */
+/** The version with which a service is first deployed. Its file name has no version suffix. */
 export const firstVersion = 'v1'
 
-/** Name of the file, less its ending, that a version of a service runs: `shop`, `shop@v2`. */
+/** Returns the base file name of a service version, such as `shop` or `shop@v2`. */
 export function programOf(service: string, version: string): string {
   return version === firstVersion ? service : `${service}@${version}`
 }
 
-/** The service of an instance, by its name: `store#2` is one of `store`. */
+/** Returns the service of an instance name, such as `store` for `store#2`. */
 export const serviceOf = (instance: string): string => instance.replace(/#\d+$/, '')
 
-/** Names of the instances that a service begins with: the only one has no number. */
+/** Returns the names of a service's initial instances. A single instance has no number. */
 export const instanceNames = (service: string, count: number): string[] =>
   count === 1 ? [service] : Array.from({ length: count }, (_, i) => `${service}#${i + 1}`)
 
-/** Begins a name that means all who are at a place: `place:eu`. */
+/** The prefix of a target that matches every lane in a location, as in `place:eu`. */
 export const placePrefix = 'place:'
 
-/** Begins the name by which a fault means a database. */
+/** The prefix of a fault target that names a database. */
 export const databasePrefix = 'database/'
 
-/** The database that a fault's target names, `database/order`; null for anything else. */
+/** Returns the database name in a target such as `database/order`, or null for other targets. */
 export const databaseNamed = (target: string): string | null =>
   target.startsWith(databasePrefix) ? target.slice(databasePrefix.length) : null
 
 /**
- * Does a name mean this one: `*`, its service, itself, or its place? The first instance of a
- * service may have no number, and is `order#1` all the same.
+ * Returns whether a target matches a lane by wildcard, service, instance, or location. `order#1`
+ * also matches a first instance that has no number.
  */
 export function matchesTarget(name: string, lane: Omit<Lane, 'kind'>): boolean {
   if (name === '*' || name === lane.service || name === lane.name) return true
@@ -36,10 +36,10 @@ export function matchesTarget(name: string, lane: Omit<Lane, 'kind'>): boolean {
   return name.endsWith('#1') && lane.name === lane.service && name.slice(0, -2) === lane.name
 }
 
-/** The name that means this instance alone, among all lanes of a run. */
-export function ownName({ name, service }: Named, lanes: readonly Named[]): string {
+/** Returns a target name that matches only this instance among the lanes of a run. */
+export function ownName({ name, service }: NamedLane, lanes: readonly NamedLane[]): string {
   const isFirst = name === service && lanes.some((lane) => lane.name === `${service}#2`)
   return isFirst ? `${name}#1` : name
 }
 
-type Named = Pick<Lane, 'name' | 'service'>
+type NamedLane = Pick<Lane, 'name' | 'service'>

@@ -1,27 +1,27 @@
 /**
- * Where an instant lies on the time bar, from 0 to 1. Stretches in which nothing happens are folded
- * to a narrow gap, so that a second of work in an hour of waiting can be seen and taken hold of:
+ * Maps times to timeline positions from 0 to 1. Idle periods are collapsed to a narrow gap, so that
+ * one second of work in an idle hour remains visible and selectable:
  *
  *   time      0 ▌▐▌▌ 1 s ·························· 58 s ▐▌▌▐ 60 s
  *   position  0 ▌▐▌▌ 0.32 ··· 0.36 ▐▌▌▐ 1
  */
 
-/** A part of the bar in which position grows evenly with time. */
+/** A part of the timeline in which position is linear in time. */
 export interface Segment {
   readonly fromUs: number
   readonly toUs: number
   readonly from: number
   readonly to: number
-  /** Nothing happens in it, and it is drawn narrower than it is. */
+  /** True if the segment is idle and is drawn collapsed. */
   readonly folded: boolean
 }
 
-/** Along the whole run a stretch of this share, or longer, is folded … */
-const longestIdle = 0.04
-/** … to this share of the bar. */
+/** An idle period is collapsed if it lasts at least this fraction of the run. */
+const minIdleFraction = 0.04
+/** The width of a collapsed period, as a fraction of the timeline. */
 const foldedWidth = 0.012
 
-/** The run's time laid out along the bar. */
+/** A piecewise linear mapping between run time and timeline position. */
 export class TimeMap {
   readonly segments: readonly Segment[]
 
@@ -29,7 +29,7 @@ export class TimeMap {
     this.segments = segments
   }
 
-  /** Position of an instant, within 0 to 1. */
+  /** Returns the position of a time, from 0 to 1. */
   positionOf(timeUs: number): number {
     const { segments } = this
     if (segments.length === 0) return 0
@@ -45,7 +45,7 @@ export class TimeMap {
     return from + (to - from) * Math.min(1, Math.max(0, share))
   }
 
-  /** Instant at a position. */
+  /** Returns the time at a position. */
   timeOf(position: number): number {
     for (const { fromUs, toUs, from, to } of this.segments) {
       if (position > to) continue
@@ -56,24 +56,29 @@ export class TimeMap {
   }
 }
 
-/** What is folded: stretches of that share of what is laid out, to that share of the bar. */
+/**
+ * Idle periods of at least the fraction `least` of the time range are collapsed to the fraction
+ * `width` of the timeline.
+ */
 export interface Folding {
   readonly least: number
   readonly width: number
 }
-const usualFolding: Folding = { least: longestIdle, width: foldedWidth }
+const defaultFolding: Folding = { least: minIdleFraction, width: foldedWidth }
 
-/** Lays out `endUs` of time, given where something happens: bins of `binUs`, occupied or not. */
+/**
+ * Builds the scale from 0 to `endUs`. `occupied` reports whether a bin of `binUs` contains events.
+ */
 export function timeMapOf(
   occupied: (bin: number) => boolean,
   binUs: number,
   endUs: number,
-  { least, width }: Folding = usualFolding,
+  { least, width }: Folding = defaultFolding,
 ): TimeMap {
   return windowMapOf(occupied, binUs, 0, endUs, { least, width })
 }
 
-/** Lays out a part of the run. */
+/** Builds the scale for part of the run. */
 export function windowMapOf(
   occupied: (bin: number) => boolean,
   binUs: number,
@@ -83,34 +88,34 @@ export function windowMapOf(
 ): TimeMap {
   const first = Math.floor(fromUs / binUs)
   const end = Math.max(first + 1, Math.ceil(toUs / binUs))
-  const leastBins = Math.max(4, Math.ceil((end - first) * least))
+  const minIdleBins = Math.max(4, Math.ceil((end - first) * least))
   const idle: { from: number; to: number }[] = []
   for (let bin = first, start = -1; bin <= end; bin++) {
     const empty = bin < end && !occupied(bin)
     if (empty && start < 0) start = bin
     if (empty || start < 0) continue
     const [from, to] = [Math.max(fromUs, start * binUs), Math.min(bin * binUs, toUs)]
-    if (bin - start >= leastBins) idle.push({ from, to })
+    if (bin - start >= minIdleBins) idle.push({ from, to })
     start = -1
   }
   const idleUs = idle.reduce((sum, { from, to }) => sum + to - from, 0)
   const busyUs = toUs - fromUs - idleUs
-  // A stretch without any event is even.
+  // A range without events uses a linear scale.
   if (busyUs <= 0) return new TimeMap([{ fromUs, toUs, from: 0, to: 1, folded: false }])
-  const room = 1 - idle.length * width
+  const busyWidth = 1 - idle.length * width
   const segments: Segment[] = []
-  let at = 0
+  let position = 0
   let timeUs = fromUs
   const add = (untilUs: number, share: number, folded: boolean) => {
     if (untilUs <= timeUs) return
-    segments.push({ fromUs: timeUs, toUs: untilUs, from: at, to: at + share, folded })
-    at += share
+    segments.push({ fromUs: timeUs, toUs: untilUs, from: position, to: position + share, folded })
+    position += share
     timeUs = untilUs
   }
   for (const { from, to } of idle) {
-    add(from, ((from - timeUs) / busyUs) * room, false)
+    add(from, ((from - timeUs) / busyUs) * busyWidth, false)
     add(to, width, true)
   }
-  add(toUs, ((toUs - timeUs) / busyUs) * room, false)
+  add(toUs, ((toUs - timeUs) / busyUs) * busyWidth, false)
   return new TimeMap(segments)
 }

@@ -1,42 +1,40 @@
 /**
- * Where work belongs in a trace, as text that outlives the code that does it: W3C's `traceparent`,
- * as OpenTelemetry sends it along. Its ids are the rows of the request and of where it was taken,
- * the same as in exported traces, which have the run's own half before the request's.
+ * Serializes a trace context as a W3C `traceparent`, so that it can be stored with deferred work.
+ * The trace ID is the request's row, and the span ID is the row at which the context was captured.
+ * Exported traces use the same IDs, with a run prefix in the first half of the trace ID.
  *
- *   00-0000000000000000000000000000002a-0000000000000031-01      request 42, taken at row 49
+ *   00-0000000000000000000000000000002a-0000000000000031-01      request 42, captured at row 49
  */
 
-/** A place in a trace. */
 export interface TraceContext {
-  /** Row of the request. */
+  /** The row of the request. */
   readonly request: number
-  /** Row that the code descended from which took it. */
+  /** The row that caused the code that captured the context. */
   readonly row: number
 }
 
-const shape = /00-0{16}([0-9a-f]{16})-([0-9a-f]{16})-01/
-const whole = new RegExp(`^${shape.source}$`)
-/** Characters of a context. */
-const length = 55
+const pattern = /00-0{16}([0-9a-f]{16})-([0-9a-f]{16})-01/
+const exactPattern = new RegExp(`^${pattern.source}$`)
+/** The length of a `traceparent` string. */
+const traceparentLength = 55
 
-/** A row as the eight bytes that other tools know a span by. */
+/** Formats a row as an 8-byte hexadecimal span ID. */
 export const spanId = (row: number) => row.toString(16).padStart(16, '0')
 
-/** Writes it down. */
 export const contextText = ({ request, row }: TraceContext) =>
   `00-${spanId(0)}${spanId(request)}-${spanId(row)}-01`
 
-/** Reads it back; null for whatever else it is. */
+/** Parses a `traceparent` that Orrery generated. Returns null for any other value. */
 export function contextOf(text: unknown): TraceContext | null {
-  const found = typeof text === 'string' ? whole.exec(text) : null
-  if (found === null) return null
-  return { request: Number.parseInt(found[1]!, 16), row: Number.parseInt(found[2]!, 16) }
+  const match = typeof text === 'string' ? exactPattern.exec(text) : null
+  if (match === null) return null
+  return { request: Number.parseInt(match[1]!, 16), row: Number.parseInt(match[2]!, 16) }
 }
 
-/** Where the context ends that the byte at `at` is part of; 0 if it is part of none. */
+/** Returns the end of the `traceparent` that contains the byte at `at`, or 0 if there is none. */
 export function contextEnd(bytes: Uint8Array, at: number): number {
-  const from = Math.max(0, at - length + 1)
-  const text = String.fromCharCode(...bytes.subarray(from, at + length))
-  const found = shape.exec(text)
-  return found !== null && from + found.index <= at ? from + found.index + length : 0
+  const from = Math.max(0, at - traceparentLength + 1)
+  const text = String.fromCharCode(...bytes.subarray(from, at + traceparentLength))
+  const match = pattern.exec(text)
+  return match !== null && from + match.index <= at ? from + match.index + traceparentLength : 0
 }

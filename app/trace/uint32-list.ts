@@ -1,6 +1,6 @@
 /**
- * A list of whole numbers below 2³² that grows: four bytes each, where an array takes eight or
- * more.
+ * A growable list of unsigned 32-bit integers. It uses four bytes per item, whereas an array uses
+ * at least eight.
  */
 export class Uint32List {
   length = 0
@@ -21,7 +21,7 @@ export class Uint32List {
     this.#items[index] = item
   }
 
-  /** In an ascending list, how many items are at most `item`. */
+  /** Returns the number of items that are less than or equal to `item`. The list must be sorted. */
   countUpTo(item: number): number {
     let low = 0
     let high = this.length
@@ -33,13 +33,16 @@ export class Uint32List {
     return low
   }
 
-  /** In an ascending list, the last item at most `item`, 0 if there is none. */
+  /**
+   * Returns the last item that is less than or equal to `item`, or 0 if there is none. The list
+   * must be sorted.
+   */
   lastUpTo(item: number): number {
     const count = this.countUpTo(item)
     return count === 0 ? 0 : this.#items[count - 1]!
   }
 
-  /** Adds to an ascending list where it belongs; near the end it costs next to nothing. */
+  /** Inserts an item into a sorted list. This is fast if the item belongs near the end. */
   insert(item: number): void {
     this.push(item)
     let at = this.length - 1

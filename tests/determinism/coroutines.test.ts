@@ -1,6 +1,6 @@
 /**
- * Handlers that wait for the engine alone run without promises. What happens, and in which order,
- * is what promises would have made of it.
+ * Handlers that only await the engine are compiled to generators. These tests verify that they
+ * produce the same events, in the same order, as promises.
  */
 import path from 'node:path'
 import { beforeAll, expect, test } from 'vitest'
@@ -23,7 +23,7 @@ beforeAll(() => {
   })
 })
 
-/** What handlers are put together from: `aside` has microtasks of its own. */
+/** The building blocks of the generated handlers. `aside` queues its own microtasks. */
 const statements = [
   'await sleep(0.4)',
   'await work(0.3)',
@@ -62,8 +62,8 @@ export default lab({
 })
 `
 
-/** The same lab; a file that names `Promise` has no coroutines. */
-function specOf(seed: number, hasPromises: boolean): RunSpec {
+/** Generates a lab from a seed. Mentioning `Promise` in a file disables its coroutines. */
+function generateSpec(seed: number, hasPromises: boolean): RunSpec {
   const random = new Random(seed, 1)
   const body = () =>
     Array.from({ length: 1 + random.below(6) }, () => statements[random.below(statements.length)])
@@ -71,22 +71,25 @@ function specOf(seed: number, hasPromises: boolean): RunSpec {
   const end = hasPromises ? 'void Promise\n' : ''
   const front = `${head}handle('ask', async (n) => {\n${body().join('\n')}\n})\n${end}`
   const limited = '{ concurrency: 2 }'
-  const answers = body().filter((line) => !line!.includes('back'))
-  const back = `${head}handle('ask', async (n) => {\n${answers.join('\n')}\nreturn n\n}, ${limited})
+  const backStatements = body().filter((line) => !line!.includes('back'))
+  const back = `${head}handle('ask', async (n) => {\n${backStatements.join('\n')}\nreturn n\n}, ${limited})
 handle('bad', async (n) => { throw new TypeError(String(n)) })\n${end}`
   const faults: Fault[] = [
     { kind: 'crash', target: 'back#1', when: { event: 40 + random.below(90) } },
   ]
-  return specWith(front, back, seed, faults)
+  return createSpec(front, back, seed, faults)
 }
 
-function specWith(front: string, back: string, seed: number, faults: Fault[]): RunSpec {
+function createSpec(front: string, back: string, seed: number, faults: Fault[]): RunSpec {
   const files = { 'services/front.ts': front, 'services/back.ts': back }
-  const of = { id: 'order', files: { 'lab.ts': lab, 'checks.ts': 'export default []\n', ...files } }
-  return { lab: of, variant: 'pattern', scenario: 'busy', seed, knobs: {}, faults }
+  const labFiles = {
+    id: 'order',
+    files: { 'lab.ts': lab, 'checks.ts': 'export default []\n', ...files },
+  }
+  return { lab: labFiles, variant: 'pattern', scenario: 'busy', seed, knobs: {}, faults }
 }
 
-async function traceOf(spec: RunSpec) {
+async function runSpec(spec: RunSpec) {
   const prepared = await host.prepare(spec)
   if (isProblem(prepared)) throw new Error(prepared.message)
   const { payloadBytes } = defaultLimits
@@ -109,17 +112,17 @@ async function traceOf(spec: RunSpec) {
   }
 }
 
-test('coroutines: the order of events is that of promises (150 programs, crashes)', {
+test('orders events as promises do in 150 generated programs with crashes', {
   timeout: 120_000,
 }, async () => {
   let fast = 0
   for (let seed = 1; seed <= 150; seed++) {
-    const ours = await traceOf(specOf(seed, false))
-    const promised = await traceOf(specOf(seed, true))
-    expect(promised.isFast).toBe(false)
-    expect(ours.print, `seed ${seed}`).toBe(promised.print)
-    expect(ours.rows).toBeGreaterThan(60)
-    if (ours.isFast) fast++
+    const withCoroutines = await runSpec(generateSpec(seed, false))
+    const withPromises = await runSpec(generateSpec(seed, true))
+    expect(withPromises.isFast).toBe(false)
+    expect(withCoroutines.print, `seed ${seed}`).toBe(withPromises.print)
+    expect(withCoroutines.rows).toBeGreaterThan(60)
+    if (withCoroutines.isFast) fast++
   }
   expect(fast).toBeGreaterThan(50)
 })
@@ -164,11 +167,11 @@ ${handler('await sleep(1); gate.open()')}`,
   ],
 ]
 
-test.each(unusual)('coroutines: the rewrite preserves %j', async (code, isFast) => {
+test.each(unusual)('preserves the behavior of %j', async (code, isFast) => {
   const head = `import { call, handle, log, sleep } from 'orrery'\n${aside};`
   const back = `${head}handle('ask', (n) => n)\nhandle('bad', () => { throw new Error('bad') })`
-  const ours = await traceOf(specWith(`${head}${code}\n`, back, 1, []))
-  const promised = await traceOf(specWith(`${head}${code}\nvoid Promise\n`, back, 1, []))
-  expect(promised.problem).toBeNull()
-  expect(ours).toEqual({ ...promised, isFast })
+  const withCoroutines = await runSpec(createSpec(`${head}${code}\n`, back, 1, []))
+  const withPromises = await runSpec(createSpec(`${head}${code}\nvoid Promise\n`, back, 1, []))
+  expect(withPromises.problem).toBeNull()
+  expect(withCoroutines).toEqual({ ...withPromises, isFast })
 })

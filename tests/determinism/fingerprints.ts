@@ -1,7 +1,7 @@
 /**
- * The fingerprints of many runs made in one process. A program of its own (golden.mjs builds it),
- * so that any Node, with any flags and in any environment, can be asked for them. Takes a request
- * as JSON in its first word; prints one JSON object: lab → `scenario variant seed` → fingerprint.
+ * Prints the fingerprints of many runs. golden.mjs builds this file as a standalone program, so
+ * that it can run under any Node version, flags, and environment. It takes a JSON request as its
+ * first argument, and prints the fingerprints as JSON, keyed by lab and by `scenario variant seed`.
  */
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -16,36 +16,36 @@ import { SimulationRunner, sha256 } from '../../workers/simulation/simulation-ru
 import { canRun, serversOver } from '../fixtures/server.ts'
 import { type Asked, keyOf, type LabPrints, type Prints, runsOf } from './runs.ts'
 
-/** What is asked of the program. */
 export interface Request {
-  /** Only these labs; absent: all. */
+  /** The labs to run. Defaults to all labs. */
   readonly labs?: readonly string[]
-  /** Only every n-th run of each lab, from the first on. */
+  /** Runs only every n-th run of each lab, starting with the first. */
   readonly every?: number
-  /** Leave out labs that need Postgres, as where there is no WebAssembly. */
+  /** Skips labs that need PostgreSQL, for environments without WebAssembly. */
   readonly withoutDatabases?: boolean
-  /** Collect garbage between slices of a run; needs --expose-gc. */
+  /** Collects garbage between the slices of a run. Requires --expose-gc. */
   readonly collecting?: boolean
-  /** Record row changes and keep no row, which must not matter. */
+  /** Records table changes but no trace rows, which must not affect the fingerprint. */
   readonly otherwiseRecorded?: boolean
-  /** Begin with the last run of the last lab: what was run before must not matter either. */
+  /** Reverses the order of labs and runs, which must not affect the fingerprints. */
   readonly backwards?: boolean
 }
 
-// Built to out/determinism/fingerprints.mjs.
+// This path is relative to the built file, out/determinism/fingerprints.mjs.
 const root = fileURLToPath(new URL('../../', import.meta.url))
 const patterns = path.join(root, 'patterns')
 const out = (...parts: string[]) => path.join(root, 'out', ...parts)
 
-async function printsOf(request: Request): Promise<Prints> {
+async function computeFingerprints(request: Request): Promise<Prints> {
   const host = new SimulationRunner({
     realm: out('workers', 'realm.js'),
     image: out('postgres', 'image.bin'),
     servers: serversOver(out()),
   })
   const prints: Record<string, LabPrints> = {}
-  const turned = <T>(list: readonly T[]) => (request.backwards ? [...list].reverse() : list)
-  for (const id of turned(request.labs ?? labIds(patterns))) {
+  const inRequestedOrder = <T>(list: readonly T[]) =>
+    request.backwards ? [...list].reverse() : list
+  for (const id of inRequestedOrder(request.labs ?? labIds(patterns))) {
     const lab = readLabFiles(patterns, id)
     if (!canRun(lab)) continue
     const definition = definitionOf(host.realm, lab)
@@ -53,27 +53,32 @@ async function printsOf(request: Request): Promise<Prints> {
     if (request.withoutDatabases && databasesOf(definition.spec).length > 0) continue
     const asked = runsOf(lab, definition.spec.scenarios)
     const runs: Record<string, string> = {}
-    for (const one of turned(asked.filter((_, index) => index % (request.every ?? 1) === 0))) {
-      runs[keyOf(one)] = await fingerprint(host, lab, one, request)
+    for (const run of inRequestedOrder(
+      asked.filter((_, index) => index % (request.every ?? 1) === 0),
+    )) {
+      runs[keyOf(run)] = await fingerprint(host, lab, run, request)
     }
-    prints[id] = { shipped: shippedOf(lab, asked), runs }
+    prints[id] = { shipped: digestVariants(lab, asked), runs }
   }
   return prints
 }
 
-/** Whether the lab is the one the golden file was written of, over all variants. */
-function shippedOf(lab: LabFiles, asked: readonly Asked[]): string {
-  const variants = [...new Set(asked.map(({ variant }) => variant))]
+/**
+ * Returns the digests of the lab's variants, which show whether its files have changed since the
+ * golden file was written.
+ */
+function digestVariants(lab: LabFiles, runs: readonly Asked[]): string {
+  const variants = [...new Set(runs.map(({ variant }) => variant))]
   return variants.map((variant) => shippedDigest(lab, variant)).join(' ')
 }
 
-async function fingerprint(host: SimulationRunner, lab: LabFiles, asked: Asked, request: Request) {
-  const { variant, scenario, seed } = asked
+async function fingerprint(host: SimulationRunner, lab: LabFiles, run: Asked, request: Request) {
+  const { variant, scenario, seed } = run
   const spec: RunSpec = { lab, variant, scenario, seed, knobs: {} }
-  const name = `${lab.id} ${keyOf(asked)}`
+  const name = `${lab.id} ${keyOf(run)}`
   const prepared = await host.prepare(spec)
   if (isProblem(prepared)) throw new Error(`${name}: ${prepared.message}`)
-  const ready = await host.begin(prepared, recordingFor(request))
+  const ready = await host.begin(prepared, createRecording(request))
   if (isProblem(ready)) throw new Error(`${name}: ${ready.message}`)
   await host.advance(ready.session, request.collecting ? collect : () => {})
   if (request.collecting) collect()
@@ -82,7 +87,7 @@ async function fingerprint(host: SimulationRunner, lab: LabFiles, asked: Asked, 
 
 const collect = (globalThis as { gc?: () => void }).gc ?? (() => {})
 
-function recordingFor({ otherwiseRecorded = false }: Request): Recording {
+function createRecording({ otherwiseRecorded = false }: Request): Recording {
   const { traceRows, payloadBytes } = defaultLimits
   return {
     options: { rows: otherwiseRecorded ? 0 : traceRows, payloadBytes, hash: sha256() },
@@ -92,5 +97,5 @@ function recordingFor({ otherwiseRecorded = false }: Request): Recording {
   }
 }
 
-const prints = await printsOf(JSON.parse(process.argv[2] ?? '{}'))
+const prints = await computeFingerprints(JSON.parse(process.argv[2] ?? '{}'))
 process.stdout.write(`${JSON.stringify(prints)}\n`, () => process.exit(0))

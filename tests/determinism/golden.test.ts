@@ -1,7 +1,7 @@
 /**
- * A run is a pure function of lab, code, knobs, faults and seed: on every machine the fingerprints
- * are those of golden.json. The first of each scenario is made twice: in two parts of the world,
- * recorded in two ways, and after other runs.
+ * A run is a pure function of its lab, code, knobs, faults, and seed, so every machine must produce
+ * the fingerprints in golden.json. The first run of each scenario is repeated with a different time
+ * zone, recording mode, and run order.
  */
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
@@ -23,21 +23,21 @@ beforeAll(buildProgram)
 
 const runnable = () => labIds(patterns).filter((id) => canRun(readLabFiles(patterns, id)))
 
-/** Labs whose runs are not known to be golden, each with how to keep that they are. */
-function labsToTry() {
+/** Returns the labs that have no cached passing result, each with its cache entry. */
+function findUncachedLabs() {
   const program = readFileSync(path.join(root, 'out', 'determinism', 'fingerprints.mjs'), 'utf8')
-  const tried = runnable().map((id) => {
+  const candidates = runnable().map((id) => {
     const files = Object.entries(programsOf(readLabFiles(patterns, id))).flat()
     return { id, known: knownOf([program, JSON.stringify(golden[id] ?? null), ...files]) }
   })
-  return tried.filter(({ known }) => !known.holds)
+  return candidates.filter(({ known }) => !known.holds)
 }
 
-test('determinism: every lab’s runs are as they were, the first of each scenario twice', {
+test('matches the golden fingerprints of every lab and repeats the first run of each scenario', {
   timeout,
 }, async () => {
-  const tried = labsToTry()
-  const labs = tried.map(({ id }) => id)
+  const candidates = findUncachedLabs()
+  const labs = candidates.map(({ id }) => id)
   const differently = { labs, otherwiseRecorded: true, backwards: true, every: seeds.length }
   const [once, again] = await Promise.all([
     fingerprints({ labs }, places[0].how),
@@ -47,10 +47,10 @@ test('determinism: every lab’s runs are as they were, the first of each scenar
   const expected = Object.entries(golden).filter(([id]) => !others.includes(id))
   expect(differences(Object.fromEntries(expected), once).join('\n')).toBe('')
   expect(differences(once, again, false)).toEqual([])
-  for (const { known } of tried) known.keep()
+  for (const { known } of candidates) known.keep()
 })
 
-test('determinism: another seed is another run', () => {
+test('has different golden fingerprints for different seeds', () => {
   const runs = Object.values(golden).flatMap((lab) => Object.values(lab.runs))
   expect(runs.length).toBeGreaterThanOrEqual(200)
   for (const print of runs) expect(print).toMatch(/^[0-9a-f]{64}$/)
@@ -61,12 +61,14 @@ test('determinism: another seed is another run', () => {
       is: [ofLab[key], ofLab[`${key.slice(0, -1)}2`]],
     }))
   })
-  // But for the few in which nothing is left to chance.
-  const same = pairs.filter(({ is: [one, other] }) => one === other).map(({ of }) => of)
+  // A few scenarios use no randomness, so their seeds do not matter.
+  const same = pairs
+    .filter(({ is: [firstPrint, secondPrint] }) => firstPrint === secondPrint)
+    .map(({ of }) => of)
   expect(same.length, same.join('\n')).toBeLessThan(pairs.length / 10)
 })
 
-test('determinism: what has changed is said with its command and how to accept it', () => {
+test('reports each changed run with the commands to reproduce and accept it', () => {
   const lab = (shipped: string, ...prints: string[]) => ({
     shipped,
     runs: Object.fromEntries(prints.map((print, i) => [`busy naive ${i + 1}`, print])),
@@ -86,7 +88,7 @@ test('determinism: what has changed is said with its command and how to accept i
   `)
 })
 
-test('determinism: the golden file is written as golden.mjs writes it', () => {
+test('keeps the golden file in the format that golden.mjs writes', () => {
   const text = readFileSync(new URL('golden.json', import.meta.url), 'utf8')
   expect(text).toBe(`${JSON.stringify(golden, null, 2)}\n`)
   expect(Object.keys(golden)).toEqual(Object.keys(golden).sort())

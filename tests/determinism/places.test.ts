@@ -1,6 +1,6 @@
 /**
- * Every way to make a run gives the same fingerprint: over a new database or a restored one, in a
- * used realm or a new one, in this process or as a command in another part of the world.
+ * A run has the same fingerprint with a new or restored database, in a new or reused realm, and in
+ * this process or through the CLI in another time zone and locale.
  */
 import { execFile } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
@@ -20,7 +20,7 @@ import { build } from '../support/build.ts'
 import { root } from '../support/source-files.ts'
 
 const patterns = path.join(root, 'patterns')
-/** Read once: somebody may be writing at one while this runs. */
+/** The labs are read once, so that edits during the test cannot affect it. */
 const labs = new Map(labIds(patterns).map((id) => [id, readLabFiles(patterns, id)]))
 const out = (...parts: string[]) => path.join(root, 'out', ...parts)
 const timeout = 240_000
@@ -39,14 +39,14 @@ const openHost = () =>
     servers: serversOver(out()),
   })
 
-/** What a run is asked with on the command line. */
-interface Asked {
+/** The command-line arguments that identify a run. */
+interface RunArgs {
   readonly id: string
   readonly seed: number
 }
-const nameOf = ({ id, seed }: Asked) => `npm run orrery -- run ${id} --seed ${seed}`
+const formatCommand = ({ id, seed }: RunArgs) => `npm run orrery -- run ${id} --seed ${seed}`
 
-function specOf({ id, seed }: Asked): RunSpec {
+function createSpec({ id, seed }: RunArgs): RunSpec {
   const lab = labs.get(id)!
   const definition = definitionOf(host.realm, lab)
   if (isProblem(definition)) throw new Error(definition.message)
@@ -63,34 +63,38 @@ function recording(): Recording {
   }
 }
 
-/** Fingerprint of a run in this process. */
-async function fingerprint(asked: Asked, on: SimulationRunner = host): Promise<string> {
-  const prepared = await on.prepare(specOf(asked))
-  if (isProblem(prepared)) throw new Error(`${nameOf(asked)}: ${prepared.message}`)
-  const ready = await on.begin(prepared, recording())
-  if (isProblem(ready)) throw new Error(`${nameOf(asked)}: ${ready.message}`)
-  await on.advance(ready.session)
+/** Returns the fingerprint of a run in this process. */
+async function fingerprint(run: RunArgs, runner: SimulationRunner = host): Promise<string> {
+  const prepared = await runner.prepare(createSpec(run))
+  if (isProblem(prepared)) throw new Error(`${formatCommand(run)}: ${prepared.message}`)
+  const ready = await runner.begin(prepared, recording())
+  if (isProblem(ready)) throw new Error(`${formatCommand(run)}: ${ready.message}`)
+  await runner.advance(ready.session)
   return ready.session.sim.recorder.fingerprint()
 }
 
-test('determinism: a new database instead of a restored one', { timeout }, async () => {
-  const asked = { id: 'transactional-outbox', seed: 1 }
-  const restored = await fingerprint(asked)
+test('produces the same fingerprint with a new database as with a restored one', {
+  timeout,
+}, async () => {
+  const run = { id: 'transactional-outbox', seed: 1 }
+  const restored = await fingerprint(run)
   const rebuild = vi.spyOn(Database.prototype, 'rebuild')
   vi.spyOn(Database.prototype, 'restore').mockReturnValue(false)
-  expect(await fingerprint(asked)).toBe(restored)
+  expect(await fingerprint(run)).toBe(restored)
   expect(rebuild).toHaveBeenCalled()
 })
 
-test('determinism: another realm, with nothing compiled yet', { timeout }, async () => {
+test('produces the same fingerprint in a new realm with nothing compiled', {
+  timeout,
+}, async () => {
   const other = openHost()
   for (const id of ['load-balancer', 'circuit-breaker']) {
-    const asked = { id, seed: 1 }
-    expect(await fingerprint(asked, other)).toBe(await fingerprint(asked))
+    const run = { id, seed: 1 }
+    expect(await fingerprint(run, other)).toBe(await fingerprint(run))
   }
 })
 
-test('determinism: another seed is another run', { timeout }, async () => {
+test('produces different fingerprints for different seeds', { timeout }, async () => {
   const prints = new Set<string>()
   for (let seed = 1; seed <= 10; seed++)
     prints.add(await fingerprint({ id: 'load-balancer', seed }))
@@ -99,15 +103,15 @@ test('determinism: another seed is another run', { timeout }, async () => {
   expect(await fingerprint({ id: 'transactional-outbox', seed: 2 })).not.toBe(first)
 })
 
-/** The same on the command line, in another part of the world. */
-const places = [
+/** The labs to run through the CLI, each in a different time zone and locale. */
+const environments = [
   { id: 'load-balancer', TZ: 'Asia/Kolkata', LANG: 'tr_TR.UTF-8', LC_ALL: 'tr_TR.UTF-8' },
   { id: 'transactional-outbox', TZ: 'America/St_Johns', LANG: 'de_DE.UTF-8', LC_ALL: 'C' },
   { id: 'circuit-breaker', TZ: 'Pacific/Apia', LANG: 'ar_EG.UTF-8', LC_ALL: '' },
 ]
 
-/** What code of a learner's may ask of the machine's time and language. */
-const asksOfPlace = `
+/** Service code that tries to observe the machine's time zone and locale. */
+const localeProbe = `
 console.log(String(new Date(2026, 6, 1, 12)), new Date(0).getHours(), Date.parse('2026-07-01T12:00'))
 console.log(['ä', 'z', 'I', 'i', 'Z'].sort((a, b) => a.localeCompare(b)).join(''))
 console.log('TITLE'.toLocaleLowerCase(), 'title'.toLocaleUpperCase('tr'))
@@ -115,39 +119,43 @@ try { console.log((1234.5).toLocaleString('de')) } catch (error) { console.log(S
 try { console.log(new Date(0).toLocaleDateString()) } catch (error) { console.log(String(error)) }
 `
 
-test('determinism: local time and language reach no service', { timeout }, async () => {
+test("hides the machine's time zone and locale from services", { timeout }, async () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'orrery-place-'))
   const id = 'circuit-breaker'
   const service = labs.get(id)!.files['services/payments.ts']!
-  writeFileSync(path.join(folder, 'payments.ts'), `${service}\n${asksOfPlace}`)
-  const words = [out('workers', 'cli.js'), 'run', id, '--code', folder]
-  const runIn = async (world: NodeJS.ProcessEnv, ...more: string[]) => {
-    const options = { env: { ...process.env, ...world }, maxBuffer: 256 << 20 }
-    const { stdout } = await promisify(execFile)(process.execPath, [...words, ...more], options)
+  writeFileSync(path.join(folder, 'payments.ts'), `${service}\n${localeProbe}`)
+  const args = [out('workers', 'cli.js'), 'run', id, '--code', folder]
+  const runIn = async (variables: NodeJS.ProcessEnv, ...extraArgs: string[]) => {
+    const options = { env: { ...process.env, ...variables }, maxBuffer: 256 << 20 }
+    const { stdout } = await promisify(execFile)(process.execPath, [...args, ...extraArgs], options)
     return stdout
   }
   const [turkish, american] = [
     { TZ: 'Asia/Kolkata', LANG: 'tr_TR.UTF-8', LC_ALL: 'tr_TR.UTF-8' },
     { TZ: 'America/St_Johns', LANG: 'en_US.UTF-8', LC_ALL: 'en_US.UTF-8' },
   ]
-  const told = (text: string) =>
+  const extractLogs = (text: string) =>
     text
       .split('\n')
       .filter((line) => / log +/.test(line))
       .slice(0, 5)
   const here = await runIn(turkish, '--watch')
-  expect(told(here).join('\n')).toMatch(/2026 12:00:00 GMT\+0000 .*\b0 1782907200000/)
-  expect(told(here).join('\n')).toMatch(/äiIzZ.*title TİTLE.*use toFixed.*use toFixed/s)
-  expect(told(await runIn(american, '--watch'))).toEqual(told(here))
+  expect(extractLogs(here).join('\n')).toMatch(/2026 12:00:00 GMT\+0000 .*\b0 1782907200000/)
+  expect(extractLogs(here).join('\n')).toMatch(/äiIzZ.*title TİTLE.*use toFixed.*use toFixed/s)
+  expect(extractLogs(await runIn(american, '--watch'))).toEqual(extractLogs(here))
   rmSync(folder, { recursive: true, force: true })
 })
 
-test.each(places)('determinism: $id as a command in $TZ', { timeout }, async ({ id, ...world }) => {
-  const asked = { id, seed: 1 }
-  const words = [out('workers', 'cli.js'), 'run', id, '--seed', '1', '--json']
-  const options = { env: { ...process.env, ...world }, maxBuffer: 256 << 20 }
-  const { stdout } = await promisify(execFile)(process.execPath, words, options)
-  const { fingerprint: printed, scenario } = JSON.parse(stdout)
-  expect(scenario).toBe(specOf(asked).scenario)
-  expect(printed).toBe(await fingerprint(asked))
-})
+test.each(environments)(
+  'produces the same fingerprint for $id through the CLI in $TZ',
+  { timeout },
+  async ({ id, ...variables }) => {
+    const run = { id, seed: 1 }
+    const args = [out('workers', 'cli.js'), 'run', id, '--seed', '1', '--json']
+    const options = { env: { ...process.env, ...variables }, maxBuffer: 256 << 20 }
+    const { stdout } = await promisify(execFile)(process.execPath, args, options)
+    const { fingerprint: printed, scenario } = JSON.parse(stdout)
+    expect(scenario).toBe(createSpec(run).scenario)
+    expect(printed).toBe(await fingerprint(run))
+  },
+)

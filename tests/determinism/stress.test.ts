@@ -1,6 +1,6 @@
 /**
- * A run does not depend on when memory is collected, nor on how code was compiled. A few runs of
- * every lab are made in each way; `npm run test:determinism`: all.
+ * A run must not depend on garbage collection or JIT compilation. By default, these tests sample a
+ * few runs of each lab. `npm run test:determinism` covers all runs.
  */
 import { beforeAll, expect, test } from 'vitest'
 import golden from './golden.json' with { type: 'json' }
@@ -14,7 +14,7 @@ const every = Number(process.env.ORRERY_EVERY ?? 20)
 beforeAll(buildProgram)
 
 test.each(ways.filter(({ isSlow = false }) => !isSlow))(
-  'determinism: $name',
+  'matches the golden fingerprints: $name',
   { timeout },
   async ({ request, how }) => {
     const found = await fingerprints({ ...request, every }, how)
@@ -23,7 +23,9 @@ test.each(ways.filter(({ isSlow = false }) => !isSlow))(
   },
 )
 
-test('determinism: no compiled code at all (labs without a Postgres)', { timeout }, async () => {
+test('matches the golden fingerprints without a JIT, for labs without PostgreSQL', {
+  timeout,
+}, async () => {
   const found = await fingerprints({ withoutDatabases: true, every }, jitless())
   expect(Object.keys(found).length).toBeGreaterThan(4)
   expect(differences(golden, found, false).join('\n')).toBe('')

@@ -1,9 +1,8 @@
 /**
- * Reads the Trace Event Format as its documentation has it ("Trace Event Format", 2016, and what
- * Perfetto's importer asks of it), and says what a viewer would draw wrong or leave out.
+ * Validates a file against the "Trace Event Format" document (2016) and the requirements of
+ * Perfetto's importer. It reports anything that a viewer would draw incorrectly or omit.
  */
 
-/** An event as the file has it. */
 export interface ChromeEvent {
   ph: string
   name: string
@@ -27,25 +26,26 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
   C: ['args'],
 }
 
-/** All that is wrong with a file; nothing if it is right. */
+/** Returns all problems in a file, or an empty array if it is valid. */
 export function chromeProblems(text: string): string[] {
   const { traceEvents } = JSON.parse(text) as { traceEvents: ChromeEvent[] }
-  const problems = traceEvents.flatMap(fieldProblems)
+  const problems = traceEvents.flatMap(validateFields)
   if (problems.length > 0) return problems
   return [
-    ...nameProblems(traceEvents),
-    ...nestingProblems(traceEvents),
-    ...arrowProblems(traceEvents),
+    ...validateNames(traceEvents),
+    ...validateNesting(traceEvents),
+    ...validateFlows(traceEvents),
   ]
 }
 
-function fieldProblems(event: ChromeEvent): string[] {
+function validateFields(event: ChromeEvent): string[] {
   const { ph, name, pid, tid, ts, dur, cat, args } = event
-  const told = JSON.stringify(event)
+  const json = JSON.stringify(event)
   const fields = allowed[ph]
-  if (fields === undefined) return [`an unknown phase: ${told}`]
+  if (fields === undefined) return [`an unknown phase: ${json}`]
   const problems: string[] = []
-  const check = (right: boolean, what: string) => right || problems.push(`${what}: ${told}`)
+  const check = (isValid: boolean, problem: string) =>
+    isValid || problems.push(`${problem}: ${json}`)
   check(typeof name === 'string' && name !== '', 'no name')
   check(Number.isSafeInteger(pid) && pid >= 0, 'pid is no whole number')
   check(Number.isSafeInteger(tid) && tid >= 0, 'tid is no whole number')
@@ -66,19 +66,19 @@ function fieldProblems(event: ChromeEvent): string[] {
   return problems
 }
 
-const placeOf = ({ pid, tid }: ChromeEvent) => `${pid}/${tid}`
+const getThreadKey = ({ pid, tid }: ChromeEvent) => `${pid}/${tid}`
 
-/** Every process and thread with something on it is named, once. */
-function nameProblems(events: readonly ChromeEvent[]): string[] {
+/** Checks that every process and thread with events is named exactly once. */
+function validateNames(events: readonly ChromeEvent[]): string[] {
   const problems: string[] = []
   const threads = new Set<string>()
   const processes = new Set<number>()
   for (const event of events) {
     if (event.ph !== 'M') continue
     const isThread = event.name === 'thread_name'
-    const known = isThread ? threads.has(placeOf(event)) : processes.has(event.pid)
+    const known = isThread ? threads.has(getThreadKey(event)) : processes.has(event.pid)
     if (known) problems.push(`named twice: ${JSON.stringify(event)}`)
-    if (isThread) threads.add(placeOf(event))
+    if (isThread) threads.add(getThreadKey(event))
     else processes.add(event.pid)
     if (!event.args?.name) problems.push(`an empty name: ${JSON.stringify(event)}`)
   }
@@ -86,21 +86,24 @@ function nameProblems(events: readonly ChromeEvent[]): string[] {
     if (event.ph === 'M') continue
     if (!processes.has(event.pid)) problems.push(`process ${event.pid} has no name`)
     if (event.ph === 'C') continue
-    if (!threads.has(placeOf(event))) problems.push(`thread ${placeOf(event)} has no name`)
+    if (!threads.has(getThreadKey(event)))
+      problems.push(`thread ${getThreadKey(event)} has no name`)
   }
   return problems
 }
 
-/** Slices of one thread lie inside each other or apart. */
-function nestingProblems(events: readonly ChromeEvent[]): string[] {
+/** Checks that the slices of each thread are nested or disjoint. */
+function validateNesting(events: readonly ChromeEvent[]): string[] {
   const problems: string[] = []
-  for (const [place, slices] of slicesByPlace(events)) {
+  for (const [thread, slices] of groupSlicesByThread(events)) {
     const open: ChromeEvent[] = []
     for (const slice of slices) {
-      while (open.length > 0 && endOf(open.at(-1)!) <= slice.ts) open.pop()
-      const above = open.at(-1)
-      if (above !== undefined && endOf(slice) > endOf(above)) {
-        problems.push(`on ${place} ${JSON.stringify(slice)} sticks out of ${JSON.stringify(above)}`)
+      while (open.length > 0 && getEndTime(open.at(-1)!) <= slice.ts) open.pop()
+      const parent = open.at(-1)
+      if (parent !== undefined && getEndTime(slice) > getEndTime(parent)) {
+        problems.push(
+          `on ${thread} ${JSON.stringify(slice)} sticks out of ${JSON.stringify(parent)}`,
+        )
       }
       open.push(slice)
     }
@@ -108,27 +111,31 @@ function nestingProblems(events: readonly ChromeEvent[]): string[] {
   return problems
 }
 
-const endOf = ({ ts, dur = 0 }: ChromeEvent) => ts + dur
+const getEndTime = ({ ts, dur = 0 }: ChromeEvent) => ts + dur
 
-/** By thread, as a viewer sorts them: by time, of one time the longer first. */
-function slicesByPlace(events: readonly ChromeEvent[]): Map<string, ChromeEvent[]> {
-  const places = new Map<string, ChromeEvent[]>()
+/**
+ * Groups slices by thread and sorts them as a viewer does: by start time, with longer slices first.
+ */
+function groupSlicesByThread(events: readonly ChromeEvent[]): Map<string, ChromeEvent[]> {
+  const byThread = new Map<string, ChromeEvent[]>()
   for (const event of events) {
     if (event.ph !== 'X') continue
-    const known = places.get(placeOf(event))
-    if (known === undefined) places.set(placeOf(event), [event])
+    const known = byThread.get(getThreadKey(event))
+    if (known === undefined) byThread.set(getThreadKey(event), [event])
     else known.push(event)
   }
-  for (const slices of places.values()) {
+  for (const slices of byThread.values()) {
     slices.sort((a, b) => a.ts - b.ts || (b.dur ?? 0) - (a.dur ?? 0))
   }
-  return places
+  return byThread
 }
 
-/** Each arrow has one start and one end, not before it, and a slice at both. */
-function arrowProblems(events: readonly ChromeEvent[]): string[] {
+/**
+ * Checks that each flow has one start and one end, in that order, and that both are inside a slice.
+ */
+function validateFlows(events: readonly ChromeEvent[]): string[] {
   const problems: string[] = []
-  const places = slicesByPlace(events)
+  const byThread = groupSlicesByThread(events)
   const starts = new Map<string, ChromeEvent>()
   const ended = new Set<string>()
   for (const event of events) {
@@ -138,8 +145,8 @@ function arrowProblems(events: readonly ChromeEvent[]): string[] {
   }
   for (const event of events) {
     if (event.ph !== 's' && event.ph !== 'f') continue
-    const slices = places.get(placeOf(event)) ?? []
-    if (!slices.some((slice) => slice.ts <= event.ts && event.ts <= endOf(slice))) {
+    const slices = byThread.get(getThreadKey(event)) ?? []
+    if (!slices.some((slice) => slice.ts <= event.ts && event.ts <= getEndTime(slice))) {
       problems.push(`arrow ${event.id} hangs in the air: ${JSON.stringify(event)}`)
     }
     if (event.ph !== 'f') continue

@@ -1,6 +1,6 @@
-/** Reads CSV as strictly as RFC 4180 allows, and tells null from empty as the writer does. */
+/** A strict RFC 4180 parser that distinguishes null from an empty string, as the writer does. */
 
-/** Records of a file. Throws on what the RFC does not allow. */
+/** Returns the records of a file. Throws on input that the RFC does not allow. */
 export function readCsv(text: string): (string | null)[][] {
   const records: (string | null)[][] = []
   let record: (string | null)[] = []
@@ -8,11 +8,13 @@ export function readCsv(text: string): (string | null)[][] {
   while (at < text.length) {
     const quoted = text[at] === '"'
     const cell = quoted ? readQuoted(text, at) : readPlain(text, at)
-    record.push(quoted ? unmarked(cell.text) : cell.text === '' ? null : unmarked(cell.text))
+    record.push(
+      quoted ? unescapeFormula(cell.text) : cell.text === '' ? null : unescapeFormula(cell.text),
+    )
     at = cell.end
     if (text[at] === ',') {
       at++
-      // A comma at the very end is followed by one more cell, an empty one.
+      // A trailing comma is followed by one empty cell.
       if (at < text.length) continue
     }
     if (text.slice(at, at + 2) !== '\r\n') throw new Error(`csv: no line end at ${at}`)
@@ -43,7 +45,7 @@ function readPlain(text: string, from: number): { text: string; end: number } {
   return { text: found, end: from + found.length }
 }
 
-/** Without the one apostrophe that keeps a spreadsheet from calculating. */
-function unmarked(text: string): string {
+/** Removes the apostrophe that prevents a spreadsheet from evaluating a formula. */
+function unescapeFormula(text: string): string {
   return /^'+[=+\-@\t\r]/.test(text) ? text.slice(1) : text
 }

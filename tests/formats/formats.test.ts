@@ -1,4 +1,4 @@
-/** What is written is read again by readers that are stricter than any viewer. */
+/** Validates the exported files with parsers that are stricter than any viewer. */
 import { gzipSync } from 'node:zlib'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
@@ -18,32 +18,32 @@ import { otlpProblems } from './otlp.ts'
 import { drafts, traceOf } from './traces.ts'
 
 const options = { seed: 20_260, numRuns: 300 } as const
-const joined = (pieces: Iterable<string>) => [...pieces].join('')
+const joinChunks = (chunks: Iterable<string>) => [...chunks].join('')
 
-function made(orders = 30): Recorded {
+function sample(orders = 30): Recorded {
   const { parts, done } = outboxRun({ orders, crashEvery: 7 })
   const trace = new TraceReader()
   for (const part of parts) trace.append(part)
   return { trace, result: done.result, series: done.series }
 }
-const { result, series } = made()
+const { result, series } = sample()
 
-test('otlp: a made run, and any trace, is what the protocol defines', () => {
-  const run = made()
-  expect(otlpProblems('traces', joined(tracePieces('otlp', run)))).toEqual([])
-  expect(otlpProblems('logs', joined(tracePieces('otlp-logs', run)))).toEqual([])
-  expect(otlpProblems('metrics', joined(tracePieces('otlp-metrics', run)))).toEqual([])
+test('exports valid OTLP for a synthetic run and for arbitrary traces', () => {
+  const run = sample()
+  expect(otlpProblems('traces', joinChunks(tracePieces('otlp', run)))).toEqual([])
+  expect(otlpProblems('logs', joinChunks(tracePieces('otlp-logs', run)))).toEqual([])
+  expect(otlpProblems('metrics', joinChunks(tracePieces('otlp-metrics', run)))).toEqual([])
   fc.assert(
     fc.property(drafts, (rows) => {
       const trace = traceOf(rows)
-      expect(otlpProblems('traces', joined(otlpTracePieces(trace, result)))).toEqual([])
-      expect(otlpProblems('logs', joined(otlpLogsPieces(trace, result)))).toEqual([])
+      expect(otlpProblems('traces', joinChunks(otlpTracePieces(trace, result)))).toEqual([])
+      expect(otlpProblems('logs', joinChunks(otlpLogsPieces(trace, result)))).toEqual([])
     }),
     options,
   )
 })
 
-test('otlp: metrics of all kinds, with and without samples', () => {
+test('exports valid OTLP for every kind of metric, with and without samples', () => {
   const point = fc.record(
     {
       value: fc.double({ noNaN: true, noDefaultInfinity: true }),
@@ -51,7 +51,7 @@ test('otlp: metrics of all kinds, with and without samples', () => {
     },
     { requiredKeys: ['value'] },
   )
-  const one = fc.record({
+  const metric = fc.record({
     name: fc.constantFrom('order.placeOrder', 'server#2.work', '9 lives', 'order.ü', 'shop'),
     kind: fc.constantFrom('latency', 'count', 'gauge', 'observe'),
     stepMs: fc.constantFrom(1, 50),
@@ -62,66 +62,72 @@ test('otlp: metrics of all kinds, with and without samples', () => {
   const total = { count: 2, rate: 1, mean: 0.5, p50: 1, p95: 1, p99: 1, p999: 1, max: 1 }
   const run = { ...result, metrics: { 'order.placeOrder': total, shop: { count: 0, rate: 0 } } }
   fc.assert(
-    fc.property(fc.array(one, { maxLength: 5 }), (made) => {
-      const text = joined(otlpMetricsPieces(made as Recorded['series'], [], run))
+    fc.property(fc.array(metric, { maxLength: 5 }), (sample) => {
+      const text = joinChunks(otlpMetricsPieces(sample as Recorded['series'], [], run))
       expect(otlpProblems('metrics', text)).toEqual([])
     }),
     options,
   )
 })
 
-test('otlp: the reader finds what is wrong', () => {
-  const text = joined(tracePieces('otlp', made(2)))
-  const told = (from: string | RegExp, to: string) => {
-    const wrong = text.replace(from, to)
-    expect(wrong).not.toBe(text)
-    return otlpProblems('traces', wrong)[0]
+test('detects invalid OTLP', () => {
+  const text = joinChunks(tracePieces('otlp', sample(2)))
+  const findProblemAfter = (from: string | RegExp, to: string) => {
+    const corrupted = text.replace(from, to)
+    expect(corrupted).not.toBe(text)
+    return otlpProblems('traces', corrupted)[0]
   }
-  expect(told('"spanId":', '"span_id":')).toMatch(/a Span has no field span_id/)
-  expect(told(/"spanId":"0/, '"spanId":"A')).toMatch(/spanId is no bytes/)
-  expect(told(/"spanId":"00/, '"spanId":"')).toMatch(/spanId is no bytes/)
-  expect(told(/"traceId":"\w+"/, `"traceId":"${'0'.repeat(32)}"`)).toMatch(/traceId is no bytes/)
-  expect(told(/"kind":\d/, '"kind":9')).toMatch(/kind is no SpanKind: 9/)
-  expect(told(/"kind":\d/, '"kind":"SPAN_KIND_SERVER"')).toMatch(/kind is no SpanKind/)
-  expect(told(/UnixNano":"(\d+)"/, 'UnixNano":$1')).toMatch(/is no fixed64/)
-  expect(told(/"intValue":"(\d+)"/, '"intValue":$1')).toMatch(/is no int64/)
-  expect(told('"stringValue"', '"boolValue"')).toMatch(/is no bool/)
-  expect(told('{"stringValue":', '{"boolValue":true,"stringValue":')).toMatch(/both boolValue/)
-  expect(told(/"parentSpanId":"0/, '"parentSpanId":"f')).toMatch(/has a parent that is not there/)
+  expect(findProblemAfter('"spanId":', '"span_id":')).toMatch(/a Span has no field span_id/)
+  expect(findProblemAfter(/"spanId":"0/, '"spanId":"A')).toMatch(/spanId is no bytes/)
+  expect(findProblemAfter(/"spanId":"00/, '"spanId":"')).toMatch(/spanId is no bytes/)
+  expect(findProblemAfter(/"traceId":"\w+"/, `"traceId":"${'0'.repeat(32)}"`)).toMatch(
+    /traceId is no bytes/,
+  )
+  expect(findProblemAfter(/"kind":\d/, '"kind":9')).toMatch(/kind is no SpanKind: 9/)
+  expect(findProblemAfter(/"kind":\d/, '"kind":"SPAN_KIND_SERVER"')).toMatch(/kind is no SpanKind/)
+  expect(findProblemAfter(/UnixNano":"(\d+)"/, 'UnixNano":$1')).toMatch(/is no fixed64/)
+  expect(findProblemAfter(/"intValue":"(\d+)"/, '"intValue":$1')).toMatch(/is no int64/)
+  expect(findProblemAfter('"stringValue"', '"boolValue"')).toMatch(/is no bool/)
+  expect(findProblemAfter('{"stringValue":', '{"boolValue":true,"stringValue":')).toMatch(
+    /both boolValue/,
+  )
+  expect(findProblemAfter(/"parentSpanId":"0/, '"parentSpanId":"f')).toMatch(
+    /has a parent that is not there/,
+  )
 })
 
-test('chrome: of any trace slices nest, arrows meet slices, all is named', () => {
-  expect(chromeProblems(joined(tracePieces('chrome', made())))).toEqual([])
+test('exports valid Chrome slices, flows, and names for arbitrary traces', () => {
+  expect(chromeProblems(joinChunks(tracePieces('chrome', sample())))).toEqual([])
   fc.assert(
     fc.property(drafts, (rows) => {
       const trace = traceOf(rows)
-      expect(chromeProblems(joined(chromePieces(trace, result)))).toEqual([])
+      expect(chromeProblems(joinChunks(chromePieces(trace, result)))).toEqual([])
     }),
     options,
   )
 })
 
-test('chrome: the reader finds what is wrong', () => {
-  const text = joined(tracePieces('chrome', made(2)))
-  const told = (from: RegExp, to: string) => {
-    const wrong = text.replace(from, to)
-    expect(wrong).not.toBe(text)
-    return chromeProblems(wrong)[0]
+test('detects invalid Chrome traces', () => {
+  const text = joinChunks(tracePieces('chrome', sample(2)))
+  const findProblemAfter = (from: RegExp, to: string) => {
+    const corrupted = text.replace(from, to)
+    expect(corrupted).not.toBe(text)
+    return chromeProblems(corrupted)[0]
   }
-  expect(told(/"ph":"i"/, '"ph":"z"')).toMatch(/an unknown phase/)
-  expect(told(/"dur":/, '"duration":')).toMatch(/X has no duration|without a length/)
+  expect(findProblemAfter(/"ph":"i"/, '"ph":"z"')).toMatch(/an unknown phase/)
+  expect(findProblemAfter(/"dur":/, '"duration":')).toMatch(/X has no duration|without a length/)
   const slice = { ph: 'X', cat: 'server', name: 'a', pid: 1, tid: 1, dur: 10 }
   const named = ['process_name', 'thread_name'].map((name) => {
     return { ph: 'M', name, pid: 1, tid: 1, ts: 0, args: { name: 'order' } }
   })
-  const apart = { traceEvents: [...named, { ...slice, ts: 0 }, { ...slice, ts: 5 }] }
-  expect(chromeProblems(JSON.stringify(apart))[0]).toMatch(/sticks out/)
-  expect(told(/(?<="ph":"f".*?"id":")/, '9')).toMatch(/comes from nowhere/)
-  expect(told(/(?<="ph":"s".*"ts":)\d+/, '99999999')).toMatch(/hangs in the air/)
-  expect(told(/.*"thread_name".*"order".*\n/, '')).toMatch(/has no name/)
+  const overlapping = { traceEvents: [...named, { ...slice, ts: 0 }, { ...slice, ts: 5 }] }
+  expect(chromeProblems(JSON.stringify(overlapping))[0]).toMatch(/sticks out/)
+  expect(findProblemAfter(/(?<="ph":"f".*?"id":")/, '9')).toMatch(/comes from nowhere/)
+  expect(findProblemAfter(/(?<="ph":"s".*"ts":)\d+/, '99999999')).toMatch(/hangs in the air/)
+  expect(findProblemAfter(/.*"thread_name".*"order".*\n/, '')).toMatch(/has no name/)
 })
 
-test('csv: whatever is written comes back, null apart from empty', () => {
+test('round-trips CSV and distinguishes null from an empty string', () => {
   const cell = fc.oneof(
     fc.string({ unit: 'binary' }),
     fc.string({ unit: fc.constantFrom('=', '+', '-', '@', "'", '"', ',', '\r', '\n', '\t', '1') }),
@@ -133,23 +139,23 @@ test('csv: whatever is written comes back, null apart from empty', () => {
   fc.assert(
     fc.property(file, (records) => {
       const header = (records[0] ?? ['a']).map((_, i) => `column ${i}`)
-      expect(readCsv(joined(csvPieces(header, records)))).toEqual([header, ...records])
+      expect(readCsv(joinChunks(csvPieces(header, records)))).toEqual([header, ...records])
     }),
     { ...options, numRuns: 1_000 },
   )
 })
 
-test('csv: what a spreadsheet would calculate is text; numbers and nulls are what they are', () => {
+test('escapes spreadsheet formulas in CSV but leaves numbers and nulls unchanged', () => {
   const record: Cell[] = ['=1+1', '-5', -5, '@x', null, '', 'a"b', 'two\nlines', true, 10n ** 20n]
-  expect(joined(csvPieces(['h'], [record]))).toBe(
+  expect(joinChunks(csvPieces(['h'], [record]))).toBe(
     `h\r\n'=1+1,-5,-5,'@x,,"","a""b","two\nlines",true,100000000000000000000\r\n`,
   )
 })
 
-test('csv: trace, metrics and tables of a run have a header and a record each', () => {
-  const { trace } = made()
-  expect(readCsv(joined(traceCsv(trace)))).toHaveLength(trace.count + 1)
-  const [header, first] = readCsv(joined(seriesCsv(series)))
+test('exports the trace, metrics, and tables as CSV with a header and one record per item', () => {
+  const { trace } = sample()
+  expect(readCsv(joinChunks(traceCsv(trace)))).toHaveLength(trace.count + 1)
+  const [header, first] = readCsv(joinChunks(seriesCsv(series)))
   expect(header).toEqual([
     'metric',
     'kind',
@@ -162,35 +168,35 @@ test('csv: trace, metrics and tables of a run have a header and a record each', 
     'max',
   ])
   expect(first![0]).toBe(series[0]!.name)
-  const points = series.reduce((sum, one) => sum + one.points.length, 0)
-  expect(readCsv(joined(seriesCsv(series)))).toHaveLength(points + 1)
+  const points = series.reduce((sum, metric) => sum + metric.points.length, 0)
+  expect(readCsv(joinChunks(seriesCsv(series)))).toHaveLength(points + 1)
   const totals = { a: { count: 3, rate: 1.5 } }
-  expect(readCsv(joined(totalsCsv(totals)))[1]).toEqual([
+  expect(readCsv(joinChunks(totalsCsv(totals)))[1]).toEqual([
     'a',
     '3',
     '1.5',
     ...Array<null>(7).fill(null),
   ])
   const table = { columns: ['id', 'note'], slots: [['1', null], null, ['2', '']] }
-  expect(joined(tableCsv(table))).toBe('id,note\r\n1,\r\n2,""\r\n')
+  expect(joinChunks(tableCsv(table))).toBe('id,note\r\n1,\r\n2,""\r\n')
 })
 
-test('formats: an empty trace is a file too', () => {
+test('exports an empty trace in every format', () => {
   const empty = { trace: new TraceReader(), result, series: [] }
   for (const format of traceFormats) {
-    const text = joined(tracePieces(format, empty))
+    const text = joinChunks(tracePieces(format, empty))
     if (format === 'csv') expect(readCsv(text)).toHaveLength(1)
     else expect(() => JSON.parse(text)).not.toThrow()
   }
 })
 
-test('zip: an archive that other unpackers read', () => {
+test('writes a ZIP archive that an independent reader can extract', () => {
   const files = [
     { name: 'größe.csv', bytes: new TextEncoder().encode('id\r\n1\r\n') },
     { name: 'empty.csv', bytes: new Uint8Array() },
   ]
   const archive = Buffer.concat(zipped(files))
-  expect(unzipped(archive)).toEqual(
+  expect(extractZip(archive)).toEqual(
     new Map([
       ['größe.csv', 'id\r\n1\r\n'],
       ['empty.csv', ''],
@@ -198,8 +204,11 @@ test('zip: an archive that other unpackers read', () => {
   )
 })
 
-/** Reads an archive from its end, as unpackers do, and its check sums by Node's own. */
-function unzipped(archive: Buffer): Map<string, string> {
+/**
+ * Reads an archive through its central directory, and verifies the checksums with Node's
+ * implementation.
+ */
+function extractZip(archive: Buffer): Map<string, string> {
   const end = archive.length - 22
   expect(archive.readUInt32LE(end)).toBe(0x06054b50)
   const files = new Map<string, string>()
@@ -212,7 +221,7 @@ function unzipped(archive: Buffer): Map<string, string> {
     expect(archive.readUInt32LE(local)).toBe(0x04034b50)
     const from = local + 30 + archive.readUInt16LE(local + 26) + archive.readUInt16LE(local + 28)
     const bytes = archive.subarray(from, from + size)
-    // A gzip of the same bytes holds the same check sum, eight bytes before its end.
+    // A gzip stream of the same bytes holds the same CRC-32, eight bytes before its end.
     expect(sum).toBe(gzipSync(bytes).readUInt32LE(gzipSync(bytes).length - 8))
     files.set(archive.toString('utf8', at + 46, at + 46 + nameLength), bytes.toString('utf8'))
     at += 46 + nameLength

@@ -1,15 +1,15 @@
 /**
- * Reads OTLP/JSON as strictly as its definitions allow: by the protocol's own `.proto` files, as
- * @platformatic/promotel ships them. Unknown fields, wrong types, wrong numbers of an enumeration
- * and two choices of one `oneof` are problems. Where OTLP/JSON is not proto3's JSON it is OTLP's
- * word that counts: ids are lower-case hexadecimal of 16 or 8 bytes, not zero; enumerations are
- * numbers. What passes is brought to proto3's form, encoded, decoded and compared with what it was.
+ * Validates OTLP/JSON against the protocol's `.proto` files, as shipped by @platformatic/promotel.
+ * It reports unknown fields, wrong types, invalid enum values, and multiple members of one `oneof`.
+ * Where OTLP/JSON differs from proto3 JSON, OTLP applies: IDs are nonzero lowercase hexadecimal of
+ * 16 or 8 bytes, and enums are numbers. A valid message is also round-tripped through the binary
+ * encoding.
  */
 import { createRequire } from 'node:module'
 import path from 'node:path'
 import protobuf, { type Enum, type Field, type Type } from 'protobufjs'
 
-/** What an OTLP/JSON file may hold, and the message that defines it. */
+/** The request message of each OTLP signal. */
 const requests = {
   traces: 'trace.v1.ExportTraceServiceRequest',
   metrics: 'metrics.v1.ExportMetricsServiceRequest',
@@ -30,7 +30,6 @@ definitions.resolveAll()
 
 type Json = Record<string, unknown>
 
-/** A span as the file has it. */
 export interface OtlpSpan extends Json {
   traceId: string
   spanId: string
@@ -42,30 +41,29 @@ export interface OtlpSpan extends Json {
   links?: { traceId: string; spanId: string }[]
 }
 
-/** All that is wrong with a file; nothing if it is right. */
+/** Returns all problems in a file, or an empty array if it is valid. */
 export function otlpProblems(signal: keyof typeof requests, text: string): string[] {
   const type = definitions.lookupType(`opentelemetry.proto.collector.${requests[signal]}`)
-  const reader = new Reader()
+  const validator = new OtlpValidator()
   const data: unknown = JSON.parse(text)
-  const message = reader.message(type, data, signal)
-  if (reader.problems.length > 0) return reader.problems
+  const message = validator.message(type, data, signal)
+  if (validator.problems.length > 0) return validator.problems
   const bytes = type.encode(type.fromObject(message)).finish()
-  const back = type.toObject(type.decode(bytes), { longs: String, bytes: String })
-  if (JSON.stringify(sorted(back)) !== JSON.stringify(sorted(message))) {
-    reader.problems.push(`${signal}: comes back otherwise from the wire`)
+  const decoded = type.toObject(type.decode(bytes), { longs: String, bytes: String })
+  if (JSON.stringify(normalize(decoded)) !== JSON.stringify(normalize(message))) {
+    validator.problems.push(`${signal}: comes back otherwise from the wire`)
   }
-  if (signal === 'traces') reader.problems.push(...treeProblems(spansIn(data as Json)))
-  return reader.problems
+  if (signal === 'traces') validator.problems.push(...validateSpanTree(spansIn(data as Json)))
+  return validator.problems
 }
 
-/** All spans of a file. */
 export function spansIn(data: Json): OtlpSpan[] {
   const resources = data.resourceSpans as { scopeSpans: { spans: OtlpSpan[] }[] }[]
   return resources.flatMap(({ scopeSpans }) => scopeSpans.flatMap(({ spans }) => spans))
 }
 
-/** Parents and links must be there, and a parent in the tree of its child. */
-function treeProblems(spans: readonly OtlpSpan[]): string[] {
+/** Checks that parents and links exist, and that each parent is in the same trace as its child. */
+function validateSpanTree(spans: readonly OtlpSpan[]): string[] {
   const problems: string[] = []
   const byId = new Map(spans.map((span) => [span.spanId, span]))
   if (byId.size !== spans.length) problems.push('two spans have the same id')
@@ -106,12 +104,12 @@ const limits = new Map<string, readonly [bigint, bigint]>([
   ['sint32', [-(2n ** 31n), 2n ** 31n - 1n]],
 ])
 
-const usual = new Set<unknown>(['', '0', 0, false])
+const defaultValues = new Set<unknown>(['', '0', 0, false])
 
-class Reader {
+class OtlpValidator {
   readonly problems: string[] = []
 
-  /** The message in proto3's form: ids as base64. */
+  /** Validates a message and converts it to proto3 form, with IDs in base64. */
   message(type: Type, data: unknown, at: string): Json {
     const message: Json = {}
     if (typeof data !== 'object' || data === null || Array.isArray(data)) {
@@ -132,40 +130,40 @@ class Reader {
         chosen.set(choice.name, key)
       }
       const read = this.#field(field, value, `${at}.${key}`)
-      // The wire does not know a usual value from none; what is chosen or optional it does.
-      if (choice !== null || !usual.has(read)) message[key] = read
+      // The wire format omits default values, except in `oneof` and optional fields.
+      if (choice !== null || !defaultValues.has(read)) message[key] = read
     }
     return message
   }
 
   #field(field: Field, value: unknown, at: string): unknown {
-    if (!field.repeated) return this.#one(field, value, at)
+    if (!field.repeated) return this.#validateValue(field, value, at)
     if (!Array.isArray(value)) {
       this.problems.push(`${at} is no list`)
       return []
     }
-    return value.map((item, i) => this.#one(field, item, `${at}[${i}]`))
+    return value.map((item, i) => this.#validateValue(field, item, `${at}[${i}]`))
   }
 
-  #one(field: Field, value: unknown, at: string): unknown {
+  #validateValue(field: Field, value: unknown, at: string): unknown {
     const { resolvedType } = field
     if (resolvedType instanceof protobuf.Type) return this.message(resolvedType, value, at)
-    if (resolvedType instanceof protobuf.Enum) return this.#number(resolvedType, value, at)
-    if (!this.#fits(field, value)) {
+    if (resolvedType instanceof protobuf.Enum) return this.#validateEnum(resolvedType, value, at)
+    if (!this.#matchesType(field, value)) {
       this.problems.push(`${at} is no ${field.type}: ${JSON.stringify(value)}`)
     }
     const isId = field.type === 'bytes' && idBytes.has(field.name)
     return isId ? Buffer.from(String(value), 'hex').toString('base64') : value
   }
 
-  #number(type: Enum, value: unknown, at: string): unknown {
+  #validateEnum(type: Enum, value: unknown, at: string): unknown {
     if (typeof value !== 'number' || !(value in type.valuesById)) {
       this.problems.push(`${at} is no ${type.name}: ${JSON.stringify(value)}`)
     }
     return value
   }
 
-  #fits({ type, name }: Field, value: unknown): boolean {
+  #matchesType({ type, name }: Field, value: unknown): boolean {
     switch (type) {
       case 'string':
         return typeof value === 'string' && !/\p{Surrogate}/u.test(value)
@@ -187,7 +185,7 @@ function isBytes(name: string, text: string): boolean {
   return text.length === 2 * length && /^[0-9a-f]+$/.test(text) && /[^0]/.test(text)
 }
 
-/** Of 64 bits as decimal text, of 32 as a number. */
+/** 64-bit integers must be decimal strings, and 32-bit integers must be numbers. */
 function isInteger(type: string, value: unknown): boolean {
   const range = limits.get(type)
   if (range === undefined) throw new Error(`a field of type ${type} is new to this reader`)
@@ -198,12 +196,14 @@ function isInteger(type: string, value: unknown): boolean {
   return number >= range[0] && number <= range[1]
 }
 
-/** Keys in order, and no empty lists: the wire does not know them. */
-function sorted(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(sorted)
+/** Sorts keys and removes empty lists, which the wire format does not preserve. */
+function normalize(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(normalize)
   if (typeof value !== 'object' || value === null) return value
-  const entries = Object.entries(value).filter(([, it]) => !Array.isArray(it) || it.length > 0)
+  const entries = Object.entries(value).filter(
+    ([, item]) => !Array.isArray(item) || item.length > 0,
+  )
   return Object.fromEntries(
-    entries.sort(([a], [b]) => (a < b ? -1 : 1)).map(([key, it]) => [key, sorted(it)]),
+    entries.sort(([a], [b]) => (a < b ? -1 : 1)).map(([key, item]) => [key, normalize(item)]),
   )
 }

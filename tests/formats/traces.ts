@@ -1,6 +1,6 @@
 /**
- * Small traces by chance: rows of any kind between any lanes, in order of time, each woken by and
- * answering to rows before it. Most are of no run there could be; their writers must stand that.
+ * Generates small random traces. Rows are in time order and refer only to earlier rows. Most of
+ * these traces cannot occur in a real run, but the exporters must still handle them.
  */
 import fc from 'fast-check'
 import { EventKind, type KindName } from '../../app/trace/format.ts'
@@ -29,10 +29,13 @@ const draft = fc.record({
   payload: fc.constantFrom(...payloads),
 })
 
-/** What a trace of at most 40 rows is made of; {@link traceOf} makes it. */
+/** Generates up to 40 rows for {@link buildTraceFromRows}. */
 export const drafts = fc.array(draft, { maxLength: 40 })
 
-/** The trace of some drafts, which print better when a property fails. */
+/**
+ * Builds a trace from generated rows. Tests generate rows because they are easier to read in a
+ * failure report.
+ */
 export function traceOf(rows: typeof drafts extends fc.Arbitrary<infer Drafts> ? Drafts : never) {
   const writer = new TraceWriter()
   writer.lane('shop', 'load')

@@ -1,37 +1,36 @@
 /**
- * How much of a lab `npm test` tries: what a few seconds of a processor suffice for. Seconds are
- * counted in events, so that the same runs are made on every machine, whatever else it does.
- * `npm run test:deep` tries everything.
+ * Limits `npm test` to a few CPU seconds per lab. The budget is measured in events, so every
+ * machine performs the same runs regardless of its load. `npm run test:deep` removes the limit.
  */
 import { isDeep } from './result-cache.ts'
 
-/** What a second of a processor suffices for, about. */
-const eventsASecond = 330_000
-/** An event of a lab with a database takes as long as so many others. */
-const sqlEvents = 40
-/** The same on a server, where connections wait for one another. */
-const serverEvents = 200
+/** The approximate number of events per CPU second. */
+const eventsPerSecond = 330_000
+/** The relative cost of an event in a lab that uses a database. */
+const sqlEventCost = 40
+/** The relative cost of an event on a PostgreSQL server, where connections wait for each other. */
+const serverEventCost = 200
 
-const secondsFor = {
-  /** A sweep over all scenarios with every right variant. */
+const budgetSeconds = {
+  /** A sweep over all scenarios with every correct variant. */
   sweep: 3,
-  /** The solution of one exercise, on all its trials. */
+  /** All trials of one exercise's solution. */
   solution: 0.3,
 }
 
-/** Events that a purpose has time for. `services`: the lab's code by file. */
+/** Returns the event budget for a kind of test. `services` maps file names to the lab's code. */
 export function eventsFor(
-  purpose: keyof typeof secondsFor,
+  purpose: keyof typeof budgetSeconds,
   services: Readonly<Record<string, string>>,
   isOnServer = false,
 ): number {
   if (isDeep) return Number.POSITIVE_INFINITY
   const usesSql = Object.values(services).some((text) => /\bdb\b/.test(text))
-  const each = isOnServer ? serverEvents : usesSql ? sqlEvents : 1
-  return (secondsFor[purpose] * eventsASecond) / each
+  const eventCost = isOnServer ? serverEventCost : usesSql ? sqlEventCost : 1
+  return (budgetSeconds[purpose] * eventsPerSecond) / eventCost
 }
 
-/** Seeds to sweep, where one of each run takes so many events together. */
+/** Returns the number of seeds to sweep, given the total number of events per seed. */
 export function seedsFor(
   events: number,
   services: Readonly<Record<string, string>>,

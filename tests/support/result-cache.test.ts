@@ -1,4 +1,3 @@
-/** What is kept of a test's findings, and when it counts. */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
@@ -11,22 +10,22 @@ beforeAll(build)
 afterEach(() => vi.unstubAllEnvs())
 afterAll(() => rmSync(caches, { recursive: true }))
 
-test('verdicts: what held is not tried again until something changes, or with CI set', async () => {
+test('skips a test that passed until its inputs change or CI is set', async () => {
   vi.stubEnv('XDG_CACHE_HOME', caches)
   vi.stubEnv('CI', '')
-  const tried: string[] = []
-  const find = (...of: readonly string[]) =>
-    newlyWrong(of, async () => {
-      tried.push(of.join(' '))
-      return of.includes('bad') ? ['it is bad'] : []
+  const executed: string[] = []
+  const find = (...inputs: readonly string[]) =>
+    newlyWrong(inputs, async () => {
+      executed.push(inputs.join(' '))
+      return inputs.includes('bad') ? ['it is bad'] : []
     })
   expect(await find('order.ts', 'good')).toEqual([])
   expect(await find('order.ts', 'good')).toEqual([])
   expect(await find('order.ts', 'better')).toEqual([])
-  expect(tried.splice(0)).toEqual(['order.ts good', 'order.ts better'])
-  // What is wrong is found each time.
+  expect(executed.splice(0)).toEqual(['order.ts good', 'order.ts better'])
+  // Failures are never cached.
   for (let i = 0; i < 2; i++) expect(await find('order.ts', 'bad')).toEqual(['it is bad'])
   vi.stubEnv('CI', 'true')
   expect(await find('order.ts', 'good')).toEqual([])
-  expect(tried).toEqual(['order.ts bad', 'order.ts bad', 'order.ts good'])
+  expect(executed).toEqual(['order.ts bad', 'order.ts bad', 'order.ts good'])
 })

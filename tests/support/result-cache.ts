@@ -1,7 +1,8 @@
 /**
- * What a lab's tests have found before. A run is a pure function of the lab's files and the
- * programs that make it, so what held once holds until one of them changes: it is kept in the
- * user's cache folder as an empty file named by their hash. With `CI` set all is tried anew.
+ * Caches the results of lab tests. A run is a pure function of the lab's files and the built
+ * programs, so a passing result stays valid until one of them changes. Each result is an empty file
+ * in the user's cache folder, named after the hash of its inputs. Cached results are ignored if
+ * `CI` is set.
  */
 import { createHash } from 'node:crypto'
 import {
@@ -20,99 +21,109 @@ import { expect, test } from 'vitest'
 import type { LabFiles } from '../../app/protocol/run.ts'
 import { root } from './source-files.ts'
 
-/** `npm run test:deep`: all seeds and all places to crash at, however long it takes. */
+/** True under `npm run test:deep`, which tests all seeds and crash points without a time limit. */
 export const isDeep = process.env.ORRERY_DEEP === '1'
 
 /**
- * Lab processes a test keeps busy. Test files share the cores already, and each further process
- * would have to compile everything and start its own Postgres instances.
+ * The number of lab processes per test. Test files already share the cores, and each extra process
+ * would have to compile everything and start its own PostgreSQL instances.
  */
 export const cores = isDeep ? availableParallelism() : 1
 
-/** Programs whose verdicts are kept; those of older ones go. */
-const keptPrograms = 20
+/** The number of builds whose results are retained. */
+const maxCachedBuilds = 20
 
-/** In the user's cache folder, as each system has it. */
-function keptFolder(): string {
+/** Returns the folder for results in the platform's user cache directory. */
+function getCacheRoot(): string {
   const { XDG_CACHE_HOME, LOCALAPPDATA } = process.env
-  const own = { darwin: path.join(homedir(), 'Library', 'Caches'), win32: LOCALAPPDATA }
-  const caches = XDG_CACHE_HOME || own[process.platform as keyof typeof own]
+  const platformCaches = { darwin: path.join(homedir(), 'Library', 'Caches'), win32: LOCALAPPDATA }
+  const caches = XDG_CACHE_HOME || platformCaches[process.platform as keyof typeof platformCaches]
   return path.join(caches || path.join(homedir(), '.cache'), 'orrery', 'verdicts')
 }
 
-const hashOf = (parts: readonly string[]) => {
+const hashParts = (parts: readonly string[]) => {
   const hash = createHash('sha256')
   for (const part of parts) hash.update(`${part.length} ${part}`)
   return hash.digest('hex').slice(0, 32)
 }
 
-/** The text of a built program. */
+/** Returns the source of a built worker program. */
 export const programText = (name: string) =>
   readFileSync(path.join(root, 'out', 'workers', name), 'utf8')
 
-/** What runs of a lab follow from: all its files but the texts. */
+/** Returns the lab files that can affect a run, which excludes Markdown. */
 export const programsOf = ({ files }: LabFiles): Files =>
   Object.fromEntries(Object.entries(files).filter(([name]) => !name.endsWith('.md')))
 
-/** The folder of what is known under the programs as they are built now. */
-function folderNow(): string {
-  const kept = keptFolder()
-  // The command line makes no run itself.
-  const programs = readdirSync(path.join(root, 'out', 'workers')).filter((it) => it !== 'cli.js')
+/** Returns the cache folder for the current build, and evicts the oldest builds. */
+function getBuildCacheFolder(): string {
+  const cacheRoot = getCacheRoot()
+  // The CLI does not execute runs itself, so it is not part of the key.
+  const programs = readdirSync(path.join(root, 'out', 'workers')).filter(
+    (name) => name !== 'cli.js',
+  )
   const lock = readFileSync(path.join(root, 'package-lock.json'), 'utf8')
-  const folder = path.join(kept, hashOf([process.version, lock, ...programs.map(programText)]))
+  const folder = path.join(
+    cacheRoot,
+    hashParts([process.version, lock, ...programs.map(programText)]),
+  )
   if (existsSync(folder)) return folder
   mkdirSync(folder, { recursive: true })
-  const ageOf = (name: string) =>
-    statSync(path.join(kept, name), { throwIfNoEntry: false })?.mtimeMs
-  const others = readdirSync(kept).sort((a, b) => (ageOf(b) ?? 0) - (ageOf(a) ?? 0))
-  for (const old of others.slice(keptPrograms)) {
-    rmSync(path.join(kept, old), { recursive: true, force: true })
+  const getModifiedTime = (name: string) =>
+    statSync(path.join(cacheRoot, name), { throwIfNoEntry: false })?.mtimeMs
+  const others = readdirSync(cacheRoot).sort(
+    (a, b) => (getModifiedTime(b) ?? 0) - (getModifiedTime(a) ?? 0),
+  )
+  for (const old of others.slice(maxCachedBuilds)) {
+    rmSync(path.join(cacheRoot, old), { recursive: true, force: true })
   }
   return folder
 }
 
-/** What a finding follows from, besides the programs and the test itself. */
+/** The files that a result depends on, in addition to the built programs and the test itself. */
 export type Files = Readonly<Record<string, string>>
 
 /**
- * `holds(title, files, find)` is a test that nothing is found wrong, in `files` and in the runs
- * made of them. `testFile`: where it stands (`import.meta.url`).
+ * Returns a function that defines a cached test, which passes if `find` reports no problems.
+ * `testFile` is the caller's `import.meta.url`.
  */
 export function findingsKept(testFile: string) {
   const text = readFileSync(fileURLToPath(testFile), 'utf8')
   return (title: string, files: Files, find: () => Promise<readonly string[]>): void => {
     test(title, { timeout: isDeep ? 0 : 600_000 }, async () => {
-      const of = [text, title, String(isDeep), ...Object.entries(files).flat()]
-      expect(await newlyWrong(of, find)).toEqual([])
+      const inputs = [text, title, String(isDeep), ...Object.entries(files).flat()]
+      expect(await newlyWrong(inputs, find)).toEqual([])
     })
   }
 }
 
-/** What is found wrong with each of several things, one after another. */
+/** Collects the problems of each item sequentially. */
 export async function allWrong<T>(
   items: Iterable<T>,
   find: (item: T) => Promise<readonly string[]>,
 ): Promise<readonly string[]> {
-  const wrong: string[] = []
-  for (const item of items) wrong.push(...(await find(item)))
-  return wrong
+  const problems: string[] = []
+  for (const item of items) problems.push(...(await find(item)))
+  return problems
 }
 
-/** What is known of a finding, and how to keep that nothing was wrong. */
-export function knownOf(of: readonly string[]): { readonly holds: boolean; keep(): void } {
-  const file = path.join(folderNow(), hashOf(of))
+/** Returns whether a passing result is cached for the inputs, and a function that stores one. */
+export function knownOf(inputs: readonly string[]): { readonly holds: boolean; keep(): void } {
+  const file = path.join(getBuildCacheFolder(), hashParts(inputs))
   return { holds: !process.env.CI && existsSync(file), keep: () => writeFileSync(file, '') }
 }
 
-/** Finds what is wrong, unless nothing is known to be. `of`: all that the answer follows from. */
+/**
+ * Returns the problems that `find` reports, unless a passing result is cached. `inputs` must
+ * include everything that the result depends on.
+ */
 export async function newlyWrong(
-  of: readonly string[],
+  inputs: readonly string[],
   find: () => Promise<readonly string[]>,
 ): Promise<readonly string[]> {
-  const known = knownOf(of)
-  if (known.holds) return []
-  const wrong = await find()
-  if (wrong.length === 0) known.keep()
-  return wrong
+  const cached = knownOf(inputs)
+  if (cached.holds) return []
+  const problems = await find()
+  if (problems.length === 0) cached.keep()
+  return problems
 }

@@ -1,23 +1,22 @@
-/** The repository's own source files, read and parsed: what the house's tests look at. */
+/** Reads and parses the repository's source files for the convention tests. */
 import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseSync } from 'vite'
 
-/** The repository's folder. */
 export const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '../..')
 
-/** Made by tools, or another's. */
-const notOurs = new Set(['node_modules', 'out', 'dist', 'test-results', 'playwright-report'])
+/** Generated and third-party folders. */
+const ignoredFolders = new Set(['node_modules', 'out', 'dist', 'test-results', 'playwright-report'])
 
-/** Every file of ours whose name ends in one of `endings`, as a path with `/`, sorted. */
+/** Returns the sorted, `/`-separated paths of the project files that end in one of `endings`. */
 export function filesEnding(...endings: readonly string[]): readonly string[] {
   const found: string[] = []
   const walk = (folder: string) => {
     for (const entry of readdirSync(path.join(root, folder), { withFileTypes: true })) {
       const name = folder === '' ? entry.name : `${folder}/${entry.name}`
       if (entry.isDirectory()) {
-        if (!entry.name.startsWith('.') && !notOurs.has(entry.name)) walk(name)
+        if (!entry.name.startsWith('.') && !ignoredFolders.has(entry.name)) walk(name)
       } else if (endings.some((ending) => entry.name.endsWith(ending))) found.push(name)
     }
   }
@@ -25,15 +24,14 @@ export function filesEnding(...endings: readonly string[]): readonly string[] {
   return found.sort()
 }
 
-/** All programs: what is linted, layered and kept tidy. */
+/** All source files that the convention tests check. */
 export const sourceFiles = filesEnding('.ts', '.tsx', '.mjs', '.cjs', '.js')
 
-/** The text of a file. */
 export function textOf(file: string): string {
   return readFileSync(path.join(root, file), 'utf8')
 }
 
-/** A node of the syntax tree, as far as these tests look. */
+/** The fields of a syntax tree node that these tests use. */
 export interface Node {
   readonly type: string
   readonly start: number
@@ -41,14 +39,14 @@ export interface Node {
   readonly [key: string]: unknown
 }
 
-/** A file's syntax. Throws on a file that does not parse. */
+/** Parses a file. Throws on a syntax error. */
 export function parsed(file: string, text = textOf(file)) {
   const { program, module, comments, errors } = parseSync(file, text)
   if (errors.length > 0) throw new Error(`${file}: ${errors[0]!.message}`)
   return { program: program as unknown as Node, module, comments, text }
 }
 
-/** Every node of a tree, parents first. */
+/** Yields every node of a tree in preorder. */
 export function* nodesOf(node: Node): Generator<Node> {
   yield node
   for (const value of Object.values(node)) {
@@ -62,7 +60,7 @@ function isNode(value: unknown): value is Node {
   return typeof value === 'object' && value !== null && typeof (value as Node).type === 'string'
 }
 
-/** Line (from 1) of a position in a text. */
+/** Returns the one-based line number of a position in a text. */
 export function lineAt(text: string, position: number): number {
   return text.slice(0, position).split('\n').length
 }

@@ -1,23 +1,23 @@
-/** One clock for all threads of a run. */
+/** A clock that all threads of a run share. */
 import type { WallClock } from '../../app/threads/real-time-simulation.ts'
 
-/** Memory for the instant at which a run starts; 0 until it does. */
+/** Allocates shared memory for the start time of a run, which is 0 until the run starts. */
 export const originMemory = (): SharedArrayBuffer => new SharedArrayBuffer(8)
 
-/** µs of the machine's monotonic clock, which is the same for all threads of a process. */
+/** Converts this thread's clock to the machine's monotonic clock, which all threads share. */
 const offsetUs = Number(process.hrtime.bigint()) / 1000 - performance.now() * 1000
 const machineUs = (): number => performance.now() * 1000 + offsetUs
 
-/** Starts the run now. */
+/** Sets the start time of the run to now. */
 export function startClock(memory: SharedArrayBuffer): void {
   new Float64Array(memory)[0] = machineUs()
 }
 
-/** The run's clock as this thread reads it: it stands at 0 until the run starts. */
+/** Returns this thread's view of the run clock, which reads 0 until the run starts. */
 export function wallClock(memory: SharedArrayBuffer): WallClock {
   const origin = new Float64Array(memory)
   return () => {
-    const began = origin[0]!
-    return began === 0 ? 0 : Math.max(0, machineUs() - began)
+    const startUs = origin[0]!
+    return startUs === 0 ? 0 : Math.max(0, machineUs() - startUs)
   }
 }

@@ -1,62 +1,67 @@
-/** Drives a hub by the clock on the wall, and watches the threads around it. */
+/** Drives the coordinator in real time and watches for threads that hang. */
 import type { Hub } from '../../app/threads/coordinator.ts'
 import type { SharedTrace } from '../../app/threads/trace-memory.ts'
 import type { SimulationRunner } from '../simulation/simulation-runner.ts'
 import type { Park } from './thread-manager.ts'
 
-/** Messages are heard at least this often, ms. */
+/** The coordinator yields to receive messages at least this often. */
 const sliceMs = 10
-/** Progress is told, and threads are looked after, this often, ms. */
-const beatMs = 50
-/** Beats that messages of the last turns are waited for. */
-const settleBeats = 200
+/** The interval between progress reports and watchdog checks. */
+const checkIntervalMs = 50
+/** The maximum number of intervals to wait for messages from the final turns. */
+const maxSettleChecks = 200
 
-/** The loop of one run. */
+/** The event loop of one run. */
 export class Driver {
   readonly #host: SimulationRunner
   readonly #turnMs: number
-  #go: () => void = () => {}
+  #runIteration: () => void = () => {}
   #isQueued = false
   #timer: NodeJS.Timeout | undefined
 
-  /** One turn of a thread's code, or one statement, may take `turnMs` of work. */
+  /** `turnMs` is the CPU time limit for one turn of service code or one statement. */
   constructor(host: SimulationRunner, turnMs: number) {
     this.#host = host
     this.#turnMs = turnMs
   }
 
-  /** Something may be due. */
+  /** Schedules an iteration of the loop, because an event may be due. */
   soon(): void {
     if (this.#isQueued) return
     this.#isQueued = true
     setImmediate(() => {
       this.#isQueued = false
-      this.#go()
+      this.#runIteration()
     })
   }
 
-  /** Resolves when the run has ended, by itself or not. */
-  drive(hub: Hub, park: Park, trace: SharedTrace, beat: () => void): Promise<void> {
+  /** Resolves when the run finishes or is stopped. */
+  drive(
+    coordinator: Hub,
+    threadManager: Park,
+    trace: SharedTrace,
+    onProgress: () => void,
+  ): Promise<void> {
     return new Promise((resolve, reject) => {
-      const watch = new TurnWatch(hub, park, trace, this.#turnMs)
+      const watchdog = new TurnWatchdog(coordinator, threadManager, trace, this.#turnMs)
       const beats = setInterval(() => {
-        beat()
-        watch.look()
+        onProgress()
+        watchdog.look()
         this.soon()
-      }, beatMs)
+      }, checkIntervalMs)
       const end = () => {
         clearInterval(beats)
         clearTimeout(this.#timer)
-        this.#go = () => {}
-        resolve(watch.settle(() => this.#host.stopping))
+        this.#runIteration = () => {}
+        resolve(watchdog.settle(() => this.#host.stopping))
       }
-      this.#go = () => {
+      this.#runIteration = () => {
         clearTimeout(this.#timer)
         try {
-          const dueUs = hub.pump(sliceMs)
-          hub.flush()
-          hub.tick()
-          if (hub.finished || this.#host.stopping) return end()
+          const dueUs = coordinator.pump(sliceMs)
+          coordinator.flush()
+          coordinator.tick()
+          if (coordinator.finished || this.#host.stopping) return end()
           if (dueUs === 0) this.soon()
           else if (dueUs < 1e6 * 1e3)
             this.#timer = setTimeout(() => this.soon(), Math.ceil(dueUs / 1000))
@@ -70,102 +75,103 @@ export class Driver {
   }
 }
 
-interface Standing {
+interface StallState {
   steps: number
   forMs: number
 }
 
-/** Finds the thread whose code does not come back. */
-class TurnWatch {
-  readonly #hub: Hub
-  readonly #park: Park
+/** Detects a thread whose code does not yield. */
+class TurnWatchdog {
+  readonly #coordinator: Hub
+  readonly #threadManager: Park
   readonly #trace: SharedTrace
   readonly #turnMs: number
-  readonly #standing = new Map<number, Standing>()
-  #lookedAt = performance.now()
+  readonly #stalls = new Map<number, StallState>()
+  #lastCheckMs = performance.now()
   #cpuMs = 0
 
-  constructor(hub: Hub, park: Park, trace: SharedTrace, turnMs: number) {
-    this.#hub = hub
-    this.#park = park
+  constructor(coordinator: Hub, threadManager: Park, trace: SharedTrace, turnMs: number) {
+    this.#coordinator = coordinator
+    this.#threadManager = threadManager
     this.#trace = trace
     this.#turnMs = turnMs
   }
 
-  /** Ends the run where a turn has taken too long. */
+  /** Ends the run if a turn has exceeded its time limit. */
   look(): void {
     const now = performance.now()
-    // A look that comes late says that the machine is busy, not that a thread hangs.
+    // A late check means that the machine is busy, not that a thread hangs.
     const { user, system } = process.cpuUsage()
     const cpuMs = (user + system) / 1_000
-    // Code that gets no processor is slow, not endless.
-    const passedMs = Math.min(now - this.#lookedAt, 2 * beatMs, cpuMs - this.#cpuMs)
+    // Count only CPU time, because code that is starved of CPU is slow rather than stuck.
+    const elapsedMs = Math.min(now - this.#lastCheckMs, 2 * checkIntervalMs, cpuMs - this.#cpuMs)
     this.#cpuMs = cpuMs
-    this.#lookedAt = now
-    for (const { lane, instance, service } of this.#park.lives()) {
-      if (!this.#isStuck(lane, passedMs)) continue
-      const { name, line } = this.#placeOf(lane)
+    this.#lastCheckMs = now
+    for (const { lane, instance, service } of this.#threadManager.lives()) {
+      if (!this.#isStuck(lane, elapsedMs)) continue
+      const { name, line } = this.#readPosition(lane)
       const handler = name === '' ? 'the top level' : `handler "${name}"`
       const file = `${service}.ts`
-      const place = line > 0 ? ` (${file}:${line})` : ''
-      const message = `${instance} hung in ${handler}${place}: ${this.#after()}.`
-      const where = line > 0 ? { file, line } : {}
-      this.#hub.end({ code: 'hang', message, ...where, service, handler: name })
+      const suffix = line > 0 ? ` (${file}:${line})` : ''
+      const message = `${instance} hung in ${handler}${suffix}: ${this.#describeLimit()}.`
+      const location = line > 0 ? { file, line } : {}
+      this.#coordinator.end({ code: 'hang', message, ...location, service, handler: name })
       return
     }
-    for (const { thread, name } of this.#park.databases()) {
-      if (!this.#isStuck(thread, passedMs)) continue
-      const { lane, line } = this.#placeOf(thread)
-      const service = this.#hub.recorder.lanes[lane]?.service ?? name
+    for (const { thread, name } of this.#threadManager.databases()) {
+      if (!this.#isStuck(thread, elapsedMs)) continue
+      const { lane, line } = this.#readPosition(thread)
+      const service = this.#coordinator.recorder.lanes[lane]?.service ?? name
       const file = `${service}.ts`
-      const message = `The database of ${service} did not come back from the statement at ${file}:${line}: ${this.#after()}.`
-      this.#hub.end({ code: 'hang', message, file, line, service })
+      const message = `The database of ${service} did not come back from the statement at ${file}:${line}: ${this.#describeLimit()}.`
+      this.#coordinator.end({ code: 'hang', message, file, line, service })
       return
     }
   }
 
-  #after(): string {
+  #describeLimit(): string {
     const seconds = this.#turnMs / 1_000
     return `after ${seconds} s of processor time it had not come to an end, and was stopped`
   }
 
   /**
-   * Lets the turns end that were under way when the run was over: a loop that never ends must not
-   * go unseen because time was up. Resolves when all have ended, or one was found that does not.
+   * Waits for the turns that were in progress when the run ended, so that an infinite loop is still
+   * detected. Resolves when all of them finish or one is found to hang.
    */
   async settle(isStopping: () => boolean): Promise<void> {
-    const threads = [...this.#park.lives().map(({ lane }) => lane)]
-    threads.push(...this.#park.databases().map(({ thread }) => thread))
+    const threads = [...this.#threadManager.lives().map(({ lane }) => lane)]
+    threads.push(...this.#threadManager.databases().map(({ thread }) => thread))
     const turns = new Map(threads.map((thread) => [thread, this.#trace.turnsOf(thread)]))
-    const isUnderWay = ([thread, turn]: [number, number]) =>
+    const isInProgress = ([thread, turn]: [number, number]) =>
       turn % 2 === 1 && this.#trace.turnsOf(thread) === turn
-    const { levers } = this.#hub
-    const lanes = this.#park.lives().map(({ lane }) => lane)
-    const isLate = () => [...turns].some(isUnderWay) || lanes.some((lane) => levers.isBehind(lane))
-    for (let beats = 0; beats < settleBeats || [...turns].some(isUnderWay); beats++) {
-      if (!isLate() || this.#hub.problem !== null || isStopping()) break
-      await new Promise((resolve) => setTimeout(resolve, beatMs))
+    const { levers: controlFlags } = this.#coordinator
+    const lanes = this.#threadManager.lives().map(({ lane }) => lane)
+    const hasPendingWork = () =>
+      [...turns].some(isInProgress) || lanes.some((lane) => controlFlags.isBehind(lane))
+    for (let beats = 0; beats < maxSettleChecks || [...turns].some(isInProgress); beats++) {
+      if (!hasPendingWork() || this.#coordinator.problem !== null || isStopping()) break
+      await new Promise((resolve) => setTimeout(resolve, checkIntervalMs))
       this.look()
-      // Time goes on: whoever watches this process must not take it for one that stands still.
-      this.#hub.tick()
+      // Keep the clock advancing, so that the supervisor does not treat this process as hung.
+      this.#coordinator.tick()
     }
-    // What the last turns said of themselves.
-    await new Promise((resolve) => setTimeout(resolve, beatMs))
+    // Wait for the messages that the final turns sent.
+    await new Promise((resolve) => setTimeout(resolve, checkIntervalMs))
   }
 
-  #isStuck(thread: number, passedMs: number): boolean {
+  #isStuck(thread: number, elapsedMs: number): boolean {
     const steps = this.#trace.stepsOf(thread)
-    const known = this.#standing.get(thread)
-    const isResting = this.#trace.turnsOf(thread) % 2 === 0
-    if (known === undefined || known.steps !== steps || isResting) {
-      this.#standing.set(thread, { steps, forMs: 0 })
+    const known = this.#stalls.get(thread)
+    const isIdle = this.#trace.turnsOf(thread) % 2 === 0
+    if (known === undefined || known.steps !== steps || isIdle) {
+      this.#stalls.set(thread, { steps, forMs: 0 })
       return false
     }
-    known.forMs += passedMs
+    known.forMs += elapsedMs
     return known.forMs >= this.#turnMs
   }
 
-  #placeOf(thread: number): { name: string; line: number; lane: number } {
+  #readPosition(thread: number): { name: string; line: number; lane: number } {
     const [, , lane = 0, name = 0, line = 0] = this.#trace.header(thread)
     this.#trace.readNames()
     return { name: this.#trace.names[name] ?? '', line, lane }

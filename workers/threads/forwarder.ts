@@ -1,4 +1,4 @@
-/** Reads the trace that a run's threads write together, and sends it on in parts. */
+/** Reads the shared trace of a run on real threads and forwards it in parts. */
 
 import { headerFields } from '../../app/engine/simulation-config.ts'
 import type { RunPosition } from '../../app/protocol/run.ts'
@@ -12,7 +12,7 @@ import type { TracePart } from '../../app/trace/format.ts'
 import { chunkRows, type Lane, payloadChunkBytes } from '../../app/trace/format.ts'
 import { packRows, rowsTold } from '../../app/trace/reader.ts'
 
-/** Follows one run, in the process around its threads. */
+/** Forwards the trace of one run from the main thread of the lab process. */
 export class SharedForwarder {
   readonly #send: (part: TracePart) => void
   readonly #run: number
@@ -21,15 +21,17 @@ export class SharedForwarder {
   #rows = 0
   #namesSent = 0
   #lanesSent = 0
-  /** Bytes of each payload chunk already sent. */
+  /** The number of bytes already sent from each payload chunk. */
   readonly #payloads: number[] = []
-  /** Each thread's open row at the last look: one that stays open has all it will get. */
+  /**
+   * Each thread's open row at the previous flush. A row that is still open is treated as complete.
+   */
   readonly #open = new Map<number, number>()
 
   constructor(send: (part: TracePart) => void, run: number, memory: TraceMemory) {
     this.#send = send
     this.#run = run
-    // A view that writes no names needs no number of its own.
+    // This view never adds names, so it does not need a real thread number.
     this.#trace = new SharedTrace(memory, maxThreads)
   }
 
@@ -37,11 +39,11 @@ export class SharedForwarder {
     this.#lanes.push(lane)
   }
 
-  /** Sends what is new; a part never crosses a chunk. `isLast`: the run is over. */
+  /** Sends the new rows in parts that never cross a chunk. Pass `isLast` when the run has ended. */
   flush(isLast = false): void {
     const trace = this.#trace
-    const still = (thread: number, row: number) => isLast || this.#open.get(thread) === row
-    const ready = trace.readyRows(this.#rows, still)
+    const isComplete = (thread: number, row: number) => isLast || this.#open.get(thread) === row
+    const ready = trace.readyRows(this.#rows, isComplete)
     for (let thread = 0; thread < maxThreads; thread++)
       this.#open.set(thread, trace.openRow(thread))
     trace.readNames()
@@ -82,7 +84,10 @@ export class SharedForwarder {
     return parts
   }
 
-  /** Whose code runs: of several the one whose turn has lasted longest. */
+  /**
+   * Returns the run's position. If several threads are busy, it reports the one with the longest
+   * current turn.
+   */
   position(): RunPosition | null {
     const trace = this.#trace
     const [, timeUs = 0] = trace.header(0)
@@ -90,10 +95,10 @@ export class SharedForwarder {
     let busy = 0
     let oldest = Number.POSITIVE_INFINITY
     for (let thread = 1; thread < this.#lanes.length; thread++) {
-      const own = trace.turnsOf(thread)
+      const turnCount = trace.turnsOf(thread)
       steps += trace.stepsOf(thread)
       const since = trace.header(thread)[headerFields.timeUs]!
-      if (own % 2 === 0 || since >= oldest) continue
+      if (turnCount % 2 === 0 || since >= oldest) continue
       oldest = since
       busy = thread
     }

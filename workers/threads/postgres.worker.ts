@@ -1,4 +1,7 @@
-/** The thread of one database: a Postgres in memory, asked by the instances of its services. */
+/**
+ * The thread of one database. It runs an in-memory PostgreSQL that serves the instances of its
+ * services.
+ */
 import { readFileSync } from 'node:fs'
 import { parentPort, workerData } from 'node:worker_threads'
 import type { PreparedDatabase } from '../../app/postgres/prepared-database.ts'
@@ -15,27 +18,27 @@ import type { DatabaseCommand, DatabaseData } from './thread-data.ts'
 
 const port = parentPort!
 const data = workerData as DatabaseData
-const { thread, memory, levers, origin, plan, migrations, history } = data
+const { thread, memory, levers: flagMemory, origin, plan, migrations, history } = data
 const database = await bootPostgres(readFileSync(data.image))
 for (const bundle of plan.extensions) database.addExtension(bundle)
 const prepared = prepareDatabase(plan, database.port, { migrations })
 if ('code' in prepared) {
   port.postMessage({ type: 'refused', problem: prepared })
-  // Nobody will ask; the run is over.
+  // The run has failed, so wait until this thread is terminated.
   await new Promise(() => {})
 }
 database.snapshot()
 database.reseed(data.seed)
 const trace = new SharedTrace(memory, thread)
 const owners = new Map<string, string>()
-const desk = new DatabaseDesk({
+const runtime = new DatabaseDesk({
   prepared: prepared as PreparedDatabase,
   history,
   owners,
   owns: (service, table) => port.postMessage({ type: 'owns', service, table }),
   recorder: new SharedRecorder(trace, thread, []),
   agenda: new WallAgenda(wallClock(origin)),
-  levers: new ControlFlags(levers),
+  levers: new ControlFlags(flagMemory),
   header: trace.header(thread),
   later: (ms, task) => {
     if (ms > 0) setTimeout(task, ms)
@@ -45,21 +48,24 @@ const desk = new DatabaseDesk({
   ended: (message, service, line) => port.postMessage({ type: 'ended', message, service, line }),
 })
 
-/** Rows of the crashes that broke off connections; a connection ends behind what came over it. */
+/**
+ * The crash row of each connection. A connection closes only after its remaining messages have been
+ * processed.
+ */
 const crashes = new Map<number, number>()
 const closed = new Set<number>()
 function close(connection: number): void {
   const row = crashes.get(connection)
-  if (row !== undefined && closed.has(connection)) desk.close(connection, row)
+  if (row !== undefined && closed.has(connection)) runtime.close(connection, row)
 }
 
 port.on('message', (command: DatabaseCommand) => {
   switch (command.type) {
     case 'open': {
-      const { port: own, connection } = command
-      desk.open(command, (bytes) => own.postMessage(bytes, [bytes.buffer]))
-      own.on('message', (bytes: Uint8Array) => desk.hear(connection, bytes))
-      own.on('close', () => {
+      const { port: clientPort, connection } = command
+      runtime.open(command, (bytes) => clientPort.postMessage(bytes, [bytes.buffer]))
+      clientPort.on('message', (bytes: Uint8Array) => runtime.hear(connection, bytes))
+      clientPort.on('close', () => {
         closed.add(connection)
         close(connection)
       })
@@ -73,7 +79,7 @@ port.on('message', (command: DatabaseCommand) => {
       if (!owners.has(command.table)) owners.set(command.table, command.service)
       break
     case 'finish': {
-      const result = desk.result()
+      const result = runtime.result()
       const copied = copyEnded(database, plan, command.names)
       port.postMessage({ type: 'result', result: { ...result, copied } })
       break

@@ -1,4 +1,4 @@
-/** One run on real threads, from its files to its result. */
+/** Executes one run on real threads, from the lab's files to the result. */
 
 import { defaultLimits } from '../../app/protocol/limits.ts'
 import type { Problem, RunDoneReport, RunSpec } from '../../app/protocol/run.ts'
@@ -17,27 +17,30 @@ import { originMemory, startClock, wallClock } from './clock.ts'
 import { Driver } from './driver.ts'
 import { Park } from './thread-manager.ts'
 
-type Tell = (message: ThreadMessage) => void
-type Ending = Omit<RunDoneReport, 'type' | 'run'>
+type PostMessage = (message: ThreadMessage) => void
+type RunOutcome = Omit<RunDoneReport, 'type' | 'run'>
 
-/** Waited for a database's tables when the run is over, ms; less where something has hung. */
-const tablesMs = { usually: 60_000, afterProblem: 5_000 }
+/**
+ * How long to wait for a database's final tables. The wait is shorter after a problem such as a
+ * hang.
+ */
+const tableTimeoutsMs = { usually: 60_000, afterProblem: 5_000 }
 
-/** Runs and reports; every failure ends in a result that says so. */
+/** Executes a run and reports its result. Failures are reported as part of the result. */
 export async function runOnThreads(
   host: SimulationRunner,
   run: number,
   spec: RunSpec,
-  tell: Tell,
+  post: PostMessage,
 ): Promise<void> {
-  const began = performance.now()
-  tellPhase(tell, run, 'booting')
+  const startedAt = performance.now()
+  tellPhase(post, run, 'booting')
   const parts = partsOf(host.realm, spec)
   const ending = isProblem(parts)
-    ? failed(spec, parts, began)
-    : await runParts(host, run, spec, parts, tell)
+    ? failed(spec, parts, startedAt)
+    : await runParts(host, run, spec, parts, post)
   host.current = null
-  tell({ type: 'report', report: { type: 'done', run, ...ending } })
+  post({ type: 'report', report: { type: 'done', run, ...ending } })
 }
 
 async function runParts(
@@ -45,65 +48,79 @@ async function runParts(
   run: number,
   spec: RunSpec,
   parts: RunInputs,
-  tell: Tell,
-): Promise<Ending> {
-  const began = performance.now()
+  post: PostMessage,
+): Promise<RunOutcome> {
+  const startedAt = performance.now()
   if (parts.definition.spec.database?.sessions !== undefined) {
     const message =
       'This lab runs on a PostgreSQL server, which cannot be measured on threads: run the simulation.'
-    return failed(spec, { code: 'lab', message }, began)
+    return failed(spec, { code: 'lab', message }, startedAt)
   }
   const plans = host.plansOf(parts)
-  if (isProblem(plans)) return failed(spec, plans, began)
-  // Migrations are in the databases before the clock starts, as they are in a simulation.
-  const recording = recordingFor(spec, run, tell)
+  if (isProblem(plans)) return failed(spec, plans, startedAt)
+  // As in the simulation, migrations are applied before the clock starts.
+  const recording = recordingFor(spec, run, post)
   const migrations = plans.length === 0 ? [] : await host.rehearse(parts, recording)
-  if (isProblem(migrations)) return failed(spec, migrations, began)
+  if (isProblem(migrations)) return failed(spec, migrations, startedAt)
   const limits = { ...defaultLimits, ...spec.limits }
   const memory = allocateTrace(limits.traceRows, limits.payloadBytes)
   const origin = originMemory()
-  tell({ type: 'share', run, memory })
-  const later = lateThreads()
+  post({ type: 'share', run, memory })
+  const deferred = createDeferredThreads()
   const drain = await host.drain()
   const { api } = host.realm
-  const joined = (lane: Lane) => tell({ type: 'lane', lane: { ...lane } })
-  const setUp = { memory, clock: wallClock(origin), drain, threads: later.threads, joined }
-  let made: ThreadsRun
+  const joined = (lane: Lane) => post({ type: 'lane', lane: { ...lane } })
+  const options = { memory, clock: wallClock(origin), drain, threads: deferred.threads, joined }
+  let threadsRun: ThreadsRun
   try {
-    made = api.makeThreadsRun(parts, setUp)
+    threadsRun = api.makeThreadsRun(parts, options)
   } catch (error) {
-    return failed(spec, api.labProblem(error, `${spec.lab.id}/lab.ts`), began)
+    return failed(spec, api.labProblem(error, `${spec.lab.id}/lab.ts`), startedAt)
   }
-  const { session, hub } = made
+  const { session, hub: coordinator } = threadsRun
   host.current = session
   const driver = new Driver(host, limits.stillMs)
   const trace = new SharedTrace(memory, 0)
-  const { park, isBroken } = openPark({ host, spec, parts, made, memory, origin, trace, driver })
-  later.are(park)
-  tellPhase(tell, run, 'loading')
-  await Promise.race([park.openDatabases(plans, migrations), isBroken])
-  await Promise.race([hub.load(), isBroken])
+  const { park: threadManager, isBroken } = createThreadManager({
+    host,
+    spec,
+    parts,
+    made: threadsRun,
+    memory,
+    origin,
+    trace,
+    driver,
+  })
+  deferred.are(threadManager)
+  tellPhase(post, run, 'loading')
+  await Promise.race([threadManager.openDatabases(plans, migrations), isBroken])
+  await Promise.race([coordinator.load(), isBroken])
   startClock(origin)
-  await driver.drive(hub, park, trace, () => tellPhase(tell, run, 'running', { sim: hub }))
-  if (host.stopping) hub.end({ code: 'stopped', message: 'The run was stopped.' })
-  hub.finished = true
-  tellPhase(tell, run, 'checking', { sim: hub })
-  hub.close()
-  await park.endInstances()
+  await driver.drive(coordinator, threadManager, trace, () =>
+    tellPhase(post, run, 'running', { sim: coordinator }),
+  )
+  if (host.stopping) coordinator.end({ code: 'stopped', message: 'The run was stopped.' })
+  coordinator.finished = true
+  tellPhase(post, run, 'checking', { sim: coordinator })
+  coordinator.close()
+  await threadManager.endInstances()
   const names = namesAsked(session, spec.exercise)
-  const patienceMs = tablesMs[hub.problem === null ? 'usually' : 'afterProblem']
-  const { tables, shown, shapes, changes, remarks, copied } = await park.results(patienceMs, names)
-  await park.close()
+  const timeoutMs = tableTimeoutsMs[coordinator.problem === null ? 'usually' : 'afterProblem']
+  const { tables, shown, shapes, changes, remarks, copied } = await threadManager.results(
+    timeoutMs,
+    names,
+  )
+  await threadManager.close()
   trace.settle()
   const ask = await host.checks.of(session, copied, { exercise: spec.exercise })
   const judging = { exercise: spec.exercise, ask }
   const finished = session.finish(tables, judging)
   const outcome = { ...finished, remarks: [...finished.remarks, ...remarks] }
-  const result = resultOf(spec, outcome, '', session.knobs, shown, began)
+  const result = resultOf(spec, outcome, '', session.knobs, shown, startedAt)
   return { result, series: outcome.series, shapes, changes }
 }
 
-interface Opening {
+interface ThreadManagerInputs {
   readonly host: SimulationRunner
   readonly spec: RunSpec
   readonly parts: RunInputs
@@ -114,17 +131,26 @@ interface Opening {
   readonly driver: Driver
 }
 
-/** The run's threads, and a promise of the day one of them breaks. */
-function openPark({ host, spec, parts, made, memory, origin, trace, driver }: Opening) {
-  const { hub, levers, endMs, session } = made
-  let breakOff: () => void = () => {}
+/** Creates the thread manager and a promise that resolves if a thread fails. */
+function createThreadManager({
+  host,
+  spec,
+  parts,
+  made: threadsRun,
+  memory,
+  origin,
+  trace,
+  driver,
+}: ThreadManagerInputs) {
+  const { hub: coordinator, levers: flagMemory, endMs, session } = threadsRun
+  let signalFailure: () => void = () => {}
   const isBroken = new Promise<void>((resolve) => {
-    breakOff = resolve
+    signalFailure = resolve
   })
-  const park = new Park({
-    shared: { memory, levers, origin },
+  const threadManager = new Park({
+    shared: { memory, levers: flagMemory, origin },
     trace,
-    levers: new ControlFlags(levers),
+    levers: new ControlFlags(flagMemory),
     files: host.files,
     modules: parts.services,
     seed: parts.seed,
@@ -133,26 +159,29 @@ function openPark({ host, spec, parts, made, memory, origin, trace, driver }: Op
     history: spec.history === true,
     heard: () => driver.soon(),
     broken: (problem: Problem) => {
-      hub.end(problem)
-      breakOff()
+      coordinator.end(problem)
+      signalFailure()
       driver.soon()
     },
   })
-  return { park, isBroken }
+  return { park: threadManager, isBroken }
 }
 
-/** A hub is made before its threads can be; it asks for none until it is loaded. */
-function lateThreads(): { threads: Threads; are(park: Park): void } {
-  let park: Park | null = null
+/**
+ * The coordinator is created before the thread manager, but does not start threads until it is
+ * loaded.
+ */
+function createDeferredThreads(): { threads: Threads; are(threadManager: Park): void } {
+  let threadManager: Park | null = null
   return {
-    are: (made) => {
-      park = made
+    are: (threadsRun) => {
+      threadManager = threadsRun
     },
     threads: {
-      start: (life, remote) => park!.start(life, remote),
-      end: (lane, row) => park!.end(lane, row),
-      utilisation: (lane) => park!.utilisation(lane),
-      header: (lane) => park!.header(lane),
+      start: (life, remote) => threadManager!.start(life, remote),
+      end: (lane, row) => threadManager!.end(lane, row),
+      utilisation: (lane) => threadManager!.utilisation(lane),
+      header: (lane) => threadManager!.header(lane),
     },
   }
 }

@@ -1,4 +1,4 @@
-/** What the threads of a run are started with. */
+/** The startup data and commands of a run's worker threads. */
 
 import type { MessagePort } from 'node:worker_threads'
 import type { Migration } from '../../app/postgres/prepared-database.ts'
@@ -10,13 +10,13 @@ import type { DeskResult } from '../../app/threads/database-runtime.ts'
 import type { TraceMemory } from '../../app/threads/trace-memory.ts'
 import type { CopiedTable } from '../postgres/copy-tables.ts'
 
-/** What all threads of a run share. */
+/** The memory that all threads of a run share. */
 export interface SharedData {
   readonly memory: TraceMemory
   readonly levers: LeverMemory
   readonly origin: SharedArrayBuffer
 }
-/** For the thread of one life of an instance. */
+/** The startup data of an instance thread. */
 export interface ServiceData extends SharedData {
   readonly realm: string
   readonly life: LifeSpec
@@ -24,14 +24,14 @@ export interface ServiceData extends SharedData {
   readonly endMs: number
   readonly knobs: Readonly<Record<string, number | string>>
   readonly module: Compiled
-  /** To its database; null for a service without. */
+  /** The port to the service's database, or null if it has none. */
   readonly database: MessagePort | null
 }
-/** What a database's thread tells when the run is over. */
+/** The result that a database thread reports at the end of a run. */
 export interface DatabaseResult extends DeskResult {
   readonly copied: readonly CopiedTable[]
 }
-/** For the thread of a database. */
+/** The startup data of a database thread. */
 export interface DatabaseData extends SharedData {
   readonly image: string
   readonly thread: number
@@ -40,7 +40,7 @@ export interface DatabaseData extends SharedData {
   readonly history: boolean
   readonly seed: number
 }
-/** To a database's thread. */
+/** A command for a database thread. */
 export type DatabaseCommand =
   | {
       readonly type: 'open'
@@ -52,5 +52,8 @@ export type DatabaseCommand =
     }
   | { readonly type: 'close'; readonly connection: number; readonly row: number }
   | { readonly type: 'owns'; readonly service: string; readonly table: string }
-  /** To tell what it holds; tables of these names also as they can be queried elsewhere. */
+  /**
+   * Requests the final tables. The tables in `names` are also copied, so that they can be queried
+   * elsewhere.
+   */
   | { readonly type: 'finish'; readonly names: ReadonlySet<string> }

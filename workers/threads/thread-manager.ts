@@ -1,5 +1,3 @@
-/** The threads of one run: started, listened to, watched, ended. */
-
 import { MessageChannel, Worker } from 'node:worker_threads'
 import type { Migration } from '../../app/postgres/prepared-database.ts'
 import type { Compiled } from '../../app/protocol/compiled-module.ts'
@@ -20,16 +18,16 @@ import type {
 
 type Utilisation = ReturnType<typeof performance.eventLoopUtilization>
 
-interface Seat {
-  /** Null until the thread before it on its lane has ended. */
+interface WorkerSlot {
+  /** Null until the previous worker on the same lane has exited. */
   worker: Worker | null
-  /** Sent before there was a thread. */
+  /** The messages that were sent before the worker started. */
   readonly early: Uint8Array<ArrayBuffer>[]
   readonly life: LifeSpec
   readonly connection: number
   seen: Utilisation
 }
-interface Postgres {
+interface DatabaseWorker {
   readonly worker: Worker
   readonly plan: DatabasePlan
   readonly thread: number
@@ -37,7 +35,6 @@ interface Postgres {
   result: Promise<DatabaseResult>
 }
 
-/** What a park is made of. */
 export interface ParkOptions {
   readonly shared: SharedData
   readonly trace: SharedTrace
@@ -48,14 +45,14 @@ export interface ParkOptions {
   readonly endMs: number
   readonly knobs: Readonly<Record<string, number | string>>
   readonly history: boolean
-  /** After a batch was heard: something may be due. */
+  /** Called after each batch of messages, which may have scheduled new events. */
   readonly heard: () => void
-  /** A thread failed in a way its code cannot. */
+  /** Called when a worker itself fails, as opposed to an exception in service code. */
   readonly broken: (problem: Problem) => void
 }
 
 type Tables = Record<string, DatabaseResult['tables'][string]>
-const nothing: DatabaseResult = {
+const emptyResult: DatabaseResult = {
   tables: {},
   shown: {},
   shapes: [],
@@ -64,20 +61,20 @@ const nothing: DatabaseResult = {
   copied: [],
 }
 
-/** Starts and ends the threads that a hub asks for. */
+/** Starts, monitors, and stops the worker threads of a `--host threads` run. */
 export class Park implements Threads {
   readonly #options: ParkOptions
-  readonly #seats = new Map<number, Seat>()
-  readonly #postgres = new Map<string, Postgres>()
-  /** By lane. */
-  readonly #ending = new Map<number, Promise<unknown>>()
+  readonly #slots = new Map<number, WorkerSlot>()
+  readonly #postgres = new Map<string, DatabaseWorker>()
+  /** The pending termination of each lane's worker. */
+  readonly #terminations = new Map<number, Promise<unknown>>()
   #connections = 0
 
   constructor(options: ParkOptions) {
     this.#options = options
   }
 
-  /** Starts the databases; resolves when they can be asked. */
+  /** Starts the databases and resolves when they are ready for queries. */
   openDatabases(
     plans: readonly DatabasePlan[],
     migrations: readonly Migration[],
@@ -88,8 +85,12 @@ export class Park implements Threads {
     return Promise.all([...this.#postgres.values()].map(({ ready }) => ready))
   }
 
-  #startPostgres(plan: DatabasePlan, migrations: readonly Migration[], thread: number): Postgres {
-    const { shared, files, history, seed, broken } = this.#options
+  #startPostgres(
+    plan: DatabasePlan,
+    migrations: readonly Migration[],
+    thread: number,
+  ): DatabaseWorker {
+    const { shared, files, history, seed, broken: onWorkerError } = this.#options
     const data: DatabaseData = {
       ...shared,
       plan,
@@ -117,57 +118,69 @@ export class Park implements Threads {
       else if (message.type === 'owns')
         for (const other of this.#postgres.values()) other.worker.postMessage(message)
       else if (message.type === 'refused') {
-        broken(message.problem)
+        onWorkerError(message.problem)
         isReady()
       } else {
-        const { line, message: why } = message
+        const { line, message: reason } = message
         const service = serviceOf(message.service)
         const file = `${service}.ts`
-        const text = `The database of ${message.service} has ended: ${why}. It was executing ${file}:${line}.`
-        broken({ code: 'database', message: text, file, line, service })
+        const text = `The database of ${message.service} has ended: ${reason}. It was executing ${file}:${line}.`
+        onWorkerError({ code: 'database', message: text, file, line, service })
       }
     })
     worker.on('error', (error) => {
-      broken({ code: 'database', message: `The database of ${plan.name} failed: ${error.message}` })
+      onWorkerError({
+        code: 'database',
+        message: `The database of ${plan.name} failed: ${error.message}`,
+      })
     })
     worker.on('exit', () => {
       isReady()
-      finished(nothing)
+      finished(emptyResult)
     })
     return { worker, plan, thread, ready, result }
   }
 
-  start(life: LifeSpec, remote: Remote) {
-    const { lane } = life
-    const seat: Seat = {
+  start(spec: LifeSpec, proxy: Remote) {
+    const { lane } = spec
+    const slot: WorkerSlot = {
       worker: null,
       early: [],
-      life,
+      life: spec,
       connection: ++this.#connections,
       seen: { idle: 0, active: 0, utilization: 0 },
     }
-    this.#seats.set(lane, seat)
-    const before = this.#ending.get(lane)
-    // Two lives at once would write over each other's place.
-    if (before === undefined) this.#begin(seat, remote)
+    this.#slots.set(lane, slot)
+    const before = this.#terminations.get(lane)
+    // Two incarnations must not overlap, because they use the same slots in shared memory.
+    if (before === undefined) this.#spawn(slot, proxy)
     else {
       void before.then(() => {
-        if (this.#seats.get(lane) === seat) this.#begin(seat, remote)
+        if (this.#slots.get(lane) === slot) this.#spawn(slot, proxy)
       })
     }
     return (bytes: Uint8Array<ArrayBuffer>) => {
-      if (seat.worker === null) seat.early.push(bytes)
-      else seat.worker.postMessage(bytes, [bytes.buffer])
+      if (slot.worker === null) slot.early.push(bytes)
+      else slot.worker.postMessage(bytes, [bytes.buffer])
     }
   }
 
-  #begin(seat: Seat, remote: Remote): void {
-    const { shared, files, seed, endMs, knobs, modules, heard, broken } = this.#options
-    const { life, connection } = seat
-    const { service, instance, lane, version } = life
-    const database = this.#connect(life, connection)
+  #spawn(slot: WorkerSlot, proxy: Remote): void {
+    const {
+      shared,
+      files,
+      seed,
+      endMs,
+      knobs,
+      modules,
+      heard: onBatch,
+      broken: onWorkerError,
+    } = this.#options
+    const { life: spec, connection } = slot
+    const { service, instance, lane, version } = spec
+    const database = this.#connect(spec, connection)
     const module = modules[programOf(service, version)]!
-    const rest = { realm: files.realm, life, seed, endMs, knobs, module, database }
+    const rest = { realm: files.realm, life: spec, seed, endMs, knobs, module, database }
     const data: ServiceData = { ...shared, ...rest }
     const worker = new Worker(new URL('./service.worker.js', import.meta.url), {
       workerData: data,
@@ -175,16 +188,16 @@ export class Park implements Threads {
       env: { TZ: 'UTC' },
     })
     worker.on('message', (bytes: Uint8Array) => {
-      if (this.#seats.get(lane) !== seat) return
-      remote.hear(bytes)
-      heard()
+      if (this.#slots.get(lane) !== slot) return
+      proxy.hear(bytes)
+      onBatch()
     })
     worker.on('error', (error) => {
-      if (this.#seats.get(lane) !== seat) return
-      broken(threadProblem(service, instance, error))
+      if (this.#slots.get(lane) !== slot) return
+      onWorkerError(createThreadProblem(service, instance, error))
     })
-    seat.worker = worker
-    for (const bytes of seat.early.splice(0)) worker.postMessage(bytes, [bytes.buffer])
+    slot.worker = worker
+    for (const bytes of slot.early.splice(0)) worker.postMessage(bytes, [bytes.buffer])
   }
 
   #connect({ database, service, instance, lane }: LifeSpec, connection: number) {
@@ -194,7 +207,7 @@ export class Park implements Threads {
     const command: DatabaseCommand = {
       type: 'open',
       connection,
-      // One of its own bears the instance's name.
+      // A database that is dedicated to one instance uses the instance's name.
       service: database === instance ? instance : service,
       instance,
       lane,
@@ -205,28 +218,29 @@ export class Park implements Threads {
   }
 
   end(lane: number, row: number): void {
-    const seat = this.#seats.get(lane)
-    if (seat === undefined) return
-    this.#seats.delete(lane)
+    const slot = this.#slots.get(lane)
+    if (slot === undefined) return
+    this.#slots.delete(lane)
     const { trace } = this.#options
-    const ending = Promise.resolve(seat.worker?.terminate()).then(() => {
+    const termination = Promise.resolve(slot.worker?.terminate()).then(() => {
       trace.forget(lane)
-      this.#ending.delete(lane)
-      const { database } = seat.life
-      const command: DatabaseCommand = { type: 'close', connection: seat.connection, row }
+      this.#terminations.delete(lane)
+      const { database } = slot.life
+      const command: DatabaseCommand = { type: 'close', connection: slot.connection, row }
       if (database !== null) this.#postgres.get(database)?.worker.postMessage(command)
     })
-    this.#ending.set(lane, ending)
+    this.#terminations.set(lane, termination)
   }
 
   utilisation(lane: number): number {
-    const seat = this.#seats.get(lane)
-    if (seat === undefined || seat.worker === null) return 0
-    const { performance: of } = seat.worker
-    const now = of.eventLoopUtilization()
-    const since = of.eventLoopUtilization(now, seat.seen)
-    seat.seen = now
-    // Two clocks are read one after the other: a thread that only waits may seem to give time back.
+    const slot = this.#slots.get(lane)
+    if (slot === undefined || slot.worker === null) return 0
+    const { performance: workerPerformance } = slot.worker
+    const now = workerPerformance.eventLoopUtilization()
+    const since = workerPerformance.eventLoopUtilization(now, slot.seen)
+    slot.seen = now
+    // The value is computed from two sequential clock reads, so it can be slightly negative for an
+    // idle thread.
     return Math.max(0, since.utilization)
   }
 
@@ -234,23 +248,26 @@ export class Park implements Threads {
     return this.#options.trace.header(lane)
   }
 
-  /** Lanes of the instances that have a thread now. */
+  /** Returns the instances that currently have a thread. */
   lives(): readonly LifeSpec[] {
-    return [...this.#seats.values()].map(({ life }) => life)
+    return [...this.#slots.values()].map(({ life: spec }) => spec)
   }
-  /** Numbers and services of the databases' threads. */
+  /** Returns the thread number and name of each database. */
   databases(): readonly { thread: number; name: string }[] {
     return [...this.#postgres.values()].map(({ thread, plan }) => ({ thread, name: plan.name }))
   }
 
-  /** Ends all instances; resolves when none of their code runs any more. */
+  /** Terminates all instances and resolves when their threads have exited. */
   async endInstances(): Promise<void> {
-    for (const lane of [...this.#seats.keys()]) this.end(lane, 0)
-    await Promise.all(this.#ending.values())
+    for (const lane of [...this.#slots.keys()]) this.end(lane, 0)
+    await Promise.all(this.#terminations.values())
   }
 
-  /** What the databases hold, when no instance is left; a database that hangs tells nothing. */
-  async results(patienceMs: number, names: ReadonlySet<string>): Promise<DatabaseResult> {
+  /**
+   * Collects the final tables after all instances have exited. A database that times out
+   * contributes nothing.
+   */
+  async results(timeoutMs: number, names: ReadonlySet<string>): Promise<DatabaseResult> {
     const tables: Tables = {}
     const shown: Tables = {}
     const shapes: DatabaseResult['shapes'][number][] = []
@@ -259,29 +276,31 @@ export class Park implements Threads {
     const copied: DatabaseResult['copied'][number][] = []
     for (const { worker, result } of this.#postgres.values()) {
       worker.postMessage({ type: 'finish', names } satisfies DatabaseCommand)
-      const late = new Promise<DatabaseResult>((resolve) => {
-        setTimeout(() => resolve(nothing), patienceMs).unref()
+      const timeout = new Promise<DatabaseResult>((resolve) => {
+        setTimeout(() => resolve(emptyResult), timeoutMs).unref()
       })
-      const one = await Promise.race([result, late])
-      for (const [service, own] of Object.entries(one.tables)) tables[service] = own
-      for (const [service, own] of Object.entries(one.shown)) shown[service] = own
-      shapes.push(...one.shapes)
-      changes.push(...one.changes)
-      remarks.push(...one.remarks)
-      copied.push(...one.copied)
+      const databaseResult = await Promise.race([result, timeout])
+      for (const [service, serviceTables] of Object.entries(databaseResult.tables))
+        tables[service] = serviceTables
+      for (const [service, serviceTables] of Object.entries(databaseResult.shown))
+        shown[service] = serviceTables
+      shapes.push(...databaseResult.shapes)
+      changes.push(...databaseResult.changes)
+      remarks.push(...databaseResult.remarks)
+      copied.push(...databaseResult.copied)
     }
     changes.sort((a, b) => a.event - b.event)
     return { tables, shown, shapes, changes, remarks, copied }
   }
 
-  /** Ends everything. */
+  /** Terminates all instance and database threads. */
   async close(): Promise<void> {
     await this.endInstances()
     await Promise.all([...this.#postgres.values()].map(({ worker }) => worker.terminate()))
   }
 }
 
-function threadProblem(service: string, instance: string, error: Error): Problem {
+function createThreadProblem(service: string, instance: string, error: Error): Problem {
   const isMemory = /memory|ERR_WORKER_OUT_OF_MEMORY/i.test(`${error.message}`)
   if (!isMemory) {
     const message = `The thread of ${instance} ended: ${error.message}`
