@@ -51,14 +51,14 @@ async function computeFingerprints(request: Request): Promise<Prints> {
     const definition = definitionOf(host.realm, lab)
     if (isProblem(definition)) throw new Error(definition.message)
     if (request.withoutDatabases && databasesOf(definition.spec).length > 0) continue
-    const asked = runsOf(lab, definition.spec.scenarios)
+    const goldenRuns = runsOf(lab, definition.spec.scenarios)
     const runs: Record<string, string> = {}
     for (const run of inRequestedOrder(
-      asked.filter((_, index) => index % (request.every ?? 1) === 0),
+      goldenRuns.filter((_, index) => index % (request.every ?? 1) === 0),
     )) {
       runs[keyOf(run)] = await fingerprint(host, lab, run, request)
     }
-    prints[id] = { shipped: digestVariants(lab, asked), runs }
+    prints[id] = { shipped: digestVariants(lab, goldenRuns), runs }
   }
   return prints
 }
