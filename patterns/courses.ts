@@ -35,7 +35,10 @@ export function outlineOf(text: string): readonly Section[] {
     const [, indent = '', heading = '', labList] = /^( *)(.*?)(?: > ([a-z, -]+))?$/.exec(line) ?? []
     const level = indent.length / 2 + 1
     const labs = labList?.split(', ') ?? inherited[level - 2]
-    if (!labs) throw new Error(`outline: "${heading}" names no lab and lies in no section`)
+    if (!labs)
+      throw new Error(
+        `outline: "${heading}" lists no labs and has no parent section to inherit them from`,
+      )
     if (!Number.isInteger(level) || level > inherited.length + 1)
       throw new Error(`outline: "${heading}" is indented by ${indent.length} spaces`)
     inherited.splice(level - 1, inherited.length, labs)

@@ -41,7 +41,9 @@ export function allocateLevers(faults: readonly Fault[]): LeverMemory {
     (fault): fault is CrashFault => fault.kind === 'crash' && !('atMs' in fault.when),
   )
   if (points.length > maxPoints)
-    throw new RangeError(`At most ${maxPoints} crashes can be bound to calls on real threads`)
+    throw new RangeError(
+      `A run on real threads supports at most ${maxPoints} crash faults that are bound to SDK calls. Remove some faults or use the simulation.`,
+    )
   const whole = new SharedBuffer(4 * (countdownOffset + maxPoints))
   const numbers = new Int32Array(whole)
   for (const [index, { when }] of points.entries())

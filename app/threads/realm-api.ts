@@ -89,19 +89,19 @@ function assertSupported(id: string, { faults, services }: Plan): void {
   const file = `${id}/lab.ts`
   for (const { kind } of faults) {
     if (supportedFaults.has(kind)) continue
-    const reason = `The fault '${kind}' is bound to the order of events, which real threads do not repeat`
-    throw new LabError(file, `${reason}: run it in the simulation`)
+    const reason = `The '${kind}' fault requires a deterministic event order and is not supported on real threads`
+    throw new LabError(file, `${reason}. Run the lab in the simulation instead.`)
   }
   const multicore = services.find(({ cores = 1 }) => cores > 1)
   if (multicore !== undefined) {
-    const reason = `An instance of ${multicore.name} has ${multicore.cores} cores, and a thread is one`
-    throw new LabError(file, `${reason}: run it in the simulation`)
+    const reason = `Service ${multicore.name} has ${multicore.cores} cores per instance, but an instance on real threads can use only one`
+    throw new LabError(file, `${reason}. Run the lab in the simulation instead.`)
   }
   let instances = 0
   for (const { replicas } of services) instances += replicas
   if (instances <= 64) return
-  const message = `${instances} instances are more than 64, the most that get a thread each`
-  throw new LabError(file, `${message}: run it in the simulation, or with fewer replicas`)
+  const message = `The lab has ${instances} instances, but a run on real threads supports at most 64`
+  throw new LabError(file, `${message}. Reduce the number of replicas or use the simulation.`)
 }
 
 /** The inputs of one instance thread. */

@@ -79,12 +79,12 @@ test('reports each changed run with the commands to reproduce and accept it', ()
   expect(differences(known, { a: lab('y', '11', '22') }, false)).toEqual([])
   expect(differences(known, { a: lab('x', '11') }, false)).toEqual([])
   expect(differences(known, found).join('\n')).toMatchInlineSnapshot(`
-    "a: its files are as they were, yet these runs are not. Something they may not depend on has changed them.
+    "a: these fingerprints changed although the lab did not. Check for an engine change or nondeterminism.
       npm run orrery -- run a --variant naive --scenario busy --seed 2  was 22, is 33
-    b: its files have changed, and with them these runs. If that is meant: node tests/determinism/golden.mjs --write b
+    b: the lab and these fingerprints changed. If this is intended, run: node tests/determinism/golden.mjs --write b
       npm run orrery -- run b --variant naive --scenario busy --seed 1  was 11, is 12
-    d is not in the golden file. Once its runs are as meant: node tests/determinism/golden.mjs --write d
-    c is in the golden file and no longer among the labs: node tests/determinism/golden.mjs --write c"
+    d is not in the golden file. To add it, run: node tests/determinism/golden.mjs --write d
+    c is in the golden file but no longer exists. To remove it, run: node tests/determinism/golden.mjs --write c"
   `)
 })
 

@@ -55,9 +55,7 @@ export function differences(golden: Prints, found: Prints, requireAll = true): s
   for (const [lab, { shipped, runs }] of Object.entries(found)) {
     const known = golden[lab]
     if (known === undefined) {
-      lines.push(
-        `${lab} is not in the golden file. Once its runs are as meant: ${formatAcceptCommand(lab)}`,
-      )
+      lines.push(`${lab} is not in the golden file. To add it, run: ${formatAcceptCommand(lab)}`)
       continue
     }
     const changed = Object.entries(runs).filter(([key, print]) => known.runs[key] !== print)
@@ -65,19 +63,19 @@ export function differences(golden: Prints, found: Prints, requireAll = true): s
     if (changed.length + gone.length === 0) continue
     lines.push(
       known.shipped === shipped
-        ? `${lab}: its files are as they were, yet these runs are not. Something they may not depend on has changed them.`
-        : `${lab}: its files have changed, and with them these runs. If that is meant: ${formatAcceptCommand(lab)}`,
+        ? `${lab}: these fingerprints changed although the lab did not. Check for an engine change or nondeterminism.`
+        : `${lab}: the lab and these fingerprints changed. If this is intended, run: ${formatAcceptCommand(lab)}`,
     )
     for (const [key, print] of changed) {
       const was = known.runs[key] === undefined ? 'is new' : `was ${known.runs[key].slice(0, 12)}`
       lines.push(`  ${formatRunCommand(lab, key)}  ${was}, is ${print.slice(0, 12)}`)
     }
-    for (const key of gone) lines.push(`  ${key}  is no longer there`)
+    for (const key of gone) lines.push(`  ${key}  no longer exists`)
   }
   for (const lab of requireAll ? Object.keys(golden) : []) {
     if (!(lab in found))
       lines.push(
-        `${lab} is in the golden file and no longer among the labs: ${formatAcceptCommand(lab)}`,
+        `${lab} is in the golden file but no longer exists. To remove it, run: ${formatAcceptCommand(lab)}`,
       )
   }
   return lines

@@ -113,7 +113,7 @@ class TurnWatchdog {
       const handler = name === '' ? 'the top level' : `handler "${name}"`
       const file = `${service}.ts`
       const suffix = line > 0 ? ` (${file}:${line})` : ''
-      const message = `${instance} hung in ${handler}${suffix}: ${this.#describeLimit()}.`
+      const message = `${instance} hung in ${handler}${suffix}. ${this.#describeLimit()} Check for an infinite loop.`
       const location = line > 0 ? { file, line } : {}
       this.#coordinator.end({ code: 'hang', message, ...location, service, handler: name })
       return
@@ -123,7 +123,7 @@ class TurnWatchdog {
       const { lane, line } = this.#readPosition(thread)
       const service = this.#coordinator.recorder.lanes[lane]?.service ?? name
       const file = `${service}.ts`
-      const message = `The database of ${service} did not come back from the statement at ${file}:${line}: ${this.#describeLimit()}.`
+      const message = `The database of ${service} hung in the statement at ${file}:${line}. ${this.#describeLimit()} Check for a query that does not terminate.`
       this.#coordinator.end({ code: 'hang', message, file, line, service })
       return
     }
@@ -131,7 +131,7 @@ class TurnWatchdog {
 
   #describeLimit(): string {
     const seconds = this.#turnMs / 1_000
-    return `after ${seconds} s of processor time it had not come to an end, and was stopped`
+    return `It was stopped after ${seconds} s of CPU time.`
   }
 
   /**

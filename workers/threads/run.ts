@@ -53,7 +53,7 @@ async function runParts(
   const startedAt = performance.now()
   if (parts.definition.spec.database?.sessions !== undefined) {
     const message =
-      'This lab runs on a PostgreSQL server, which cannot be measured on threads: run the simulation.'
+      'This lab requires a PostgreSQL server, which is not supported on real threads. Run the lab in the simulation instead.'
     return failed(spec, { code: 'lab', message }, startedAt)
   }
   const plans = host.plansOf(parts)

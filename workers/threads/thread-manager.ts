@@ -124,7 +124,7 @@ export class Park implements Threads {
         const { line, message: reason } = message
         const service = serviceOf(message.service)
         const file = `${service}.ts`
-        const text = `The database of ${message.service} has ended: ${reason}. It was executing ${file}:${line}.`
+        const text = `The database of ${message.service} terminated while executing the statement at ${file}:${line}: ${reason}.`
         onWorkerError({ code: 'database', message: text, file, line, service })
       }
     })
@@ -303,9 +303,9 @@ export class Park implements Threads {
 function createThreadProblem(service: string, instance: string, error: Error): Problem {
   const isMemory = /memory|ERR_WORKER_OUT_OF_MEMORY/i.test(`${error.message}`)
   if (!isMemory) {
-    const message = `The thread of ${instance} ended: ${error.message}`
+    const message = `The thread of ${instance} exited unexpectedly: ${error.message}`
     return { code: 'died', message, service }
   }
-  const message = `${instance} ran out of memory: look for an array, a map or a text that grows without end.`
+  const message = `${instance} ran out of memory. Check for an array, map, or string that grows without bound.`
   return { code: 'memory', message, service }
 }
